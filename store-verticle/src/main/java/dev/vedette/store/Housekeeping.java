@@ -23,8 +23,8 @@ final class Housekeeping {
     private static final long DEFRAGMENT_SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private static final long DEFRAGMENT_PAUSE_MILLIS = 5;
-    /** Trimming runs only on an idle server, so its pauses can be short. */
-    private static final long TRIM_PAUSE_MILLIS = 1;
+    /** The pause on an idle server, or while much memory is wasted. */
+    private static final long SHORT_PAUSE_MILLIS = 1;
 
     /** Commands executed by all servers in this process, including the warm-up's, because they share the heap. */
     private static final AtomicLong PROCESS_COMMANDS = new AtomicLong();
@@ -77,8 +77,8 @@ final class Housekeeping {
     }
 
     /**
-     * Packs collections, defragments cells and trims spare capacity, in short slices. Under load this takes at most a
-     * tenth of the time.
+     * Packs collections, frees removed values, defragments and trims spare capacity, in short slices. Under load this takes at most a
+     * tenth of the time, or a third while much memory is wasted.
      */
     private void defragment() {
         long deadline = System.nanoTime() + DEFRAGMENT_SLICE_NANOS;
@@ -86,7 +86,8 @@ final class Housekeeping {
         boolean moving = free && server.dataset.keyspace.defragment(deadline);
         defragmenting = moving || free && trimAtRest(deadline);
         if (defragmenting) {
-            server.instance.clock.after(moving ? DEFRAGMENT_PAUSE_MILLIS : TRIM_PAUSE_MILLIS, this::defragment);
+            boolean canWait = moving && !server.dataset.keyspace.isFragmented();
+            server.instance.clock.after(canWait ? DEFRAGMENT_PAUSE_MILLIS : SHORT_PAUSE_MILLIS, this::defragment);
         }
     }
 

@@ -32,8 +32,8 @@ public final class Blob {
     public static final int OVERHEAD_BYTES = 64;
 
     final ValueMemory owner;
-    /** The number of pins that the owner had granted when this blob was allocated. */
-    final int generation;
+    /** The number of versions that the owner had when this blob was allocated. */
+    final long generation;
 
     int length;
     /** The content, if it is on the heap. */
@@ -45,14 +45,14 @@ public final class Blob {
     Region region;
 
     int indexInRegion;
-    /** Links in the owner's list of live or of retired blobs. {@code previous} is this blob itself once it is freed. */
+    /** Links in a list of live or of retired blobs. {@code previous} is this blob itself once it is freed. */
     @Nullable
     Blob previous;
 
     @Nullable
     Blob next;
 
-    Blob(ValueMemory owner, int generation) {
+    Blob(ValueMemory owner, long generation) {
         this.owner = owner;
         this.generation = generation;
     }

@@ -27,9 +27,9 @@ final class BlobAllocator {
     /** Linux allows about 65,000 mappings. Beyond this number, huge blobs share regions if they fit. */
     private static final int DEDICATED_MAX = 8192;
     /** Compaction tolerates gaps of one region plus this fraction of the used memory. */
-    private static final int SLACK_DIVISOR = 16;
+    private static final int SLACK_DIVISOR = 20;
     /** A region with a smaller gap is not worth the copy. */
-    private static final int EVACUATED_GAP_BYTES_MIN = REGION_BYTES / 12;
+    private static final int EVACUATED_GAP_BYTES_MIN = REGION_BYTES / 15;
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -29,14 +29,44 @@ final class BlobHeap {
     private final Queue<KeyTable> flushed = new ArrayDeque<>();
     private long flushedCursor;
     private long liveBytes;
+    private long reservedBytes;
+    private long retainedBytes;
 
     /** Returns the total length of the blobs that values still use. */
     long liveBytes() {
         return liveBytes;
     }
 
+    /** See {@link ValueMemory#reserve}. */
+    long reservedBytes() {
+        return reservedBytes;
+    }
+
+    void countReserved(long change) {
+        reservedBytes += change;
+    }
+
     void countLive(long change) {
         liveBytes += change;
+    }
+
+    /** Returns the total length of the blobs that were dropped while pinned, since the last call. */
+    long takeRetainedBytes() {
+        long taken = retainedBytes;
+        retainedBytes = 0;
+        return taken;
+    }
+
+    void countRetained(long bytes) {
+        retainedBytes += bytes;
+    }
+
+    /** Takes the steps that a new pin will cause, so that reads alone cannot pile up work. */
+    void sweepForPin() {
+        int steps = STEPS_MIN;
+        while (steps > 0 && sweep()) {
+            steps--;
+        }
     }
 
     /** See {@link BlobAllocator#place}. */
@@ -71,7 +101,7 @@ final class BlobHeap {
 
     /** Releases the values of a table that no database and no snapshot uses any more. */
     void flush(KeyTable table) {
-        if (liveBytes > 0 && table.size() > 0) {
+        if (liveBytes + reservedBytes > 0 && table.size() > 0) {
             flushed.add(table);
         }
     }

@@ -9,12 +9,14 @@ import java.util.Arrays;
  * dirty before modifying it, and dirty entries are remeasured before the total is next read. Repeated changes between
  * two reads cost one measurement.
  *
- * <p>{@link Entry#accounted} holds the entry's size in 8-byte words, excluding its table slot. It is bitwise inverted
+ * <p>{@link Entry#accounted} holds the entry's size, excluding its table slot. It is bitwise inverted
  * while the entry is dirty, and 0 while the entry is not in the table.
  */
 final class DataBytes {
 
-    private static final int WORD = 8;
+    /** A smaller value that has no packed form stays on the heap, where its handles are as large as its content. */
+    private static final int OFF_HEAP_BYTES_MIN = 256;
+
     private static final int DIRTY_MAX = 64;
 
     private final Cells cells;
@@ -62,8 +64,7 @@ final class DataBytes {
 
     /** Returns the entry's size in bytes as of its last measurement. */
     static long of(Entry entry) {
-        int words = entry.accounted < 0 ? ~entry.accounted : entry.accounted;
-        return (long) words * WORD;
+        return entry.accounted < 0 ? ~entry.accounted : entry.accounted;
     }
 
     /** Marks the entry as dirty. Call before modifying its value. */
@@ -94,9 +95,9 @@ final class DataBytes {
             if (entry.accounted < 0) {
                 attachIfLarge(entry.value);
                 packing.offer(entry);
-                int words = (int) Math.min(Integer.MAX_VALUE, (Entries.memoryBytes(entry) - Segment.SLOT_BYTES) / WORD);
-                bytes += (long) (words - ~entry.accounted) * WORD;
-                entry.accounted = words;
+                long size = Entries.memoryBytes(entry) - Segment.SLOT_BYTES & -Long.BYTES;
+                bytes += size - ~entry.accounted;
+                entry.accounted = size;
             }
         }
         Arrays.fill(dirty, 0, dirtyCount, null);
@@ -104,7 +105,8 @@ final class DataBytes {
     }
 
     private void attachIfLarge(Value value) {
-        if (value.blobBytes() > Entries.PACKED_VALUE_BYTES_MAX) {
+        if (value.blobBytes()
+                > (value instanceof PackableValue ? Entries.PACKED_VALUE_BYTES_MAX : OFF_HEAP_BYTES_MIN)) {
             value.memory().attach(blobs);
         }
     }

@@ -20,7 +20,7 @@ final class Entry {
     /** The 24 bits of LRU or LFU data; see {@link Access}. */
     int access;
     /** The entry's size as tracked by {@link DataBytes}; negative while the entry is dirty. */
-    int accounted;
+    long accounted;
 
     Packing packing = Packing.NONE;
 

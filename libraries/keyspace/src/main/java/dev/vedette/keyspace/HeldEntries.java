@@ -84,7 +84,7 @@ public final class HeldEntries {
     private int cellCount;
     private @Nullable Entry[] objects = new @Nullable Entry[0];
     private int objectCount;
-    private final List<ValueMemory> pinned = new ArrayList<>();
+    private final List<ValueVersion> pinned = new ArrayList<>();
 
     private HeldEntries(Pool pool) {
         this.pool = pool;
@@ -127,13 +127,12 @@ public final class HeldEntries {
         objects[objectCount++] = held;
         ValueMemory blobs = held.value.blobs;
         if (blobs != null) {
-            blobs.pin();
-            pinned.add(blobs);
+            pinned.add(blobs.pin());
         }
     }
 
     private void unpin() {
-        pinned.forEach(ValueMemory::unpin);
+        pinned.forEach(ValueVersion::unpin);
         pinned.clear();
     }
 

@@ -21,6 +21,9 @@ public final class Keyspace {
     /** Values with more allocations than this count as lazily freed; see {@link #largeValuesRemoved}. */
     public static final int LAZY_FREE_THRESHOLD = 64;
 
+    private static final long FRAGMENTED_BYTES_MIN = BlobAllocator.REGION_BYTES;
+    private static final int FRAGMENTED_DIVISOR = 14;
+
     private boolean countingUses = true;
     private final Database[] databases;
     private KeyspaceListener listener = KeyspaceListener.NONE;
@@ -52,6 +55,7 @@ public final class Keyspace {
 
     private HeldEntries.Pool heldEntries = new HeldEntries.Pool();
     private long copyOnWriteBytes;
+    private long heapCopyOnWriteBytes;
     private long largeValuesRemoved;
     private long oldestSnapshot = Long.MAX_VALUE;
     private long newestSnapshot;
@@ -181,7 +185,33 @@ public final class Keyspace {
     /** Returns the off-heap part of {@link #dataBytes}. */
     public long cellBytes() {
         // A flushed table's blobs count as live until they are released.
-        return Math.min(dataBytes(), sum(Database::cellBytes) + blobs.liveBytes());
+        return Math.min(dataBytes(), packedBytes() + blobs.liveBytes() + blobs.reservedBytes());
+    }
+
+    /** Returns the part of {@link #dataBytes} that is packed into cells. */
+    public long packedBytes() {
+        return sum(Database::cellBytes);
+    }
+
+    /** Returns the off-heap memory that new values cannot reuse: current values, and old ones that snapshots retain. */
+    public long occupiedOffHeapBytes() {
+        if (!isSnapshotActive()) {
+            return cellBytes();
+        }
+        long bytes = allocatedBlobBytes()
+                + blobs.reservedBytes()
+                + sum(database -> database.content().cells.blockBytes());
+        for (Database.Content content : discarded.keySet()) {
+            bytes += content.cells.blockBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns whether unused off-heap memory is piling up faster than {@link #defragment} returns it. */
+    public boolean isFragmented() {
+        long unused = blobs.allocator.gapBytes()
+                + (isSnapshotActive() ? 0 : sum(Database::freeCellBytes) + allocatedBlobBytes() - blobs.liveBytes());
+        return unused > FRAGMENTED_BYTES_MIN + (packedBytes() + blobs.liveBytes()) / FRAGMENTED_DIVISOR;
     }
 
     /** Returns the length of all off-heap blobs, including those that wait for a pinned reader or for {@link #defragment}. */
@@ -370,6 +400,7 @@ public final class Keyspace {
         }
         if (snapshots.isEmpty()) {
             copyOnWriteBytes = 0;
+            blobs.takeRetainedBytes();
         }
         KeyspaceSnapshot snapshot = new KeyspaceSnapshot(this, ++snapshotNumber, visitor, slots);
         snapshots.add(snapshot);
@@ -378,6 +409,7 @@ public final class Keyspace {
     }
 
     void ended(KeyspaceSnapshot snapshot) {
+        copyOnWriteBytes += blobs.takeRetainedBytes();
         snapshots.remove(snapshot);
         snapshotsChanged();
         freeKept();
@@ -389,6 +421,7 @@ public final class Keyspace {
             return !needed;
         });
         if (snapshots.isEmpty()) {
+            heapCopyOnWriteBytes = 0;
             heldEntries.close();
             heldEntries = new HeldEntries.Pool();
         }
@@ -416,7 +449,15 @@ public final class Keyspace {
      * recent ones if none is active. The count is cumulative, so some of this memory may already be free.
      */
     public long copyOnWriteBytes() {
+        if (isSnapshotActive()) {
+            copyOnWriteBytes += blobs.takeRetainedBytes();
+        }
         return copyOnWriteBytes;
+    }
+
+    /** Returns the heap's part of {@link #copyOnWriteBytes} while a snapshot is active, and otherwise 0. */
+    public long heapCopyOnWriteBytes() {
+        return heapCopyOnWriteBytes;
     }
 
     /** Updates the copy-on-write and lazy-free statistics for a heap value that is being removed from its key. */
@@ -436,7 +477,10 @@ public final class Keyspace {
      */
     void countCopyOnWrite(Value value, long bytes) {
         if (isHeld(value)) {
-            copyOnWriteBytes += bytes;
+            // Off-heap blobs are counted when they are dropped.
+            long onHeap = Math.max(0, bytes - (value.blobs == null ? 0 : value.blobs.offHeapBytes()));
+            copyOnWriteBytes += onHeap;
+            heapCopyOnWriteBytes += onHeap;
         }
     }
 

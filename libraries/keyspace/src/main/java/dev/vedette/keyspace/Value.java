@@ -37,6 +37,11 @@ public abstract class Value {
         return blobs == null ? 0 : blobs.bytes();
     }
 
+    /** Returns an upper bound of the bytes that writes may still have to copy because of pinned readers. */
+    public final long frozenBytes() {
+        return blobs == null ? 0 : blobs.frozenBytes();
+    }
+
     /** Takes over the blobs of the value that this one replaces. Call first in a {@link #successor} that shares blobs. */
     protected final void inheritMemory(Value predecessor) {
         blobs = predecessor.blobs;

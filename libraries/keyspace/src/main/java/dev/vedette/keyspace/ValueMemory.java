@@ -1,7 +1,6 @@
 package dev.vedette.keyspace;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,35 +21,41 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueMemory {
 
-    private static final AtomicIntegerFieldUpdater<ValueMemory> PINS =
-            AtomicIntegerFieldUpdater.newUpdater(ValueMemory.class, "pins");
-
     /** Null while the blobs are on the heap. */
     private volatile @Nullable BlobHeap heap;
 
     private @Nullable Blob live;
-    /** Blobs that were freed while frozen. */
-    private @Nullable Blob retired;
+    /** The versions that are pinned, or not yet swept. */
+    private @Nullable ValueVersion newest;
+    /** Whether the set of live blobs differs from that of {@link #newest}. */
+    private boolean changed;
 
     private long bytes;
     /** The total length of the live blobs that are off-heap. */
     private long offHeapBytes;
 
-    private volatile int pins;
-    private int generation;
+    private long reservedBytes;
+
+    /** The number of versions so far. */
+    private long generation;
+
     private boolean released;
 
     /** Keeps the content of a value readable, from any thread, as it was when the pin was taken. */
-    public final class Pin implements AutoCloseable {
+    public static final class Pin implements AutoCloseable {
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        private Pin() {}
+        private final ValueVersion version;
+
+        private Pin(ValueVersion version) {
+            this.version = version;
+        }
 
         /** Thread-safe and idempotent. */
         @Override
         public void close() {
             if (!closed.getAndSet(true)) {
-                unpin();
+                version.unpin();
             }
         }
     }
@@ -77,6 +82,23 @@ public final class ValueMemory {
         return blob;
     }
 
+    /**
+     * Counts bytes that the value will allocate later as used, so that a later write cannot exceed a memory limit. Call
+     * with a negative number when they are allocated.
+     */
+    public void reserve(long change) {
+        bytes += change;
+        reservedBytes += change;
+        countReserved(change);
+    }
+
+    private void countReserved(long change) {
+        BlobHeap offHeap = heap;
+        if (offHeap != null) {
+            offHeap.countReserved(change);
+        }
+    }
+
     /** Returns the size of the live blobs, including {@link Blob#OVERHEAD_BYTES} for each. */
     public long bytes() {
         return bytes;
@@ -90,6 +112,7 @@ public final class ValueMemory {
         Blob blob = new Blob(this, generation);
         place(blob, length, uninitialized);
         bytes += Blob.OVERHEAD_BYTES;
+        changed = true;
         blob.next = live;
         if (live != null) {
             live.previous = blob;
@@ -152,11 +175,20 @@ public final class ValueMemory {
         count(blob, -1);
         bytes -= Blob.OVERHEAD_BYTES;
         unlink(blob);
-        if (!isFrozen(blob)) {
+        changed = true;
+        retireOrDiscard(blob, newest);
+        if (blob.region != null) {
+            countRetained(blob.length);
+        }
+    }
+
+    private void retireOrDiscard(Blob blob, @Nullable ValueVersion versions) {
+        ValueVersion pinned = ValueVersion.firstPinned(versions);
+        if (pinned == null || !pinned.includes(blob)) {
             discard(blob);
         } else if (blob.region != null) {
-            blob.next = retired;
-            retired = blob;
+            pinned.sharedBytes -= blob.length;
+            pinned.retire(blob);
         }
     }
 
@@ -199,6 +231,7 @@ public final class ValueMemory {
     void attach(BlobHeap to) {
         if (heap == null) {
             heap = to;
+            countReserved(reservedBytes);
             for (Blob blob = live; blob != null; blob = blob.next) {
                 if (!isFrozen(blob)) {
                     place(blob, blob.length, blob.length);
@@ -208,57 +241,97 @@ public final class ValueMemory {
     }
 
     Pin newPin() {
-        pin();
-        return new Pin();
+        return new Pin(pin());
     }
 
-    void pin() {
-        generation++;
-        PINS.incrementAndGet(this);
-    }
-
-    /** Thread-safe. */
-    void unpin() {
-        if (PINS.decrementAndGet(this) == 0) {
-            scheduleSweep();
+    /** Pins the current version. The caller unpins it exactly once. */
+    ValueVersion pin() {
+        BlobHeap offHeap = heap;
+        if (offHeap != null) {
+            offHeap.sweepForPin();
+        } else if (sweep()) {
+            sweep();
         }
+        if (newest == null || changed) {
+            newest = new ValueVersion(this, generation++, newest);
+            changed = false;
+        }
+        newest.sharedBytes = bytes - reservedBytes;
+        newest.pin();
+        return newest;
     }
 
     boolean isPinned() {
-        return pins != 0;
+        return ValueVersion.firstPinned(newest) != null;
     }
 
     boolean isFrozen(Blob blob) {
-        return pins != 0 && blob.generation != generation;
+        ValueVersion pinned = ValueVersion.firstPinned(newest);
+        return pinned != null && pinned.includes(blob);
+    }
+
+    long frozenBytes() {
+        ValueVersion pinned = ValueVersion.firstPinned(newest);
+        return pinned == null ? 0 : pinned.sharedBytes;
+    }
+
+    long offHeapBytes() {
+        return offHeapBytes + reservedBytes;
     }
 
     /** Gives up all blobs. {@link #sweep} frees them once no pin is left. */
     void release() {
         released = true;
+        if (isPinned()) {
+            countRetained(offHeapBytes);
+        }
         countOffHeap(-offHeapBytes);
+        countReserved(-reservedBytes);
         scheduleSweep();
     }
 
-    private void scheduleSweep() {
+    private void countRetained(long retainedBytes) {
+        BlobHeap offHeap = heap;
+        if (offHeap != null) {
+            offHeap.countRetained(retainedBytes);
+        }
+    }
+
+    /** Thread-safe. */
+    void scheduleSweep() {
         BlobHeap offHeap = heap;
         if (offHeap != null) {
             offHeap.scheduleSweep(this);
         }
     }
 
-    /** Frees one blob that no reader needs any more. Returns false if there is none. */
+    /** Drops one blob or version whose readers have finished. Returns false if there is none. */
     boolean sweep() {
-        Blob blob = retired != null ? retired : released ? live : null;
-        if (blob == null || pins != 0) {
+        ValueVersion newer = null;
+        for (ValueVersion version = newest; version != null; newer = version, version = version.older) {
+            if (!version.isPinned()) {
+                sweep(version, newer);
+                return true;
+            }
+        }
+        Blob blob = live;
+        if (!released || blob == null || newest != null) {
             return false;
         }
-        if (blob == retired) {
-            retired = blob.next;
-            blob.next = null;
-        } else {
-            unlink(blob);
-        }
+        unlink(blob);
         discard(blob);
         return true;
+    }
+
+    private void sweep(ValueVersion version, @Nullable ValueVersion newer) {
+        Blob blob = version.takeRetired();
+        if (blob != null) {
+            retireOrDiscard(blob, version.older);
+        } else if (newer != null) {
+            newer.older = version.older;
+        } else {
+            newest = version.older;
+            changed = true;
+        }
     }
 }

@@ -108,6 +108,36 @@ class BlobOwnershipTest {
     }
 
     @Test
+    void overlappingReadersRetainOnlyTheirOwnVersions() {
+        append(1, new byte[5000]);
+        Runnable stuck = slowReader(1);
+        Runnable previous = slowReader(1);
+        for (int i = 0; i < 100; i++) {
+            resizeLast(1, 5000, (byte) i);
+            Runnable next = slowReader(1);
+            previous.run();
+            previous = next;
+            reclaim();
+            assertEquals(2 * 5000, keyspace.allocatedBlobBytes());
+        }
+        previous.run();
+        stuck.run();
+    }
+
+    @Test
+    void aSnapshotIsChargedOnlyForTheBlobsThatWereReplaced() {
+        append(1, new byte[1_000_000]);
+        append(1, new byte[5000]);
+        Runnable snapshot = snapshot(false);
+        resizeLast(1, 5000, (byte) 1);
+        assertEquals(5000.0, (double) keyspace.copyOnWriteBytes(), 500);
+        assertEquals(1_010_000, keyspace.occupiedOffHeapBytes());
+        snapshot.run();
+        assertEquals(1_005_000, keyspace.occupiedOffHeapBytes());
+        assertEquals(0, keyspace.heapCopyOnWriteBytes());
+    }
+
+    @Test
     void memoryIsReusedWhenSizesShiftAndReturnedAfterDeletes() {
         Random random = new Random(1);
         List<Integer> keys = new ArrayList<>();

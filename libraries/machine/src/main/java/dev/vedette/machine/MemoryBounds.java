@@ -34,9 +34,18 @@ public record MemoryBounds(long heapBytes, long machineBytes) {
      * @param outside the off-heap bytes used by data and clients
      */
     public long leftBytes(long onHeap, long outside) {
+        return Math.min(heapLeftBytes(onHeap), machineLeftBytes(onHeap, outside));
+    }
+
+    /** Like {@link #leftBytes}, for the heap's limit alone. */
+    public long heapLeftBytes(long onHeap) {
+        return heapBytes - spareBytes() - onHeap;
+    }
+
+    /** Like {@link #leftBytes}, for the machine's limit alone. */
+    public long machineLeftBytes(long onHeap, long outside) {
         long heap = Math.min(heapBytes, onHeap + onHeap / 4 + GARBAGE_BYTES);
-        long machineLeft = machineBytes - machineBytes / 32 - PROCESS_BYTES - heap - outside;
-        return Math.min(heapBytes - spareBytes() - onHeap, machineLeft);
+        return machineBytes - machineBytes / 32 - PROCESS_BYTES - heap - outside;
     }
 
     @Override

@@ -258,6 +258,16 @@ public final class Call extends Request {
     }
 
     @Override
+    public boolean hasRoomForValue(long bytes) {
+        return headroom.hasRoomForValue(bytes);
+    }
+
+    @Override
+    public boolean hasRoomForCopy(long bytes) {
+        return headroom.hasRoomForCopy(bytes);
+    }
+
+    @Override
     public boolean fitsMaxMemory(long bytes) {
         long rest = settings().maxMemoryBytes - bytes;
         return settings().maxMemoryBytes == 0

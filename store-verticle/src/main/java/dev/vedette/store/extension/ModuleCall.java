@@ -94,6 +94,12 @@ public interface ModuleCall {
     /** Returns whether the process has the memory for a value of this size. */
     boolean hasRoomFor(long bytes);
 
+    /** Returns whether the process has memory for this many more off-heap bytes of a stored value. */
+    boolean hasRoomForValue(long bytes);
+
+    /** Returns whether the process has memory to copy this many off-heap bytes that a snapshot has pinned. */
+    boolean hasRoomForCopy(long bytes);
+
     /** Returns whether an allocation of this size stays within maxmemory, after eviction if the policy allows that. */
     boolean fitsMaxMemory(long bytes);
 

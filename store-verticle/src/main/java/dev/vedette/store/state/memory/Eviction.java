@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps memory usage ({@link MemoryUse#usedBytes}) below maxmemory. Before each command, it evicts keys according to
  * the policy until usage is within the limit or the time budget (maxmemory-eviction-tenacity) runs out. A timer then
- * continues the work between commands.
+ * continues the work between commands. A cycle first evicts as much as the last command added, and defragments if
+ * gaps pile up. Otherwise large writes would outrun the eviction of small keys.
  *
  * <p>Each eviction is propagated as a DEL or UNLINK, separately from the command that triggered it. A replica evicts
  * only if replica-ignore-maxmemory is off. Nothing is evicted while data is loading or clients are paused. Thread: the
@@ -22,6 +23,14 @@ import java.util.concurrent.TimeUnit;
 public final class Eviction {
 
     private static final int KEYS_PER_CLOCK_CHECK = 16;
+    /** Limits the bytes that one cycle evicts regardless of its time budget. */
+    private static final long OWED_BYTES_MAX = 2 << 20;
+    /** Fragmentation is checked after this many bytes have been evicted. */
+    private static final long DEFRAGMENT_INTERVAL_BYTES = 64 << 10;
+    /** The time to close the gap that an evicted byte leaves, by moving about ten bytes. */
+    private static final long DEFRAGMENT_NANOS_PER_BYTE = 8;
+
+    private static final long DEFRAGMENT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Instance instance;
     private final Dataset dataset;
@@ -31,6 +40,10 @@ public final class Eviction {
     private final LatencyMonitor latency;
     private final EvictionPool pool = new EvictionPool();
     private boolean continuationScheduled;
+    /** The excess that the last cycle left, or that a lower limit caused. */
+    private long backlogBytes;
+
+    private long evictedSinceDefragmentation;
 
     public Eviction(
             Instance instance,
@@ -58,6 +71,7 @@ public final class Eviction {
             return true;
         }
         long excess = memoryUse.excessBytes(instance.settings().maxMemoryBytes);
+        backlogBytes = Math.min(backlogBytes, excess);
         boolean evicts = instance.settings().evictionPolicy.evicts() && !isImporting();
         boolean room = excess == 0 || evicts && evict(excess);
         stats.noteEviction(excess > 0 && (!room || continuationScheduled), instance.clock.nowMillis());
@@ -81,6 +95,7 @@ public final class Eviction {
     private boolean evict(long excess) {
         long start = System.nanoTime();
         long nanosMax = nanosMax(instance.settings().evictionTenacity);
+        long owed = Math.min(excess - backlogBytes, OWED_BYTES_MAX);
         long freed = 0;
         int keys = 0;
         boolean found = true;
@@ -90,18 +105,31 @@ public final class Eviction {
             found = victim != null;
             if (victim != null) {
                 freed += remove(victim);
-                if (++keys % KEYS_PER_CLOCK_CHECK == 0 && System.nanoTime() - start > nanosMax) {
+                if (++keys % KEYS_PER_CLOCK_CHECK == 0 && freed >= owed && System.nanoTime() - start > nanosMax) {
                     scheduleContinuation();
                     break;
                 }
             }
         }
+        backlogBytes = Math.max(0, excess - freed);
+        defragmentAfter(freed);
         // Evictions are independent, so they are not wrapped in MULTI/EXEC.
         dataset.changes.endUnit(false);
         clients.tracking.sendPendingBetweenCommands();
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         latency.add("eviction-cycle", millis, instance.clock.nowMillis());
         return found;
+    }
+
+    private void defragmentAfter(long freedBytes) {
+        evictedSinceDefragmentation += freedBytes;
+        if (evictedSinceDefragmentation >= DEFRAGMENT_INTERVAL_BYTES) {
+            if (dataset.keyspace.isFragmented()) {
+                long nanos = Math.min(evictedSinceDefragmentation * DEFRAGMENT_NANOS_PER_BYTE, DEFRAGMENT_NANOS_MAX);
+                dataset.keyspace.defragment(System.nanoTime() + nanos);
+            }
+            evictedSinceDefragmentation = 0;
+        }
     }
 
     private long remove(EvictionPool.Victim victim) {
@@ -153,6 +181,7 @@ public final class Eviction {
             return;
         }
         long excess = memoryUse.excessBytes(limit);
+        backlogBytes = excess;
         if (excess > 0) {
             instance.log.log(
                     System.Logger.Level.WARNING,

@@ -61,7 +61,19 @@ public final class MemoryHeadroom {
         return leftBytes <= 0;
     }
 
-    /** Returns whether a single allocation of this size fits. */
+    /** Returns whether stored values can grow by this many off-heap bytes. */
+    public boolean hasRoomForValue(long bytes) {
+        measure();
+        return leftBytes > 0 && bytes < memory.valueLeftBytes();
+    }
+
+    /** Returns whether this many off-heap bytes fit for a limited time, such as the copies that a write makes during a snapshot. */
+    public boolean hasRoomForCopy(long bytes) {
+        measureBeforeNextCommand();
+        return bytes < memory.bounds.machineLeftBytes(memory.onHeapBytes(), memory.offHeapBytes());
+    }
+
+    /** Returns whether a single allocation of this size fits on the heap. */
     public boolean hasRoomFor(long bytes) {
         measure();
         return bytes < leftBytes;

@@ -101,19 +101,35 @@ public final class MemoryUse {
      */
     public long limitBytes() {
         long used = usedBytes();
-        long ofProcess = used + Math.max(0, leftBytes());
+        // Assumes that further data has the same share on the heap.
+        long untilHeapIsFull =
+                (long) ((double) bounds.heapLeftBytes(onHeapBytes()) * used / Math.clamp(onHeapBytes(), 1, used));
+        long ofProcess = used + Math.max(0, Math.min(untilHeapIsFull, valueLeftBytes()));
         long configured = config.getLong("maxmemory");
         return configured == 0 ? ofProcess : Math.min(configured, ofProcess);
     }
 
     /** Returns how many more bytes fit into the heap and the machine, or a negative number if a limit is exceeded. */
     long leftBytes() {
-        return bounds.leftBytes(onHeapBytes(), offHeapBytes());
+        return Math.min(bounds.heapLeftBytes(onHeapBytes()), valueLeftBytes());
+    }
+
+    /**
+     * Like {@link #leftBytes}, for large values. They are off-heap, but without maxmemory the size of the heap limits
+     * them too: operators rely on -Xmx to keep servers that share a machine apart.
+     */
+    long valueLeftBytes() {
+        long left = bounds.machineLeftBytes(onHeapBytes(), offHeapBytes());
+        if (config.getLong("maxmemory") > 0) {
+            return left;
+        }
+        long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
+        return Math.min(left, bounds.heapLeftBytes(unpacked + clients.total()));
     }
 
     /** Returns the heap bytes used by data, snapshots and clients. */
     long onHeapBytes() {
-        return heapDataBytes() + dataset.keyspace.copyOnWriteBytes() + clients.total();
+        return heapDataBytes() + dataset.keyspace.heapCopyOnWriteBytes() + clients.total();
     }
 
     /** Returns the heap bytes used by data. */
@@ -122,12 +138,12 @@ public final class MemoryUse {
     }
 
     /**
-     * Returns the off-heap usage. Free cells are estimated at a fixed 1/8, because new values reuse them and
+     * Returns the off-heap usage. Gaps are estimated at a fixed 1/8, because new values reuse them and
      * defragmentation releases any excess.
      */
     long offHeapBytes() {
-        long cells = dataset.keyspace.cellBytes();
-        return cells + cells / 8 + replicationBytes();
+        long occupied = dataset.keyspace.occupiedOffHeapBytes();
+        return occupied + occupied / 8 + replicationBytes();
     }
 
     /** Returns the limits of the heap and of the whole process. */

@@ -70,6 +70,20 @@ class EvictionTest {
     }
 
     @Test
+    void largeWritesDoNotOutrunTheEvictionOfSmallKeys() {
+        for (int i = 0; i < 20_000; i++) {
+            client.command("SET", "small:" + i, "x".repeat(200));
+        }
+        client.command("CONFIG", "SET", "maxmemory-eviction-tenacity", "0");
+        limitTo("allkeys-lru", 0);
+
+        for (int i = 0; i < 30; i++) {
+            assertEquals(OK, client.command("SET", "large:" + i, VALUE.repeat(100)));
+            assertTrue(exceededBy() < 400_000, () -> "beyond the limit by " + exceededBy());
+        }
+    }
+
+    @Test
     void invalidationsOfEvictedKeysCostNoFurtherKeys() {
         List<MemoryClient> tracking = Stream.generate(server::client).limit(10).toList();
         for (MemoryClient reader : tracking) {

@@ -69,7 +69,7 @@ class MemoryHeadroomTest {
         double announced = info("maxmemory_effective");
         client.command("CONFIG", "SET", "maxmemory", "10mb");
         assertEquals(10 << 20, info("maxmemory_effective"));
-        client.command("CONFIG", "SET", "maxmemory", "10gb");
+        client.command("CONFIG", "SET", "maxmemory", "0");
 
         setsUntilRefused(500_000, 128);
         assertEquals(announced, info("used_memory"), announced / 20);
