@@ -10,11 +10,11 @@ from pathlib import Path
 
 from network import end_when_told
 
-from . import catalog, programs, publishing, results, session
+from . import catalog, eviction, large, programs, publishing, results, session
 from .plan import QUICK, SUMMARY, Plan, select
 
-PEER_HELP = ("a server with redis-server's command line, such as another build's bin/vedette-server, or valkey9 or redis8; repeatable."
-             " Default: the PEER variable, or else Valkey 9.1 and Redis 8.8, which are installed from conda-forge")
+PEER_HELP = "a server with redis-server's command line, such as another build's bin/vedette-server, or valkey9 or redis8; repeatable."
+DEFAULT_PEERS_HELP = "the PEER variable, or else Valkey 9.1 and Redis 8.8, which are installed from conda-forge"
 
 
 def usage() -> str:
@@ -43,6 +43,42 @@ def positive(text: str) -> float:
     if not 0 < float(text) < math.inf:
         raise argparse.ArgumentTypeError("must be a positive number")
     return float(text)
+
+
+def count(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError("must be at least 1")
+    return int(text)
+
+
+def suite_parser(name: str, description: str, default_peers: str = DEFAULT_PEERS_HELP) -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(prog=f"bench/run {name}", description=description)
+    peers = parser.add_mutually_exclusive_group()
+    peers.add_argument("--peer", action="append", default=[], metavar="PROGRAM", help=f"{PEER_HELP} Default: {default_peers}")
+    peers.add_argument("--no-peer", action="store_true", help="measure Vedette alone, for profiling")
+    parser.add_argument("--no-warm-up", action="store_true", help="skip Vedette's JIT warm-up, for a smoke test")
+    parser.add_argument("--output", type=Path, metavar="FILE", help="the JSON results; default: a file in target/bench")
+    return parser
+
+
+def add_round_options(parser: argparse.ArgumentParser, plan: Plan) -> None:
+    parser.add_argument("--rounds", type=count, help=f"default: {plan.rounds}")
+    parser.add_argument("--seconds", type=positive, default=plan.round_seconds, help="the length of a round; default: %(default)s")
+
+
+def selected(parser: argparse.ArgumentParser, cases: Sequence[str], lists: Sequence[str]) -> list[str]:
+    """Returns the cases that match comma-separated terms."""
+    try:
+        return select(cases, [term for terms in lists for term in terms.split(",")])
+    except ValueError as problem:
+        parser.error(str(problem))
+
+
+def measure(cases: Sequence[str], plan: Plan, options: argparse.Namespace) -> None:
+    output = options.output or programs.HOME / f"target/bench/{plan.name}-{datetime.datetime.now():%Y%m%d-%H%M%S}.json"
+    end_when_told()
+    chosen = [] if options.no_peer else programs.peers(options.peer)
+    session.run(cases, replace(plan, warm_up=not options.no_warm_up), [programs.ours(), *chosen], output)
 
 
 def run_suite(plan: Plan, arguments: Sequence[str]) -> None:
@@ -89,6 +125,27 @@ def run_suite(plan: Plan, arguments: Sequence[str]) -> None:
         publishing.publish([measured])
 
 
+def run_large(arguments: Sequence[str]) -> None:
+    parser = suite_parser("large", large.method(SUMMARY))
+    shapes = ", ".join(case.partition("/")[2] for case in large.CASES)
+    parser.add_argument("--only", action="append", default=[], metavar="SHAPES", help=f"separated by commas; default: {shapes}")
+    parser.add_argument("--gb", type=positive, default=SUMMARY.dataset_gib, help="GiB of data; default: %(default)s")
+    add_round_options(parser, SUMMARY)
+    options = parser.parse_args(arguments)
+    plan = replace(SUMMARY, name="large", dataset_gib=options.gb, rounds=options.rounds or 3, round_seconds=options.seconds)
+    measure(selected(parser, list(large.CASES), options.only or ["large"]), plan, options)
+
+
+def run_eviction(arguments: Sequence[str]) -> None:
+    parser = suite_parser("eviction", eviction.method(SUMMARY), default_peers="none")
+    parser.add_argument("--gb", type=positive, default=SUMMARY.cache_gib, help="maxmemory in GiB; default: %(default)s")
+    parser.add_argument("--minutes", type=positive, default=SUMMARY.eviction_minutes, help="for each server; default: %(default)s")
+    options = parser.parse_args(arguments)
+    options.no_peer = not options.peer
+    plan = replace(SUMMARY, name="eviction", cache_gib=options.gb, eviction_minutes=options.minutes, eviction_on_peers=True)
+    measure(eviction.CASES, plan, options)
+
+
 def write_page(arguments: Sequence[str]) -> None:
     parser = argparse.ArgumentParser(prog="bench/run page", description="Writes the results page and the README's headline figures.")
     parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="JSON results; a later file replaces an earlier one's section")
@@ -116,6 +173,10 @@ def main() -> None:
             print(usage())
         elif name in (QUICK.name, SUMMARY.name):
             run_suite(QUICK if name == QUICK.name else SUMMARY, arguments)
+        elif name == "large":
+            run_large(arguments)
+        elif name == "eviction":
+            run_eviction(arguments)
         elif name == "page":
             write_page(arguments)
         elif name in catalog.BENCHMARKS:

@@ -16,6 +16,16 @@ class Plan:
     latency_seconds: float
     scale: float = 1
     warm_up: bool = True
+    round_seconds: float = 5
+    dataset_gib: float = 3
+    cache_gib: float = 1  # maxmemory in the eviction section
+    eviction_minutes: float = 20
+    eviction_on_peers: bool = False
+
+    @property
+    def seconds(self) -> float:
+        """The length of one round."""
+        return max(0.1, self.round_seconds * self.scale)
 
     def scaled(self, count: float, least: int = 1000) -> int:
         return max(least, int(count * self.scale))

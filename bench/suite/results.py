@@ -11,6 +11,8 @@ from .programs import OURS
 RATE = "requests/s"
 OPERATIONS = "operations/s"
 CPU = "CPU µs per request"
+P99 = "p99, ms"
+RESIDENT = "resident MiB"
 
 
 @dataclass

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import report
 
-from . import checkout, clusters, commands, failovers, footprint, lua, quorums, tails, workloads
+from . import checkout, clusters, commands, eviction, failovers, footprint, large, lua, quorums, tails, workloads
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -33,6 +33,8 @@ SECTIONS = {
     "failover": Section(failovers.method, failovers.measure, list(failovers.CASES)),
     "quorum": Section(quorums.method, quorums.measure, list(quorums.CASES)),
     "cluster": Section(clusters.method, clusters.measure, clusters.CASES),
+    "large": Section(large.method, large.measure, list(large.CASES)),
+    "eviction": Section(eviction.method, eviction.measure, eviction.CASES),
 }
 ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
 # These fit into ten minutes on two cores.
@@ -75,6 +77,7 @@ def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], output: P
             results.methods[name] = f"{section.method(plan)} The hypervisor withheld {100 * stolen / max(1, total):.0f} % of the CPU time."
             results.clean = results.clean and checkout.is_clean() and checkout.commit() == results.commit
             results.save(output)
-            print(f"\n{section_table(results, name)}\n\n{results.methods[name]} Took {results.seconds[name]} s.", flush=True)
+            table = eviction.phase_table(results) if name == "eviction" else section_table(results, name)
+            print(f"\n{table}\n\n{results.methods[name]} Took {results.seconds[name]} s.", flush=True)
     print(f"\nResults: {output}")
     return results
