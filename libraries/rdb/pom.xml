@@ -14,7 +14,7 @@
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
-    <dependency><groupId>com.ning</groupId><artifactId>compress-lzf</artifactId></dependency>
+    <dependency><groupId>com.ning</groupId><artifactId>compress-lzf</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

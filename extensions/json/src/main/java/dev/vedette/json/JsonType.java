@@ -7,6 +7,7 @@ import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** JSON documents, with the type name and RDB form of Redis's JSON module. */
@@ -38,7 +39,7 @@ final class JsonType implements ModuleType<JsonValue> {
     }
 
     @Override
-    public @Nullable Value readFields(ModuleReader in) throws IOException {
+    public @Nullable Value readFields(ModuleReader in, Consumer<Value> attach) throws IOException {
         return JsonValue.read(in);
     }
 }

@@ -1,6 +1,10 @@
 package dev.vedette.keyspace;
 
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A value of an unsupported type, such as an array or a module type. It is kept as its RDB payload so that loading, saving and
@@ -8,15 +12,50 @@ import java.util.Set;
  */
 public final class OpaqueValue extends Value {
 
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final int OBJECT_BYTES = 128;
+
     private final String typeName;
     private final int rdbType;
-    private final byte[] payload;
+    private final List<Blob> pages = new ArrayList<>(1);
+    private long length;
 
-    /** Wraps {@code payload}, the bytes that follow the key in an RDB file. */
-    public OpaqueValue(String typeName, int rdbType, byte[] payload) {
+    /** Creates a value with an empty payload. */
+    public OpaqueValue(String typeName, int rdbType) {
         this.typeName = typeName.intern();
         this.rdbType = rdbType;
-        this.payload = payload;
+    }
+
+    /** Extends the payload, the bytes that follow the key in an RDB file. Only for a value that is being loaded. */
+    public void append(byte[] array, int offset, int count) {
+        for (int done = 0; done < count; ) {
+            int at = (int) (length % PAGE_BYTES);
+            int step = Math.min(count - done, PAGE_BYTES - at);
+            if (at == 0) {
+                pages.add(memory().allocate(pages.isEmpty() ? step : PAGE_BYTES));
+            } else if (pages.getLast().length() < at + step) {
+                resizeLastPage(Math.min(2 * (at + step), PAGE_BYTES));
+            }
+            pages.getLast().write(at, array, offset + done, step);
+            length += step;
+            done += step;
+        }
+    }
+
+    @Override
+    public void compact() {
+        int last = pages.size() - 1;
+        if (last >= 0 && pages.getLast().length() > usedBytes(last)) {
+            resizeLastPage(usedBytes(last));
+        }
+    }
+
+    private void resizeLastPage(int bytes) {
+        pages.set(pages.size() - 1, pages.getLast().resized(bytes));
+    }
+
+    private int usedBytes(int page) {
+        return (int) Math.min(PAGE_BYTES, length - (long) page * PAGE_BYTES);
     }
 
     /** Returns the name that TYPE reports on the server that created the value. */
@@ -39,8 +78,19 @@ public final class OpaqueValue extends Value {
         return rdbType;
     }
 
-    /** Returns the RDB payload, which must not be modified. */
+    /** Returns the RDB payload in pieces; see {@link Blob#view}. */
+    public List<MemorySegment> views() {
+        return IntStream.range(0, pages.size())
+                .mapToObj(page -> pages.get(page).view(0, usedBytes(page)))
+                .toList();
+    }
+
+    /** Returns a copy of the RDB payload. */
     public byte[] payload() {
+        byte[] payload = new byte[Math.toIntExact(length)];
+        for (int page = 0; page < pages.size(); page++) {
+            pages.get(page).read(0, payload, page * PAGE_BYTES, usedBytes(page));
+        }
         return payload;
     }
 
@@ -61,16 +111,31 @@ public final class OpaqueValue extends Value {
 
     @Override
     public long memoryBytes() {
-        return 32L + payload.length;
+        return OBJECT_BYTES + blobBytes();
     }
 
     @Override
     public OpaqueValue copy() {
-        return this;
+        OpaqueValue copy = new OpaqueValue(typeName, rdbType);
+        copy.allocateLike(this);
+        pages.forEach(page -> copy.pages.add(copy.memory().copyOf(page, page.length())));
+        copy.length = length;
+        return copy;
+    }
+
+    @Override
+    public OpaqueValue successor() {
+        OpaqueValue next = new OpaqueValue(typeName, rdbType);
+        next.inheritMemory(this);
+        next.pages.addAll(pages);
+        next.length = length;
+        return next;
     }
 
     @Override
     public void digest(ValueDigest digest) {
-        digest.ordered(payload);
+        for (int page = 0; page < pages.size(); page++) {
+            digest.ordered(pages.get(page), 0, usedBytes(page));
+        }
     }
 }

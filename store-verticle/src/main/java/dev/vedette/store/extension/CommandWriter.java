@@ -1,6 +1,8 @@
 package dev.vedette.store.extension;
 
+import dev.vedette.wire.rdb.RdbPieces;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 
 /** Receives the commands that recreate a value. Arrays are not retained. */
 public interface CommandWriter {
@@ -17,6 +19,20 @@ public interface CommandWriter {
     /** Writes the first argument of the next element. */
     void element(byte[] array, int offset, int length) throws IOException;
 
+    /** Like {@link #element(byte[], int, int)}, for an argument of {@code length} bytes. */
+    void element(long length, RdbPieces pieces) throws IOException;
+
+    default void element(MemorySegment element) throws IOException {
+        element(element.byteSize(), sink -> sink.write(element));
+    }
+
     /** Writes a further argument of the current element. */
     void argument(byte[] array, int offset, int length) throws IOException;
+
+    /** Like {@link #argument(byte[], int, int)}, for an argument of {@code length} bytes. */
+    void argument(long length, RdbPieces pieces) throws IOException;
+
+    default void argument(MemorySegment argument) throws IOException {
+        argument(argument.byteSize(), sink -> sink.write(argument));
+    }
 }

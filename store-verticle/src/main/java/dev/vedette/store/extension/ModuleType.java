@@ -6,6 +6,7 @@ import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +34,15 @@ public interface ModuleType<V extends Value> {
     /**
      * Reads all fields of a value. The input is untrusted: RESTORE passes a client's payload. Runs on any thread.
      *
+     * <p>To load a large value without a second copy, call {@link ModuleReader#commit}, attach the empty value, and fill it
+     * from {@link ModuleReader#openString}.
+     *
+     * @param attach makes a new value allocate its blobs off-heap; the caller frees the value if the load fails
      * @return null if the version or the content is unsupported; the value is then kept as an {@link OpaqueValue}
      * @throws IOException from {@link ModuleReader#corrupt} if the fields are invalid
      */
     @Nullable
-    Value readFields(ModuleReader in) throws IOException;
+    Value readFields(ModuleReader in, Consumer<Value> attach) throws IOException;
 
     /**
      * Writes commands that recreate the value, for slot migration and for an AOF without an RDB preamble.

@@ -1,6 +1,5 @@
 package dev.vedette.store.type;
 
-import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.extension.CommandWriter;
@@ -12,6 +11,7 @@ import dev.vedette.wire.rdb.RdbFormat;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Adapts the type of an extension to the store's commands and to the RDB format. */
 record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V> {
@@ -38,12 +38,14 @@ record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V>
         return type.rewrite(key, value, out);
     }
 
-    /** Parses the payload of a value with this type's name. */
-    Value read(byte[] payload) throws IOException {
-        ModuleReader in = new ModuleReader(payload);
-        Value value = type.readFields(in);
+    /** Reads a value with this type's name; see {@link ModuleType#readFields}. */
+    Value read(ModuleReader in, Consumer<Value> attach) throws IOException {
+        OpaqueLoader stored = new OpaqueLoader(name(), RdbFormat.TYPE_MODULE_2, attach);
+        in.captureTo(stored);
+        Value value = type.readFields(in, attach);
         if (value == null) {
-            return new OpaqueValue(name(), RdbFormat.TYPE_MODULE_2, payload);
+            in.skipRest();
+            return stored.finish();
         }
         in.end();
         return value;

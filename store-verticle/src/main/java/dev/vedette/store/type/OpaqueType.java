@@ -4,6 +4,7 @@ import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.type.spi.DataType;
+import dev.vedette.wire.rdb.RdbPieces;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.List;
@@ -23,6 +24,6 @@ final class OpaqueType implements DataType<OpaqueValue> {
 
     @Override
     public void write(OpaqueValue value, RdbWriter out) throws IOException {
-        out.opaque(value.rdbType(), value.payload(), 0, value.payload().length);
+        out.opaque(value.rdbType(), RdbPieces.of(value.views()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.vedette.store.type;
 
 import dev.vedette.keyspace.Entries;
-import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.StringValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.extension.ModuleType;
@@ -11,9 +11,12 @@ import dev.vedette.store.type.set.SetLoader;
 import dev.vedette.store.type.sortedset.SortedSetLoader;
 import dev.vedette.store.type.spi.ValueLoader;
 import dev.vedette.store.type.stream.StreamLoader;
+import dev.vedette.store.type.string.StringLoader;
+import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.RdbIdempotence;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbStream;
+import dev.vedette.wire.rdb.RdbString;
 import dev.vedette.wire.rdb.RdbVisitor;
 import java.io.IOException;
 
@@ -36,6 +39,7 @@ public abstract class ValueBuilder implements RdbVisitor {
     private byte[] key = new byte[0];
     private RdbMeta meta = RdbMeta.NONE;
     private ValueLoader loader = streams;
+    private boolean attached;
     private String typeName = "module";
 
     protected ValueBuilder(ServerConfig config) {
@@ -48,21 +52,57 @@ public abstract class ValueBuilder implements RdbVisitor {
     /** Receives each finished value other than a string. */
     protected abstract void built(byte[] name, RdbMeta about, Value value) throws IOException;
 
+    /**
+     * Makes an unfinished value allocate off-heap ({@code Keyspace.attach}). The keyspace must belong to the reading thread. It
+     * frees a value that is never stored. By default, values stay on the heap.
+     */
+    protected void attach(Value value) {}
+
+    private void attachIfLarge(long incomingBytes) {
+        Value value = attached ? null : loader.current();
+        if (value != null && value.blobBytes() + incomingBytes > Entries.PACKED_VALUE_BYTES_MAX) {
+            attached = true;
+            attach(value);
+        }
+    }
+
+    /** Reads the argument of {@link #largeString} into an attached value. */
+    protected final StringValue readString(RdbString text) throws IOException {
+        return StringLoader.read(text, this::attach);
+    }
+
     @Override
     public void module(byte[] name, String type) {
         typeName = type;
     }
 
     @Override
-    public void opaque(byte[] name, RdbMeta about, int rdbType, byte[] payload) throws IOException {
+    public void moduleValue(byte[] name, RdbMeta about, ModuleReader fields) throws IOException {
         ExtensionType<?> type = DataTypes.moduleType(typeName);
-        built(name, about, type == null ? new OpaqueValue(typeName, rdbType, payload) : type.read(payload));
+        if (type == null) {
+            RdbVisitor.super.moduleValue(name, about, fields);
+        } else {
+            built(name, about, type.read(fields, this::attach));
+        }
+    }
+
+    @Override
+    public final void opaqueValue(byte[] name, RdbMeta about, int rdbType, Payload payload) throws IOException {
+        OpaqueLoader stored = new OpaqueLoader(typeName, rdbType, this::attach);
+        payload.copyTo(stored);
+        built(name, about, stored.finish());
+    }
+
+    @Override
+    public final void opaque(byte[] name, RdbMeta about, int rdbType, byte[] payload) throws IOException {
+        opaqueValue(name, about, rdbType, sink -> sink.write(payload, 0, payload.length));
     }
 
     private void begin(ValueLoader next, byte[] name, RdbMeta about, int hint) {
         key = name;
         meta = about;
         loader = next;
+        attached = false;
         next.begin(hint);
     }
 
@@ -82,7 +122,13 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void element(byte[] element) throws IOException {
-        lists.element(element);
+        element(element, element.length);
+    }
+
+    @Override
+    public void element(byte[] element, int length) throws IOException {
+        attachIfLarge(length);
+        lists.element(element, length);
     }
 
     @Override
@@ -92,7 +138,13 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void member(byte[] member) throws IOException {
-        sets.member(member);
+        setMember(member, member.length);
+    }
+
+    @Override
+    public void setMember(byte[] member, int length) throws IOException {
+        attachIfLarge(length);
+        sets.member(member, length);
     }
 
     @Override
@@ -102,12 +154,19 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void field(byte[] field, byte[] text) throws IOException {
-        hashes.field(field, text);
+        field(field, text, -1);
     }
 
     @Override
     public void field(byte[] field, byte[] text, long expireAtMillis) throws IOException {
-        hashes.field(field, text, expireAtMillis);
+        field(field, field.length, text, text.length, expireAtMillis);
+    }
+
+    @Override
+    public void field(byte[] field, int fieldLength, byte[] text, int textLength, long expireAtMillis)
+            throws IOException {
+        attachIfLarge((long) fieldLength + textLength);
+        hashes.field(field, fieldLength, text, textLength, expireAtMillis);
     }
 
     @Override
@@ -117,7 +176,13 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void member(byte[] member, double score) throws IOException {
-        sortedSets.member(member, score);
+        member(member, member.length, score);
+    }
+
+    @Override
+    public void member(byte[] member, int length, double score) throws IOException {
+        attachIfLarge(length);
+        sortedSets.member(member, length, score);
     }
 
     @Override
@@ -127,6 +192,7 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void streamBlock(long millis, long sequence, byte[] listpack) throws IOException {
+        attachIfLarge(listpack.length);
         streams.streamBlock(millis, sequence, listpack);
     }
 
@@ -142,6 +208,7 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void streamPending(long millis, long sequence, long deliveredAtMillis, long deliveries) throws IOException {
+        attachIfLarge(0);
         streams.streamPending(millis, sequence, deliveredAtMillis, deliveries);
     }
 

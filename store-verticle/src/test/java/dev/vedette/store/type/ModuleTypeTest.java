@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +48,7 @@ class ModuleTypeTest {
         }
 
         @Override
-        public @Nullable Value readFields(ModuleReader in) throws IOException {
+        public @Nullable Value readFields(ModuleReader in, Consumer<Value> attach) throws IOException {
             if (in.version() != version) {
                 return null;
             }
@@ -60,6 +61,10 @@ class ModuleTypeTest {
 
     private static final SampleType TYPE = new SampleType("MBbloom--", 4);
     private static final ExtensionType<StringValue> ADAPTER = new ExtensionType<>(TYPE);
+
+    private static Value read(byte[] payload) throws IOException {
+        return ADAPTER.read(new ModuleReader(payload), value -> {});
+    }
 
     private static StringValue string(byte[] bytes) {
         return new StringValue(bytes);
@@ -84,7 +89,7 @@ class ModuleTypeTest {
     @Test
     void readsWhatItWrote() throws IOException {
         for (String text : List.of("", "12345", "compressible ".repeat(100))) {
-            StringValue read = assertInstanceOf(StringValue.class, ADAPTER.read(written(TYPE, text)));
+            StringValue read = assertInstanceOf(StringValue.class, read(written(TYPE, text)));
             assertEquals(text, new String(read.array(), 0, read.length(), US_ASCII));
         }
     }
@@ -92,7 +97,7 @@ class ModuleTypeTest {
     @Test
     void anUnknownVersionStaysOpaque() throws IOException {
         byte[] payload = written(new SampleType(TYPE.name(), 5), "hi");
-        OpaqueValue value = assertInstanceOf(OpaqueValue.class, ADAPTER.read(payload));
+        OpaqueValue value = assertInstanceOf(OpaqueValue.class, read(payload));
         assertEquals(TYPE.name(), value.typeName());
         assertArrayEquals(payload, value.payload());
     }
@@ -102,12 +107,12 @@ class ModuleTypeTest {
         byte[] payload = written(TYPE, "hi");
         for (int length = 0; length < payload.length; length++) {
             byte[] truncated = Arrays.copyOf(payload, length);
-            assertThrows(RdbFormatException.class, () -> ADAPTER.read(truncated));
+            assertThrows(RdbFormatException.class, () -> read(truncated));
         }
         byte[] longer = Arrays.copyOf(payload, payload.length + 2);
         longer[payload.length - 1] = 2;
-        String message = String.valueOf(assertThrows(RdbFormatException.class, () -> ADAPTER.read(longer))
-                .getMessage());
+        String message = String.valueOf(
+                assertThrows(RdbFormatException.class, () -> read(longer)).getMessage());
         assertTrue(message.contains("MBbloom--: expected the end of the value"), message);
     }
 
@@ -121,7 +126,7 @@ class ModuleTypeTest {
             byte[] damaged = payload.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             try {
-                ADAPTER.read(damaged);
+                read(damaged);
             } catch (RdbFormatException expected) {
                 refused++;
             } catch (RuntimeException bug) {
@@ -142,7 +147,7 @@ class ModuleTypeTest {
     @Test
     void anOpaqueValueWithARegisteredNameIsWrittenUnchanged() {
         for (DataType<?> type : DataTypes.ALL) {
-            Value opaque = new OpaqueValue(type.name(), RdbFormat.TYPE_MODULE_2, new byte[0]);
+            Value opaque = new OpaqueValue(type.name(), RdbFormat.TYPE_MODULE_2);
             assertSame(OpaqueType.class, DataTypes.of(opaque).getClass());
         }
     }

@@ -34,7 +34,7 @@ class BundledExtensionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ReJSON-RL", "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE"})
     void anOpaqueValueWithAnExtensionsTypeNameIsWrittenUnchanged(String name) {
-        OpaqueValue opaque = new OpaqueValue(name, RdbFormat.TYPE_MODULE_2, new byte[0]);
+        OpaqueValue opaque = new OpaqueValue(name, RdbFormat.TYPE_MODULE_2);
         assertEquals("OpaqueType", DataTypes.of(opaque).getClass().getSimpleName());
     }
 

@@ -7,6 +7,7 @@ import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The base class of the probabilistic types. Each one reads and writes one encoding version. */
@@ -51,7 +52,7 @@ public abstract class SketchType implements ModuleType<SketchValue> {
     }
 
     @Override
-    public final @Nullable Value readFields(ModuleReader in) throws IOException {
+    public final @Nullable Value readFields(ModuleReader in, Consumer<Value> attach) throws IOException {
         return in.version() == version ? reader.read(in) : null;
     }
 }

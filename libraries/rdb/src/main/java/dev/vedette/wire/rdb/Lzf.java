@@ -1,94 +1,172 @@
 package dev.vedette.wire.rdb;
 
-import com.ning.compress.BufferRecycler;
-import com.ning.compress.lzf.LZFChunk;
-import com.ning.compress.lzf.impl.VanillaChunkEncoder;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * LZF compression of long strings, by compress-lzf. RDB stores a bare LZF stream of any length, without the library's
- * 64 KiB frames, and the library offers that encoding only to subclasses. The "vanilla" encoder does not need {@code
- * sun.misc.Unsafe}.
+ * The LZF format of compressed RDB strings. Concatenated streams are one valid stream.
  *
- * <p>An instance reuses its 64 KiB hash table between calls, so it is not thread-safe.
+ * <pre>
+ *   000LLLLL                     L+1 literal bytes follow                  (L 0..31)
+ *   LLLooooo oooooooo            copy L+2 bytes from o+1 bytes back        (L 1..6)
+ *   111ooooo LLLLLLLL oooooooo   copy L+9 bytes from o+1 bytes back        (L 0..255)
+ * </pre>
+ *
+ * <p>The encoder searches as LZ4 does: its stride grows while it finds no match, so incompressible input is only sampled.
+ * The output depends on the input alone. An instance reuses its hash table, so it is not thread-safe.
  */
-final class Lzf extends VanillaChunkEncoder {
-
+final class Lzf {
     /** The maximum expansion ratio: a 3-byte back-reference produces at most 264 bytes. */
     static final int EXPANSION_MAX = 88;
 
-    Lzf() {
-        // With the thread's recycled hash table, two DUMPs of one value could differ.
-        super(LZFChunk.MAX_CHUNK_LEN, new BufferRecycler(), true);
+    static final int DISTANCE_MAX = 8192;
+
+    private static final int LITERALS_MAX = 32;
+    private static final int LONG_MATCH = 9;
+    private static final int MATCH_MIN = 3;
+    private static final int MATCH_MAX = 264;
+    private static final int HASH_BITS = 12;
+    private static final int MISSES_PER_STRIDE = 32;
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /** The last position of each hash. Positions count across calls, which saves clearing the table. */
+    private final int[] positions = new int[1 << HASH_BITS];
+
+    private int nextPosition = 1;
+
+    /** Returns the space that {@link #compress} needs for an input of this length. */
+    static int compressedBytesMax(int length) {
+        return length + 1 + length / LITERALS_MAX;
     }
 
-    /** Returns the size of the output array that {@link #compress} needs for an input of this length. */
-    static long compressedBytesMax(int length) {
-        return length + 2L + length / LZFChunk.MAX_LITERAL;
+    /** Compresses a range of {@code in} to {@code out}, and returns the offset after the result. */
+    int compress(byte[] in, int offset, int length, byte[] out, int outOffset) {
+        if (length > Integer.MAX_VALUE - nextPosition) {
+            Arrays.fill(positions, 0);
+            nextPosition = 1;
+        }
+        int origin = nextPosition - offset;
+        nextPosition += length;
+        int end = offset + length;
+        int written = outOffset;
+        int literalsFrom = offset;
+        int misses = 0;
+        for (int at = offset; end - at >= Integer.BYTES; ) {
+            int word = (int) INTS.get(in, at);
+            int hash = (word * 0x9e3779b1) >>> (Integer.SIZE - HASH_BITS);
+            int candidate = positions[hash] - origin;
+            positions[hash] = origin + at;
+            if (candidate < offset || at - candidate > DISTANCE_MAX || (int) INTS.get(in, candidate) != word) {
+                at += 1 + misses++ / MISSES_PER_STRIDE;
+                continue;
+            }
+            while (at > literalsFrom && candidate > offset && in[at - 1] == in[candidate - 1]) {
+                at--;
+                candidate--;
+            }
+            int mismatch = Arrays.mismatch(in, candidate, end, in, at, end);
+            written = literals(in, literalsFrom, at, out, written);
+            written = match(at - candidate, mismatch, out, written);
+            at += mismatch;
+            literalsFrom = at;
+            misses = 0;
+        }
+        return literals(in, literalsFrom, end, out, written);
     }
 
-    /** Compresses a range of {@code in} to the start of {@code out}, and returns the length of the result. */
-    int compress(byte[] in, int offset, int length, byte[] out) {
-        // The encoder always reads two bytes.
-        return length < 2
-                ? tryCompress(Arrays.copyOfRange(in, offset, offset + 2), 0, length, out, 0)
-                : tryCompress(in, offset, offset + length, out, 0);
+    private static int literals(byte[] in, int from, int to, byte[] out, int written) {
+        for (int at = from; at < to; at += LITERALS_MAX) {
+            int run = Math.min(LITERALS_MAX, to - at);
+            out[written] = (byte) (run - 1);
+            System.arraycopy(in, at, out, written + 1, run);
+            written += run + 1;
+        }
+        return written;
+    }
+
+    /** Writes a match of any length as one or more back-references. */
+    private static int match(int period, int length, byte[] out, int written) {
+        int distance = period;
+        for (int left = length; left > 0; ) {
+            int step = left <= MATCH_MAX ? left : Math.min(MATCH_MAX, left - MATCH_MIN);
+            out[written++] = (byte) (((Math.min(step, LONG_MATCH) - 2) << 5) | ((distance - 1) >> 8));
+            if (step >= LONG_MATCH) {
+                out[written++] = (byte) (step - LONG_MATCH);
+            }
+            out[written++] = (byte) (distance - 1);
+            left -= step;
+            // Any multiple of the period refers to the same bytes, and decoders copy faster without an overlap.
+            if (left > 0 && distance < MATCH_MAX) {
+                distance += step / period * period;
+            }
+        }
+        return written;
+    }
+
+    /** Decompresses a range of {@code in}. Returns false unless it is valid and produces exactly {@code outLength} bytes. */
+    static boolean decompress(byte[] in, int inFrom, int inTo, byte[] out, int outLength) {
+        long progress = decompress(in, inFrom, inTo, out, 0, outLength);
+        return inputOffset(progress) == inTo && outputOffset(progress) == outLength;
     }
 
     /**
-     * Decompresses a range of {@code in}. Returns false unless it is valid and produces exactly {@code outLength} bytes.
+     * Decompresses up to the first instruction that is incomplete, is invalid or does not fit. {@code out} holds the earlier
+     * output before {@code outFrom}.
      *
-     * <pre>
-     *   000LLLLL                     L+1 literal bytes follow                  (L 0..31)
-     *   LLLooooo oooooooo            copy L+2 bytes from o+1 bytes back        (L 1..6)
-     *   111ooooo LLLLLLLL oooooooo   copy L+9 bytes from o+1 bytes back        (L 0..255)
-     * </pre>
-     *
-     * <p>The safe decoder of compress-lzf 1.2.1 would slow down start-up and full syncs. On JSON text of 100 bytes, 4 KiB and
-     * 1 MiB, it decoded 28, 40 and 34 % fewer bytes per CPU second (best of 7 rounds of 2 MiB, after a warm-up). {@code DEBUG
-     * RELOAD NOSAVE} of 10,000 such values of 4 KiB took 163 ms instead of 128 ms (medians of 7 alternating rounds). Both were
-     * measured with JDK 25 on two busy cores.
+     * @return the progress, for {@link #inputOffset} and {@link #outputOffset}
      */
-    static boolean decompress(byte[] in, int inFrom, int inTo, byte[] out, int outLength) {
+    static long decompress(byte[] in, int inFrom, int inTo, byte[] out, int outFrom, int outTo) {
         int at = inFrom;
-        int written = 0;
-        while (at < inTo) {
-            int control = in[at++] & 0xff;
-            if (control < LZFChunk.MAX_LITERAL) {
+        int written = outFrom;
+        while (inTo - at >= 2) {
+            int control = in[at] & 0xff;
+            if (control < LITERALS_MAX) {
                 int run = control + 1;
-                if (run > inTo - at || run > outLength - written) {
-                    return false;
+                if (run >= inTo - at || run > outTo - written) {
+                    break;
                 }
-                System.arraycopy(in, at, out, written, run);
-                at += run;
+                System.arraycopy(in, at + 1, out, written, run);
+                at += run + 1;
                 written += run;
                 continue;
             }
             int length = (control >> 5) + 2;
-            if (length == 9) {
-                if (at == inTo) {
-                    return false;
-                }
-                length += in[at++] & 0xff;
+            int last = at + 1;
+            if (length == LONG_MATCH) {
+                length += in[last++] & 0xff;
             }
-            if (at == inTo) {
-                return false;
+            int from = last == inTo ? -1 : written - 1 - (((control & 0x1f) << 8) | (in[last] & 0xff));
+            if (from < 0 || length > outTo - written) {
+                break;
             }
-            int distance = (((control & 0x1f) << 8) | (in[at++] & 0xff)) + 1;
-            int from = written - distance;
-            if (from < 0 || length > outLength - written) {
-                return false;
-            }
-            if (distance >= length) {
-                System.arraycopy(out, from, out, written, length);
-                written += length;
-            } else {
-                // An overlapping reference encodes a repeating pattern, so copy byte by byte.
-                for (int i = 0; i < length; i++) {
-                    out[written++] = out[from++];
-                }
-            }
+            repeat(out, from, written, length);
+            written += length;
+            at = last + 1;
         }
-        return written == outLength;
+        return ((long) at << Integer.SIZE) | written;
+    }
+
+    static int inputOffset(long progress) {
+        return (int) (progress >>> Integer.SIZE);
+    }
+
+    static int outputOffset(long progress) {
+        return (int) progress;
+    }
+
+    /** Copies a match. An overlapping one repeats a pattern, so each step doubles the part that can be copied. */
+    private static void repeat(byte[] out, int from, int to, int length) {
+        int end = to + length;
+        if (to - from == 1) {
+            Arrays.fill(out, to, end, out[from]);
+            return;
+        }
+        for (int at = to; at < end; ) {
+            int step = Math.min(at - from, end - at);
+            System.arraycopy(out, from, out, at, step);
+            at += step;
+        }
     }
 }

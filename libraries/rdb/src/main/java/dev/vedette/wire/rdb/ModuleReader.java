@@ -4,23 +4,50 @@ import java.io.IOException;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Reads the fields of a module value ({@link RdbFormat#TYPE_MODULE_2}) from the payload that {@link RdbVisitor#opaque}
- * receives. Each method throws {@link RdbFormatException} if the next field is missing or of another kind.
+ * Reads the fields of a module value ({@link RdbFormat#TYPE_MODULE_2}) straight from its file, socket or payload.
+ * Each method throws {@link RdbFormatException} if the next field is missing or of another kind.
  */
 @ApiStatus.Internal
 public final class ModuleReader {
 
     private final RdbInput in;
     private final long typeId;
+    private boolean committed;
 
+    /** Reads a payload that {@link RdbVisitor#opaque} received. */
     public ModuleReader(byte[] payload) throws IOException {
-        in = new RdbInput((array, offset, length) -> -1, false, payload, payload.length);
+        this(new RdbInput((array, offset, length) -> -1, false, payload, payload.length));
+    }
+
+    ModuleReader(RdbInput in) throws IOException {
+        this.in = in;
+        in.startCapture();
         typeId = in.count64();
     }
 
-    /** Returns the total length of a payload's strings, without decompressing them. */
-    public static long stringBytes(byte[] payload) throws IOException {
-        return OpaqueData.skipModuleParts(new ModuleReader(payload).in);
+    /** Returns the total length of the remaining strings, without consuming them. Only for a {@link DumpPayload}. */
+    public long stringBytes() throws IOException {
+        return OpaqueData.skipModuleParts(in.lookAhead());
+    }
+
+    /** Also passes the stored bytes to the sink while the fields are read. Call before the first field. */
+    public void captureTo(RdbSink sink) throws IOException {
+        in.captureTo(sink);
+    }
+
+    /** Declares the value to be supported, so that no copy of its stored bytes is kept. Call before a large field. */
+    public void commit() {
+        committed = true;
+        in.abandonCapture();
+    }
+
+    /** Skips the remaining fields of an unsupported value, and completes the copy for {@link #captureTo}. */
+    public void skipRest() throws IOException {
+        if (committed) {
+            throw corrupt("unsupported content");
+        }
+        OpaqueData.skipModuleParts(in, opcode());
+        in.endCapture();
     }
 
     /** Returns the nine-character name of the module type. */
@@ -41,7 +68,7 @@ public final class ModuleReader {
 
     /** Reads a signed field. Redis writes it with the opcode of an unsigned one. */
     public long signed() throws IOException {
-        long opcode = in.count64();
+        long opcode = opcode();
         if (opcode != RdbFormat.MODULE_UINT && opcode != RdbFormat.MODULE_SINT) {
             throw corrupt("expected a signed integer, found opcode " + opcode);
         }
@@ -55,12 +82,18 @@ public final class ModuleReader {
 
     /** Reads a string into a new array. */
     public byte[] string() throws IOException {
+        return openString().toArray();
+    }
+
+    /** Starts to read a string of any length. The result is valid until the next field is read. */
+    public RdbString openString() throws IOException {
         expect(RdbFormat.MODULE_STRING, "a string");
-        return in.string();
+        return in.openString();
     }
 
     /** Throws unless all fields have been read. */
     public void end() throws IOException {
+        commit();
         expect(RdbFormat.MODULE_EOF, "the end of the value");
     }
 
@@ -69,8 +102,13 @@ public final class ModuleReader {
         return RdbFormatException.corrupt("invalid value of module type " + typeName() + ": " + reason);
     }
 
+    private long opcode() throws IOException {
+        in.closeString();
+        return in.count64();
+    }
+
     private void expect(int opcode, String description) throws IOException {
-        long found = in.count64();
+        long found = opcode();
         if (found != opcode) {
             throw corrupt("expected " + description + ", found opcode " + found);
         }

@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Writes the fields of one module value ({@link RdbFormat#TYPE_MODULE_2}). {@link ModuleReader} reads them. */
@@ -49,7 +50,22 @@ public final class ModuleWriter {
     /** Writes one string from the first {@code length} bytes of consecutive pages, without concatenating them. */
     public void string(byte[][] pages, int length) throws IOException {
         out.unsigned(RdbFormat.MODULE_STRING);
-        out.bulk(pages, length);
+        out.bulk(length, sink -> {
+            for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
+                sink.write(pages[page], 0, Math.min(left, pages[page].length));
+            }
+        });
+    }
+
+    public void string(MemorySegment string) throws IOException {
+        out.unsigned(RdbFormat.MODULE_STRING);
+        out.bulk(string);
+    }
+
+    /** Writes one string of {@code length} bytes without concatenating its pieces. */
+    public void string(long length, RdbPieces pieces) throws IOException {
+        out.unsigned(RdbFormat.MODULE_STRING);
+        out.bulk(length, pieces);
     }
 
     /** Ends the value. */

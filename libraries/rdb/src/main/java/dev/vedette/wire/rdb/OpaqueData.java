@@ -33,9 +33,8 @@ final class OpaqueData {
 
     private OpaqueData() {}
 
-    /** Skips an array and returns its number of elements. */
-    static long skipArray(RdbInput in) throws IOException {
-        long count = in.count("a number of array elements");
+    /** Skips an array whose number of elements has been read. */
+    static void skipArray(RdbInput in, long count) throws IOException {
         long hasInsertIndex = in.count64();
         if (hasInsertIndex == 1) {
             in.count64();
@@ -51,7 +50,6 @@ final class OpaqueData {
                 default -> throw in.corrupt("unknown array element type " + tag);
             }
         }
-        return count;
     }
 
     /** Skips one class of key metadata. Its header has a 24-bit name, a 5-bit version and 3 flags. */

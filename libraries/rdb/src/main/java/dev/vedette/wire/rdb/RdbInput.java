@@ -2,12 +2,13 @@ package dev.vedette.wire.rdb;
 
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
-import dev.vedette.syntax.Decimals;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Reads RDB primitives (integers, lengths and strings) for {@link RdbReader}, and computes the running checksum. */
 final class RdbInput {
@@ -31,11 +32,12 @@ final class RdbInput {
     // The bytes before this buffer index have been added to the checksum and, while capturing, to the capture.
     private int accounted;
     private long crc;
-    private boolean capturing;
+    private final RdbString current = new RdbString(this);
     // Holds one decompressed string.
     private byte[] unpacked = EMPTY;
-    private byte[] captured = EMPTY;
-    private int capturedBytes;
+    // Receives the consumed bytes while capturing.
+    private @Nullable RdbSink capture;
+    private final ByteArrayOutputStream capturedHeader = new ByteArrayOutputStream();
 
     RdbInput(RdbSource source, boolean verifyChecksum, byte[] buffer, int limit) {
         this.source = source;
@@ -46,6 +48,13 @@ final class RdbInput {
 
     long position() {
         return bufferOffset + at;
+    }
+
+    /** Returns an independent reader of the buffered bytes that follow. */
+    RdbInput lookAhead() {
+        RdbInput ahead = new RdbInput((array, offset, length) -> -1, false, buffer, limit);
+        ahead.at = at;
+        return ahead;
     }
 
     byte[] leftover() {
@@ -182,59 +191,46 @@ final class RdbInput {
     }
 
     byte[] string() throws IOException {
+        return openString().toArray();
+    }
+
+    /** Reads a string's header. Read the result to its end, or call {@link #closeString}, before any other method. */
+    RdbString openString() throws IOException {
         int first = unsignedByte();
         return switch (first & LENGTH_ENCODED) {
-            case 0 -> exactly(first);
-            case LENGTH_14_BIT -> exactly(fourteenBits(first));
-            case LENGTH_32_BIT -> exactly(stringLength(longLength(first)));
+            case 0 -> current.openPlain(first);
+            case LENGTH_14_BIT -> current.openPlain(fourteenBits(first));
+            case LENGTH_32_BIT -> current.openPlain(stringLength(longLength(first)));
             default ->
                 switch (first & 0x3f) {
-                    case STRING_INT8 -> Decimals.bytes((byte) unsignedByte());
-                    case STRING_INT16 -> Decimals.bytes((short) (unsignedByte() | (unsignedByte() << 8)));
-                    case STRING_INT32 -> Decimals.bytes(intLittleEndian());
-                    case STRING_LZF -> lzf();
+                    case STRING_INT8 -> current.openInteger((byte) unsignedByte());
+                    case STRING_INT16 -> current.openInteger((short) (unsignedByte() | (unsignedByte() << 8)));
+                    case STRING_INT32 -> current.openInteger(intLittleEndian());
+                    case STRING_LZF -> current.openCompressed(stringLength(count64()), stringLength(count64()));
                     default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
                 };
         };
     }
 
-    private byte[] lzf() throws IOException {
-        int packedLength = stringLength(count64());
-        int length = stringLength(count64());
-        byte[] packed = exactly(packedLength);
-        if (length > (long) packed.length * Lzf.EXPANSION_MAX) {
-            throw corrupt("Invalid LZF compressed string");
-        }
-        byte[] whole = new byte[length];
-        if (!Lzf.decompress(packed, 0, packedLength, whole, length)) {
-            throw corrupt("Invalid LZF compressed string");
-        }
-        return whole;
+    /** Skips the unread part of the last string. */
+    void closeString() throws IOException {
+        current.skipRest();
     }
 
-    /** Skips a string. Returns its length after decompression, or the stored length of an integer. */
+    /** Skips a string and returns its decoded length. */
     int skipString() throws IOException {
-        int first = unsignedByte();
-        if (first == (LENGTH_ENCODED | STRING_LZF)) {
-            int packedLength = stringLength(count64());
-            int length = stringLength(count64());
-            skip(packedLength);
-            return length;
-        }
-        int length = switch (first & LENGTH_ENCODED) {
-            case 0 -> first;
-            case LENGTH_14_BIT -> fourteenBits(first);
-            case LENGTH_32_BIT -> stringLength(longLength(first));
-            default ->
-                switch (first & 0x3f) {
-                    case STRING_INT8 -> 1;
-                    case STRING_INT16 -> 2;
-                    case STRING_INT32 -> 4;
-                    default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
-                };
-        };
-        skip(length);
+        int length = openString().length();
+        closeString();
         return length;
+    }
+
+    /** Decompresses the next bytes if they are all buffered and valid. Otherwise consumes nothing and returns false. */
+    boolean decompressBuffered(int packedLength, byte[] out, int length) {
+        if (packedLength > limit - at || !Lzf.decompress(buffer, at, at + packedLength, out, length)) {
+            return false;
+        }
+        at += packedLength;
+        return true;
     }
 
     // ---- Bytes ---------------------------------------------------------------------------------------------------
@@ -243,7 +239,7 @@ final class RdbInput {
         return RdbFormatException.corruptAt(position(), expectation);
     }
 
-    private void account() throws RdbFormatException {
+    private void account() throws IOException {
         int fresh = at - accounted;
         if (fresh == 0) {
             return;
@@ -251,32 +247,34 @@ final class RdbInput {
         if (verifyChecksum) {
             crc = Crc64.update(crc, buffer, accounted, fresh);
         }
-        if (capturing) {
-            if (fresh > STRING_BYTES_MAX - capturedBytes) {
-                throw corrupt("value is larger than " + STRING_BYTES_MAX + " bytes");
-            }
-            if (fresh > captured.length - capturedBytes) {
-                long doubled = Math.min(2L * captured.length, STRING_BYTES_MAX);
-                captured = Arrays.copyOf(captured, (int) Math.max(doubled, capturedBytes + fresh));
-            }
-            System.arraycopy(buffer, accounted, captured, capturedBytes, fresh);
-            capturedBytes += fresh;
+        if (capture != null) {
+            capture.write(buffer, accounted, fresh);
         }
         accounted = at;
     }
 
-    void startCapture() throws RdbFormatException {
+    /** Starts to record the consumed bytes. They are buffered until {@link #captureTo} names their destination. */
+    void startCapture() throws IOException {
         account();
-        capturing = true;
-        capturedBytes = 0;
+        capturedHeader.reset();
+        capture = capturedHeader::write;
     }
 
-    byte[] endCapture() throws RdbFormatException {
+    void captureTo(RdbSink sink) throws IOException {
+        if (capturedHeader.size() > 0) {
+            sink.write(capturedHeader.toByteArray(), 0, capturedHeader.size());
+        }
+        capture = sink;
+    }
+
+    void endCapture() throws IOException {
         account();
-        capturing = false;
-        byte[] whole = captured.length == capturedBytes ? captured : Arrays.copyOf(captured, capturedBytes);
-        captured = EMPTY;
-        return whole;
+        abandonCapture();
+    }
+
+    /** Stops recording, without delivering the latest bytes. */
+    void abandonCapture() {
+        capture = null;
     }
 
     /** Refills the buffer from the source. The buffer must be fully consumed. */
@@ -306,27 +304,37 @@ final class RdbInput {
         return buffer[at++] & 0xff;
     }
 
+    /** Reads a few bytes. The length must be trusted. */
     byte[] exactly(int length) throws IOException {
-        if (length <= limit - at) {
-            byte[] bytes = Arrays.copyOfRange(buffer, at, at + length);
-            at += length;
-            return bytes;
-        }
-        byte[] bytes = new byte[Math.min(length, RdbReader.ALLOCATE_UNSEEN_BYTES_MAX)];
-        int got = 0;
-        while (got < length) {
-            if (at == limit) {
-                refill();
-            }
-            if (got == bytes.length) {
-                bytes = Arrays.copyOf(bytes, (int) Math.min(length, 2L * bytes.length));
-            }
-            int taken = Math.min(bytes.length - got, limit - at);
-            System.arraycopy(buffer, at, bytes, got, taken);
-            at += taken;
-            got += taken;
-        }
+        byte[] bytes = new byte[length];
+        readFully(bytes, 0, length);
         return bytes;
+    }
+
+    void readFully(byte[] array, int offset, int length) throws IOException {
+        for (int done = 0; done < length; ) {
+            int step = buffered(length - done);
+            System.arraycopy(buffer, at, array, offset + done, step);
+            at += step;
+            done += step;
+        }
+    }
+
+    void copyTo(RdbSink sink, int length) throws IOException {
+        for (int done = 0; done < length; ) {
+            int step = buffered(length - done);
+            sink.write(buffer, at, step);
+            at += step;
+            done += step;
+        }
+    }
+
+    /** Returns the number of buffered bytes, from 1 to {@code max}. Refills an empty buffer. */
+    private int buffered(int max) throws IOException {
+        if (at == limit) {
+            refill();
+        }
+        return Math.min(max, limit - at);
     }
 
     void skip(int length) throws IOException {

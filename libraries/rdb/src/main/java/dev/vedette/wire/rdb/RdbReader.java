@@ -20,7 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 public final class RdbReader {
 
-    /** The maximum initial allocation for a string whose bytes have not arrived. The array doubles as they arrive. */
+    /** The maximum initial allocation for a string whose bytes have not arrived. The array grows as they arrive. */
     public static final int ALLOCATE_UNSEEN_BYTES_MAX = 1 << 20;
 
     /** The maximum collection size hint passed to a visitor. */
@@ -31,6 +31,8 @@ public final class RdbReader {
     private static final int KEY_METADATA_CLASSES_MAX = 64;
 
     private final RdbInput in;
+    private final ElementBuffer names = new ElementBuffer();
+    private final ElementBuffer values = new ElementBuffer();
     private int version;
     private boolean ended;
     // True when reading a DUMP payload, in which an empty collection is an error instead of a skipped key.
@@ -249,7 +251,7 @@ public final class RdbReader {
             }
         }
         switch (type) {
-            case TYPE_STRING -> visitor.string(key, in.string(), meta);
+            case TYPE_STRING -> string(key, meta, visitor);
             case TYPE_LIST -> list(key, meta, visitor);
             case TYPE_SET -> set(key, meta, visitor);
             case TYPE_ZSET, TYPE_ZSET_2 -> zset(type, key, meta, visitor);
@@ -275,10 +277,9 @@ public final class RdbReader {
                 visitor.endValue();
             }
             case TYPE_MODULE_2 -> {
-                in.startCapture();
-                visitor.module(key, OpaqueData.moduleName(in));
-                OpaqueData.skipModuleParts(in);
-                visitor.opaque(key, meta, type, in.endCapture());
+                ModuleReader fields = new ModuleReader(in);
+                visitor.module(key, fields.typeName());
+                visitor.moduleValue(key, meta, fields);
             }
             case TYPE_ARRAY -> array(key, meta, visitor);
             case TYPE_MODULE ->
@@ -290,16 +291,32 @@ public final class RdbReader {
         }
     }
 
+    private void string(byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
+        RdbString string = in.openString();
+        if (string.length() > BUFFER_BYTES) {
+            visitor.largeString(key, string, meta);
+            // Validates the part that the visitor did not read.
+            string.copyTo((array, offset, length) -> {});
+        } else {
+            visitor.string(key, 0, key.length, values.read(string), 0, values.length(), meta);
+        }
+    }
+
     private void array(byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
         in.startCapture();
-        long elements = OpaqueData.skipArray(in);
-        byte[] payload = in.endCapture();
+        long elements = in.count("a number of array elements");
         if (elements == 0) {
+            in.abandonCapture();
+            OpaqueData.skipArray(in, 0);
             empty(key, visitor);
-        } else {
-            visitor.module(key, OpaqueData.ARRAY_TYPE_NAME);
-            visitor.opaque(key, meta, TYPE_ARRAY, payload);
+            return;
         }
+        visitor.module(key, OpaqueData.ARRAY_TYPE_NAME);
+        visitor.opaqueValue(key, meta, TYPE_ARRAY, sink -> {
+            in.captureTo(sink);
+            OpaqueData.skipArray(in, elements);
+            in.endCapture();
+        });
     }
 
     // ---- Collections, element by element -------------------------------------------------------------------------
@@ -312,7 +329,7 @@ public final class RdbReader {
         }
         visitor.beginList(key, meta, hint(count));
         for (long i = 0; i < count; i++) {
-            visitor.element(in.string());
+            visitor.element(values.read(in.openString()), values.length());
         }
         visitor.endValue();
     }
@@ -325,7 +342,7 @@ public final class RdbReader {
         }
         visitor.beginSet(key, meta, hint(count));
         for (long i = 0; i < count; i++) {
-            visitor.member(in.string());
+            visitor.setMember(names.read(in.openString()), names.length());
         }
         visitor.endValue();
     }
@@ -338,7 +355,8 @@ public final class RdbReader {
         }
         visitor.beginHash(key, meta, hint(count));
         for (long i = 0; i < count; i++) {
-            visitor.field(in.string(), in.string());
+            visitor.field(
+                    names.read(in.openString()), names.length(), values.read(in.openString()), values.length(), -1);
         }
         visitor.endValue();
     }
@@ -356,13 +374,10 @@ public final class RdbReader {
         visitor.beginHash(key, meta, hint(count));
         for (long i = 0; i < count; i++) {
             long declared = valkey ? 0 : in.count64();
-            byte[] field = in.string();
-            byte[] value = in.string();
-            if (valkey) {
-                field(field, value, in.longLittleEndian(), visitor);
-            } else {
-                field(field, value, declared == 0 ? -1 : origin + declared, visitor);
-            }
+            byte[] field = names.read(in.openString());
+            byte[] value = values.read(in.openString());
+            long expiry = valkey ? in.longLittleEndian() : declared == 0 ? -1 : origin + declared;
+            visitor.field(field, names.length(), value, values.length(), checkedExpiry(expiry));
         }
         visitor.endValue();
     }
@@ -390,19 +405,16 @@ public final class RdbReader {
             if (time != (long) time) {
                 throw in.corrupt(failure);
             }
-            field(field, value, time == 0 ? -1 : (long) time, visitor);
+            visitor.field(field, field.length, value, value.length, checkedExpiry(time == 0 ? -1 : (long) time));
         }
         visitor.endValue();
     }
 
-    private void field(byte[] field, byte[] value, long expireAtMillis, RdbVisitor visitor) throws IOException {
-        if (expireAtMillis == -1) {
-            visitor.field(field, value);
-        } else if (expireAtMillis >= 0) {
-            visitor.field(field, value, expireAtMillis);
-        } else {
-            throw in.corrupt("invalid expireAt time: " + expireAtMillis);
+    private long checkedExpiry(long millis) throws RdbFormatException {
+        if (millis < -1) {
+            throw in.corrupt("invalid expireAt time: " + millis);
         }
+        return millis;
     }
 
     private void zset(int type, byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
@@ -413,12 +425,12 @@ public final class RdbReader {
         }
         visitor.beginZset(key, meta, hint(count));
         for (long i = 0; i < count; i++) {
-            byte[] member = in.string();
+            byte[] member = names.read(in.openString());
             double score = type == TYPE_ZSET_2 ? Double.longBitsToDouble(in.longLittleEndian()) : textDouble();
             if (Double.isNaN(score)) {
                 throw in.corrupt("Zset with NAN score detected");
             }
-            visitor.member(member, score);
+            visitor.member(member, names.length(), score);
         }
         visitor.endValue();
     }

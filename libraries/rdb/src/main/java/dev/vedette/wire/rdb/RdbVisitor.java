@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,8 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
  * #endValue()}, regardless of its encoding in the file. If the reader fails, the last value may be incomplete and must
  * be discarded.
  *
- * <p>The visitor owns the arrays that it receives, except in {@link #string(byte[], int, int, byte[], int, int,
- * RdbMeta)}. The reader does not detect duplicate keys, members or fields; a visitor that finds one may throw {@link
+ * <p>The visitor owns the arrays that it receives, except those that come with a length.
+ * The reader does not detect duplicate keys, members or fields; a visitor that finds one may throw {@link
  * RdbFormatException#corrupt}. An exception from the visitor stops the reader and propagates to its caller.
  */
 public interface RdbVisitor {
@@ -173,4 +174,65 @@ public interface RdbVisitor {
 
     /** Signals the end of the file. The checksum was valid, absent or not checked. */
     default void end() throws IOException {}
+
+    // ---- Variants without copies. By default, each one makes the copy and calls its counterpart above. --------------
+
+    /** Receives a string key whose value is over 64 KiB. The visitor need not read the value. */
+    @ApiStatus.Internal
+    default void largeString(byte[] key, RdbString value, RdbMeta meta) throws IOException {
+        string(key, value.toArray(), meta);
+    }
+
+    /** Receives the next list element at the start of a reused array. */
+    @ApiStatus.Internal
+    default void element(byte[] array, int length) throws IOException {
+        element(Arrays.copyOf(array, length));
+    }
+
+    /** Receives the next set member at the start of a reused array. */
+    @ApiStatus.Internal
+    default void setMember(byte[] array, int length) throws IOException {
+        member(Arrays.copyOf(array, length));
+    }
+
+    /** Receives the next sorted set member at the start of a reused array. */
+    @ApiStatus.Internal
+    default void member(byte[] array, int length, double score) throws IOException {
+        member(Arrays.copyOf(array, length), score);
+    }
+
+    /** Receives the next hash field and its value at the start of reused arrays. The expiry is -1 if there is none. */
+    @ApiStatus.Internal
+    default void field(byte[] field, int fieldLength, byte[] value, int valueLength, long expireAtMillis)
+            throws IOException {
+        if (expireAtMillis == -1) {
+            field(Arrays.copyOf(field, fieldLength), Arrays.copyOf(value, valueLength));
+        } else {
+            field(Arrays.copyOf(field, fieldLength), Arrays.copyOf(value, valueLength), expireAtMillis);
+        }
+    }
+
+    /** Receives a module value. The visitor must finish with {@link ModuleReader#end} or {@link ModuleReader#skipRest}. */
+    @ApiStatus.Internal
+    default void moduleValue(byte[] key, RdbMeta meta, ModuleReader fields) throws IOException {
+        opaqueValue(key, meta, RdbFormat.TYPE_MODULE_2, sink -> {
+            fields.captureTo(sink);
+            fields.skipRest();
+        });
+    }
+
+    /** Receives a value that this codec does not interpret. The visitor must read the payload exactly once. */
+    @ApiStatus.Internal
+    default void opaqueValue(byte[] key, RdbMeta meta, int type, Payload payload) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        payload.copyTo(bytes::write);
+        opaque(key, meta, type, bytes.toByteArray());
+    }
+
+    /** The unread bytes between a key and the next opcode. */
+    @ApiStatus.Internal
+    @FunctionalInterface
+    interface Payload {
+        void copyTo(RdbSink sink) throws IOException;
+    }
 }

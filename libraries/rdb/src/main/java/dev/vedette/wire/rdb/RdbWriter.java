@@ -1,10 +1,12 @@
 package dev.vedette.wire.rdb;
 
 import static dev.vedette.wire.rdb.RdbFormat.*;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import dev.vedette.syntax.Decimals;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -22,15 +24,14 @@ import org.jspecify.annotations.Nullable;
  * be written incrementally. The overloads without a key write only type and value, for {@link DumpPayload}, unless {@link #nextKey} precedes them.
  *
  * <p>Output reaches the sink when the buffer is full, and on {@link #flush()} and {@link #end()}. An exception from the
- * sink propagates and makes the writer unusable. The writer is not thread-safe. It allocates nothing per key, except to
- * compress strings larger than {@link #SCRATCH_KEPT_BYTES}.
+ * sink propagates and makes the writer unusable. The writer is not thread-safe. Its memory does not grow with the size of a value.
  */
 public final class RdbWriter {
 
     public static final int DEFAULT_BUFFER_BYTES = 64 * 1024;
 
     /** The largest compression buffer that is kept for reuse. */
-    public static final int SCRATCH_KEPT_BYTES = 256 * 1024;
+    public static final int SCRATCH_KEPT_BYTES = 2 << 20;
 
     private static final VarHandle LONG_LE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -41,16 +42,17 @@ public final class RdbWriter {
     /** As in Redis, strings up to this length are not compressed, because LZF would gain too little. */
     private static final int COMPRESS_ABOVE_BYTES = 20;
 
-    private static final int COMPRESS_GAIN_BYTES_MIN = 4;
-    private static final int PACKED_PAGES_BYTES_MAX = 32 << 20;
     private static final int INTEGER_DIGITS_MAX = 11;
 
     private final RdbSink sink;
     private final boolean compression;
     private final boolean checksum;
     private final byte[] buffer;
-    private @Nullable Lzf lzf;
-    private byte[] scratch = new byte[0];
+    private final RdbPieces.Sink rawOutput = new RawOutput();
+    private @Nullable StringCompressor compressor;
+    /** Holds a copy of a segment of at most one compression block. */
+    private byte[] staging = new byte[0];
+
     private int filled;
     private long flushedBytes;
     private long crc;
@@ -231,6 +233,20 @@ public final class RdbWriter {
         bulk(value, offset, length);
     }
 
+    /** Writes a string without a key. */
+    @ApiStatus.Internal
+    public void string(MemorySegment value) throws IOException {
+        opcode(TYPE_STRING);
+        bulk(value);
+    }
+
+    /** Writes a string of {@code length} bytes without a key. */
+    @ApiStatus.Internal
+    public void string(long length, RdbPieces pieces) throws IOException {
+        opcode(TYPE_STRING);
+        bulk(length, pieces);
+    }
+
     /** Writes an integer string without a key. */
     public void string(long value) throws IOException {
         opcode(TYPE_STRING);
@@ -332,6 +348,22 @@ public final class RdbWriter {
         afterElement();
     }
 
+    /** Like {@link #element(byte[], int, int)}. */
+    @ApiStatus.Internal
+    public void element(MemorySegment element) throws IOException {
+        consumeDeclared();
+        bulk(element);
+        afterElement();
+    }
+
+    /** Writes the next element, which has {@code length} bytes. */
+    @ApiStatus.Internal
+    public void element(long length, RdbPieces pieces) throws IOException {
+        consumeDeclared();
+        bulk(length, pieces);
+        afterElement();
+    }
+
     /** Writes the next element, given as an integer. */
     public void element(long value) throws IOException {
         consumeDeclared();
@@ -372,10 +404,16 @@ public final class RdbWriter {
 
     /** Writes the next block of stream entries: its base ID and its listpack. */
     public void streamBlock(long millis, long sequence, byte[] listpack, int offset, int length) throws IOException {
+        streamBlock(millis, sequence, MemorySegment.ofArray(listpack).asSlice(offset, length));
+    }
+
+    /** Like {@link #streamBlock(long, long, byte[], int, int)}. */
+    @ApiStatus.Internal
+    public void streamBlock(long millis, long sequence, MemorySegment listpack) throws IOException {
         consumeDeclared();
         length(16);
         id(millis, sequence);
-        bulk(listpack, offset, length);
+        bulk(listpack);
     }
 
     /** Writes the stream's metadata, which must include the Redis 7.0 counters, and the number of consumer groups. */
@@ -532,6 +570,13 @@ public final class RdbWriter {
         raw(payload, offset, length);
     }
 
+    /** Like {@link #opaque(int, byte[], int, int)}. */
+    @ApiStatus.Internal
+    public void opaque(int type, RdbPieces payload) throws IOException {
+        opcode(type);
+        payload.writeTo(rawOutput);
+    }
+
     /** Writes the EOF opcode and the checksum, and flushes the buffer. */
     public void end() throws IOException {
         opcode(OPCODE_EOF);
@@ -643,40 +688,55 @@ public final class RdbWriter {
                 integerString(value);
                 return;
             }
-        } else if (compression && length > COMPRESS_ABOVE_BYTES && compressed(array, offset, length)) {
+        } else if (length > StringCompressor.BLOCK_BYTES) {
+            bulk(length, out -> out.write(array, offset, length));
+            return;
+        } else if (compresses(length) && beginCompressed(compressor().compress(array, offset, length), length)) {
+            compressor().writeResult(rawOutput);
             return;
         }
         length(length);
         raw(array, offset, length);
     }
 
-    /** Writes the first {@code length} bytes of consecutive pages as one string. */
-    void bulk(byte[][] pages, int length) throws IOException {
-        if (compression && compressed(pages, length)) {
+    void bulk(MemorySegment string) throws IOException {
+        if (string.byteSize() > StringCompressor.BLOCK_BYTES) {
+            bulk(string.byteSize(), out -> out.write(string));
             return;
         }
-        length(length);
-        for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
-            raw(pages[page], 0, Math.min(left, pages[page].length));
+        int length = (int) string.byteSize();
+        if (staging.length < length) {
+            staging = new byte[Math.min(2 * length, StringCompressor.BLOCK_BYTES)];
+        }
+        MemorySegment.copy(string, JAVA_BYTE, 0, staging, 0, length);
+        bulk(staging, 0, length);
+    }
+
+    void bulk(long length, RdbPieces pieces) throws IOException {
+        if (length <= INTEGER_DIGITS_MAX) {
+            ByteArrayOutputStream digits = new ByteArrayOutputStream();
+            pieces.writeTo(piece -> digits.writeBytes(piece.toArray(JAVA_BYTE)));
+            requireLength(length, digits.size());
+            bulk(digits.toByteArray(), 0, digits.size());
+            return;
+        }
+        long packedLength = compresses(length) ? compressor().compress(length, pieces) : -1;
+        if (beginCompressed(packedLength, length)) {
+            long from = position();
+            compressor().writeResult(pieces, rawOutput);
+            requireLength(packedLength, position() - from);
+        } else {
+            length(length);
+            long from = position();
+            pieces.writeTo(rawOutput);
+            requireLength(length, position() - from);
         }
     }
 
-    /**
-     * Compresses each page separately: concatenated LZF streams are one valid stream. The result is buffered because
-     * its length comes first, so this gives up beyond a quarter of the original size or a fixed limit.
-     */
-    private boolean compressed(byte[][] pages, int length) throws IOException {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        byte[] out = new byte[(int) Lzf.compressedBytesMax(pages[0].length)];
-        for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
-            int count = lzf().compress(pages[page], 0, Math.min(left, pages[page].length), out);
-            packed.write(out, 0, count);
-            if (packed.size() > Math.min(length / 4, PACKED_PAGES_BYTES_MAX)) {
-                return false;
-            }
+    static void requireLength(long declared, long written) {
+        if (declared != written) {
+            throw new IllegalStateException("a string has " + written + " bytes instead of the declared " + declared);
         }
-        packedString(packed.toByteArray(), packed.size(), length);
-        return true;
     }
 
     private void integerString(long value) throws IOException {
@@ -698,40 +758,46 @@ public final class RdbWriter {
         }
     }
 
-    private boolean compressed(byte[] array, int offset, int length) throws IOException {
-        long outMax = Lzf.compressedBytesMax(length);
-        if (outMax > RdbInput.STRING_BYTES_MAX) {
-            return false;
-        }
-        byte[] out = scratch;
-        if (out.length < outMax) {
-            out = new byte[(int) Math.max(outMax, Math.min(2 * outMax, SCRATCH_KEPT_BYTES))];
-            if (out.length <= SCRATCH_KEPT_BYTES) {
-                scratch = out;
-            }
-        }
-        int packed = lzf().compress(array, offset, length, out);
-        if (packed > length - COMPRESS_GAIN_BYTES_MIN) {
-            return false;
-        }
-        packedString(out, packed, length);
-        return true;
+    private boolean compresses(long length) {
+        return compression && length > COMPRESS_ABOVE_BYTES;
     }
 
-    /** Creates the encoder on first use, because most DUMP payloads need none. */
-    private Lzf lzf() {
-        if (lzf == null) {
-            lzf = new Lzf();
+    /** Creates the compressor on first use, because most DUMP payloads need none. */
+    private StringCompressor compressor() {
+        if (compressor == null) {
+            compressor = new StringCompressor();
         }
-        return lzf;
+        return compressor;
     }
 
-    private void packedString(byte[] packed, int packedLength, int length) throws IOException {
+    /** Writes the header of a compressed string. Returns false instead if {@code packedLength} is -1. */
+    private boolean beginCompressed(long packedLength, long length) throws IOException {
+        if (packedLength < 0) {
+            return false;
+        }
         ensureCapacity(1);
         buffer[filled++] = (byte) (LENGTH_ENCODED | STRING_LZF);
         length(packedLength);
         length(length);
-        raw(packed, 0, packedLength);
+        return true;
+    }
+
+    private final class RawOutput implements RdbPieces.Sink {
+        @Override
+        public void write(byte[] array, int offset, int length) throws IOException {
+            raw(array, offset, length);
+        }
+
+        @Override
+        public void write(MemorySegment piece) throws IOException {
+            for (long at = 0; at < piece.byteSize(); ) {
+                ensureCapacity(1);
+                int step = (int) Math.min(piece.byteSize() - at, buffer.length - filled);
+                MemorySegment.copy(piece, JAVA_BYTE, at, buffer, filled, step);
+                filled += step;
+                at += step;
+            }
+        }
     }
 
     private void raw(byte[] array, int offset, int length) throws IOException {

@@ -1,10 +1,12 @@
 package dev.vedette.wire.rdb;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.ning.compress.lzf.impl.VanillaChunkDecoder;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
@@ -93,11 +95,17 @@ class LzfTest {
 
     /** Returns the compressed length. */
     private static int roundTrip(byte[] bytes) {
-        byte[] packed = new byte[(int) Lzf.compressedBytesMax(bytes.length)];
-        int length = LZF.compress(bytes, 0, bytes.length, packed);
+        byte[] packed = new byte[Lzf.compressedBytesMax(bytes.length)];
+        int length = LZF.compress(bytes, 0, bytes.length, packed, 0);
         byte[] back = new byte[bytes.length];
         assertTrue(Lzf.decompress(packed, 0, length, back, back.length));
         assertArrayEquals(bytes, back);
+        if (bytes.length > 0) {
+            byte[] independent = new byte[bytes.length];
+            assertDoesNotThrow(() -> new VanillaChunkDecoder()
+                    .decodeChunk(Arrays.copyOf(packed, length), 0, independent, 0, bytes.length));
+            assertArrayEquals(bytes, independent);
+        }
         return length;
     }
 }

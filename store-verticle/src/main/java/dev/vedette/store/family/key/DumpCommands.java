@@ -28,9 +28,9 @@ import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.ModuleReader;
-import dev.vedette.wire.rdb.RdbFormat;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
+import dev.vedette.wire.rdb.RdbString;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -124,14 +124,25 @@ public final class DumpCommands {
 
         /** A few compressed bytes can describe a huge filter, so its size is checked before it is read. */
         @Override
-        public void opaque(byte[] name, RdbMeta about, int rdbType, byte[] payload) throws IOException {
-            long bytes =
-                    rdbType == RdbFormat.TYPE_MODULE_2 && !call.fromMaster() ? ModuleReader.stringBytes(payload) : 0;
-            // The strings and the value exist at the same time.
-            outOfMemory = bytes >= MEMORY_CHECK_BYTES && !(call.hasRoomFor(2 * bytes) && call.fitsMaxMemory(bytes));
-            if (!outOfMemory) {
-                super.opaque(name, about, rdbType, payload);
+        public void moduleValue(byte[] name, RdbMeta about, ModuleReader fields) throws IOException {
+            long bytes = call.fromMaster() ? 0 : fields.stringBytes();
+            outOfMemory = bytes >= MEMORY_CHECK_BYTES && !(call.hasRoomForValue(bytes) && call.fitsMaxMemory(bytes));
+            if (outOfMemory) {
+                fields.captureTo((array, offset, length) -> {});
+                fields.skipRest();
+            } else {
+                super.moduleValue(name, about, fields);
             }
+        }
+
+        @Override
+        protected void attach(Value unfinished) {
+            call.keyspace().attach(unfinished);
+        }
+
+        @Override
+        public void largeString(byte[] name, RdbString text, RdbMeta meta) throws IOException {
+            value = readString(text);
         }
 
         @Override

@@ -1,13 +1,17 @@
 package dev.vedette.store.persistence.snapshot;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
+import dev.vedette.wire.rdb.RdbPieces;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 
 /**
  * Writes a dataset as RESP commands, for an AOF base with {@code aof-use-rdb-preamble no}. A value that its type does not rewrite is
@@ -87,6 +91,17 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     @Override
     public void element(byte[] array, int offset, int count) throws IOException {
+        beginElement();
+        argument(array, offset, count);
+    }
+
+    @Override
+    public void element(long count, RdbPieces pieces) throws IOException {
+        beginElement();
+        argument(count, pieces);
+    }
+
+    private void beginElement() throws IOException {
         if (inCommand == 0) {
             inCommand = (int) Math.min(TOGETHER, left);
             header('*', 2 + (long) inCommand * argumentsEach);
@@ -95,7 +110,6 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         }
         inCommand--;
         left--;
-        argument(array, offset, count);
     }
 
     // ------------------------------------------------------------------ bytes
@@ -127,6 +141,25 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
             raw(array, offset, count);
         }
         raw(LINE_END);
+    }
+
+    @Override
+    public void argument(long count, RdbPieces pieces) throws IOException {
+        header('$', count);
+        pieces.writeTo(this::raw);
+        raw(LINE_END);
+    }
+
+    private void raw(MemorySegment piece) throws IOException {
+        for (long at = 0; at < piece.byteSize(); ) {
+            if (length == buffer.length) {
+                flush();
+            }
+            int step = (int) Math.min(piece.byteSize() - at, buffer.length - length);
+            MemorySegment.copy(piece, JAVA_BYTE, at, buffer, length, step);
+            length += step;
+            at += step;
+        }
     }
 
     private void raw(byte[] bytes) throws IOException {

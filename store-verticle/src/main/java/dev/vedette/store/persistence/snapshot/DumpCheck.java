@@ -214,8 +214,8 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
-    public void element(byte[] element) throws IOException {
-        add(element, LIST_ELEMENT_BYTES);
+    public void element(byte[] element, int length) throws IOException {
+        add(element, length, LIST_ELEMENT_BYTES);
     }
 
     @Override
@@ -225,9 +225,9 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
-    public void member(byte[] member) throws IOException {
-        if (!add(member, TABLE_ENTRY_BYTES)) {
-            super.member(member);
+    public void setMember(byte[] member, int length) throws IOException {
+        if (!add(member, length, TABLE_ENTRY_BYTES)) {
+            super.setMember(member, length);
         }
     }
 
@@ -238,16 +238,10 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
-    public void field(byte[] field, byte[] text) throws IOException {
-        if (!add(field, TABLE_ENTRY_BYTES + text.length)) {
-            super.field(field, text);
-        }
-    }
-
-    @Override
-    public void field(byte[] field, byte[] text, long expireAtMillis) throws IOException {
-        if (!add(field, TABLE_ENTRY_BYTES + text.length + SCORED_MEMBER_BYTES)) {
-            super.field(field, text, expireAtMillis);
+    public void field(byte[] field, int fieldLength, byte[] text, int textLength, long expireAtMillis)
+            throws IOException {
+        if (!add(field, fieldLength, TABLE_ENTRY_BYTES + textLength)) {
+            super.field(field, fieldLength, text, textLength, expireAtMillis);
         }
     }
 
@@ -258,9 +252,9 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
-    public void member(byte[] member, double score) throws IOException {
-        if (!add(member, SCORED_MEMBER_BYTES)) {
-            super.member(member, score);
+    public void member(byte[] member, int length, double score) throws IOException {
+        if (!add(member, length, SCORED_MEMBER_BYTES)) {
+            super.member(member, length, score);
         }
     }
 
@@ -269,10 +263,10 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     /** Accounts for a member of a large collection. Returns false if the current collection is being built instead. */
-    private boolean add(byte[] member, int more) throws IOException {
+    private boolean add(byte[] member, int length, int more) throws IOException {
         UnbuiltCollection large = unbuilt;
         if (large != null) {
-            large.add(member, more);
+            large.add(member, length, more);
         }
         return large != null;
     }

@@ -15,6 +15,7 @@ import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
+import dev.vedette.wire.rdb.RdbString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -368,15 +369,28 @@ final class KeyspaceBuilder extends ValueBuilder {
     }
 
     @Override
+    public void largeString(byte[] name, RdbString text, RdbMeta about) throws IOException {
+        built(name, about, readString(text));
+    }
+
+    @Override
+    protected void attach(Value value) {
+        keyspace.attach(value);
+    }
+
+    @Override
     protected void built(byte[] name, RdbMeta about, Value value) throws IOException {
         if (value instanceof OpaqueValue) {
             logOpaque(name, value.typeName());
         }
         if (drops(name, 0, name.length, about)) {
+            keyspace.writeBack();
             return;
         }
         keysLoaded++;
+        value.retain();
         settle();
+        value.release();
         long before = database.size();
         database.put(name, 0, name.length, value, expireAt(about));
         keyspace.writeBack();

@@ -4,6 +4,7 @@ import dev.vedette.keyspace.KeyHash;
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +46,17 @@ final class UnbuiltCollection {
     }
 
     /** @param more the member's additional bytes: its value or score, and its share of the data structure */
-    void add(byte[] member, int more) throws IOException {
-        bytes += (long) member.length + more;
+    void add(byte[] member, int length, int more) throws IOException {
+        bytes += (long) length + more;
         if (duplicate == null) {
             return;
         }
-        long hash = KeyHash.of(member, 0, member.length);
+        long hash = KeyHash.of(member, 0, length);
         if (!comparesNames) {
             if (prints.seen(hash)) {
                 suspects.add(hash);
             }
-        } else if (suspects.contains(hash) && !members.add(ByteBuffer.wrap(member))) {
+        } else if (suspects.contains(hash) && !members.add(ByteBuffer.wrap(Arrays.copyOf(member, length)))) {
             throw RdbFormatException.corrupt(duplicate);
         }
     }

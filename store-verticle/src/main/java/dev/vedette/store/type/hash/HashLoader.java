@@ -25,18 +25,23 @@ public final class HashLoader implements ValueLoader {
         value = new HashValue();
     }
 
-    public void field(byte[] field, byte[] text, long expireAtMillis) throws IOException {
-        field(field, text);
-        Objects.requireNonNull(value).setExpireAt(field, 0, field.length, expireAtMillis);
-    }
-
-    public void field(byte[] field, byte[] text) throws IOException {
+    /** @param expireAtMillis the field's expiry time, or -1 */
+    public void field(byte[] field, int fieldLength, byte[] text, int textLength, long expireAtMillis)
+            throws IOException {
         HashValue hash = Objects.requireNonNull(value);
-        hash.admit(field.length, valueMax);
-        hash.admit(text.length, valueMax);
-        if (!hash.set(field, 0, field.length, text, 0, text.length, entriesMax)) {
+        hash.admit(fieldLength, valueMax);
+        hash.admit(textLength, valueMax);
+        if (!hash.set(field, 0, fieldLength, text, 0, textLength, entriesMax)) {
             throw RdbFormatException.corrupt("Duplicate hash fields detected");
         }
+        if (expireAtMillis != -1) {
+            hash.setExpireAt(field, 0, fieldLength, expireAtMillis);
+        }
+    }
+
+    @Override
+    public @Nullable Value current() {
+        return value;
     }
 
     @Override

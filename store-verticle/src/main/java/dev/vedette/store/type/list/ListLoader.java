@@ -21,8 +21,13 @@ public final class ListLoader implements ValueLoader {
         value = new ListValue(chunkSize);
     }
 
-    public void element(byte[] element) {
-        Objects.requireNonNull(value).pushLast(element, 0, element.length);
+    public void element(byte[] element, int length) {
+        Objects.requireNonNull(value).pushLast(element, 0, length);
+    }
+
+    @Override
+    public @Nullable Value current() {
+        return value;
     }
 
     @Override

@@ -25,15 +25,20 @@ public final class SetLoader implements ValueLoader {
         value = null;
     }
 
-    public void member(byte[] member) throws IOException {
+    public void member(byte[] member, int length) throws IOException {
         SetValue set = value;
         if (set == null) {
-            set = sizeHint > intsetMax ? SetValue.hashtable() : SetValue.forMember(member, 0, member.length);
+            set = sizeHint > intsetMax ? SetValue.hashtable() : SetValue.forMember(member, 0, length);
             value = set;
         }
-        if (!set.add(member, 0, member.length, intsetMax)) {
+        if (!set.add(member, 0, length, intsetMax)) {
             throw RdbFormatException.corrupt("Duplicate set members detected");
         }
+    }
+
+    @Override
+    public @Nullable Value current() {
+        return value;
     }
 
     @Override

@@ -27,18 +27,22 @@ public final class SortedSetLoader implements ValueLoader {
         value = null;
     }
 
-    public void member(byte[] member, double score) throws IOException {
+    public void member(byte[] member, int length, double score) throws IOException {
         SortedSetValue sorted = value;
         if (sorted == null) {
             boolean packed = sizeHint <= entriesMax;
-            sorted = SortedSetValue.forMember(member.length, packed ? entriesMax : 0, valueMax);
+            sorted = SortedSetValue.forMember(length, packed ? entriesMax : 0, valueMax);
             value = sorted;
         }
-        SortedSetValue.Outcome outcome =
-                sorted.put(member, 0, member.length, score, SortedSetValue.NX, entriesMax, valueMax);
+        SortedSetValue.Outcome outcome = sorted.put(member, 0, length, score, SortedSetValue.NX, entriesMax, valueMax);
         if (outcome != SortedSetValue.Outcome.ADDED) {
             throw RdbFormatException.corrupt("Duplicate zset fields detected");
         }
+    }
+
+    @Override
+    public @Nullable Value current() {
+        return value;
     }
 
     @Override

@@ -137,6 +137,11 @@ public final class StreamLoader implements ValueLoader {
     }
 
     @Override
+    public @Nullable Value current() {
+        return value;
+    }
+
+    @Override
     public Value finish() throws IOException {
         endGroup();
         Value finished = Objects.requireNonNull(value);
