@@ -43,32 +43,32 @@ final class EntryReplies {
     /** Writes the cursor's current entry: its ID and a flat array of fields and values. */
     static void entry(Replies out, StreamCursor cursor) {
         out.array(2);
-        idAndFields(out, cursor);
+        idAndFields(out, cursor, false);
     }
 
     /** Like {@link #entry}, followed by the idle time and delivery count that XREADGROUP CLAIM reports. */
     static void entry(Replies out, StreamCursor cursor, long idleMillis, long deliveries) {
         out.array(4);
-        idAndFields(out, cursor);
+        idAndFields(out, cursor, false);
         out.integer(idleMillis);
         out.integer(deliveries);
     }
 
-    private static void idAndFields(Replies out, StreamCursor cursor) {
+    private static void idAndFields(Replies out, StreamCursor cursor, boolean readOnly) {
         out.bulkPair(cursor.millis(), cursor.sequence());
         out.array(2L * cursor.fields());
-        while (cursor.nextField()) {
-            out.bulk(cursor.fieldArray(), cursor.fieldOffset(), cursor.fieldLength());
-            out.bulk(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
+        while (cursor.nextElement()) {
+            cursor.replyElement(out, readOnly);
         }
     }
 
-    /** Writes an array of the cursor's remaining entries, at most {@code count} of them (0 for no limit). */
+    /** Writes an array of the cursor's remaining entries, at most {@code count} of them (0 for no limit). The command must not modify the stream. */
     static void entries(Replies out, StreamCursor cursor, long count) {
         int mark = out.open();
         int written = 0;
         while ((count == 0 || written < count) && !out.isMuted() && cursor.next()) {
-            entry(out, cursor);
+            out.array(2);
+            idAndFields(out, cursor, true);
             written++;
         }
         out.closeArray(mark, written);

@@ -43,6 +43,8 @@ final class IdempotencyCommands {
     /** Creates an empty stream with the current limits. */
     static StreamValue newStream(Call call) {
         StreamValue stream = new StreamValue();
+        // A small stream grows in many steps, each of which would leave garbage on the heap.
+        call.keyspace().attach(stream);
         state(call, stream);
         return stream;
     }

@@ -1,7 +1,10 @@
 package dev.vedette.store.type.stream;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Blob;
+import dev.vedette.keyspace.ValueMemory;
 import dev.vedette.wire.rdb.Listpack;
+import java.lang.foreign.MemorySegment;
 
 /**
  * Consecutive stream entries in one {@link Listpack}, with exactly the layout of a Redis stream node.
@@ -16,93 +19,120 @@ import dev.vedette.wire.rdb.Listpack;
  * sequence are relative to the block's ID. The trailing element count, which excludes itself, allows backward
  * iteration; the header's 0 terminates it.
  *
- * <p>Only the stream whose token equals {@link #owner} may modify a block. Any other stream must copy it first.
+ * <p>In the blob, the listpack follows the block's ID and the size of the trimmed entries at its start. This record is
+ * only a temporary view. Its modifying methods need a blob that is not frozen.
  */
-final class StreamBlock {
+record StreamBlock(Blob pack) {
 
     static final int DELETED = 1;
     static final int SAME_FIELDS = 2;
 
-    private static final int FIRST_BYTES_MIN = 64;
+    private static final int SEQUENCE_AT = Long.BYTES;
+    private static final int TRIMMED_AT = SEQUENCE_AT + Long.BYTES;
+    private static final int LISTPACK_AT = TRIMMED_AT + Integer.BYTES;
+    private static final int ELEMENTS_AT = LISTPACK_AT + Integer.BYTES;
+    private static final int LIVE_AT = LISTPACK_AT + Listpack.HEADER_BYTES;
+
     private static final int SPARE_BYTES = 256;
-    /** A block that is still not full after this time gets less spare capacity, which would stay unused for long. */
-    private static final long SLOW_MILLIS = 10_000;
 
-    final long millis;
-    final long sequence;
-    final Object owner;
-    byte[] pack;
+    private static StreamBlock allocate(ValueMemory memory, StreamId id, int listpackBytes) {
+        Blob pack = memory.allocate(LISTPACK_AT + listpackBytes);
+        pack.setLong(0, id.millis());
+        pack.setLong(SEQUENCE_AT, id.sequence());
+        return new StreamBlock(pack);
+    }
 
-    /** Wraps a valid listpack. */
-    StreamBlock(long millis, long sequence, byte[] pack, Object owner) {
-        this.millis = millis;
-        this.sequence = sequence;
-        this.pack = pack;
-        this.owner = owner;
+    /** Creates a block with a copy of a valid listpack. */
+    static StreamBlock of(ValueMemory memory, StreamId id, byte[] listpack) {
+        StreamBlock block = allocate(memory, id, listpack.length);
+        block.pack.write(LISTPACK_AT, listpack, 0, listpack.length);
+        return block;
     }
 
     /**
-     * Creates an empty block whose header holds the field names at indexes {@code first}, {@code first + 2} and so on.
+     * Creates an empty block for the entry whose fields and values start at index {@code first}. Its capacity is that
+     * entry's size, or {@code expectedBytes} if that is more.
      */
-    static StreamBlock begin(StreamId id, Args words, int first, int fields, Object owner) {
-        long room = Listpack.HEADER_BYTES + 5L * Listpack.INTEGER_BYTES_MAX;
-        for (int i = 0; i < fields; i++) {
-            room += Listpack.sizeMax(words.length(first + 2 * i));
+    static StreamBlock begin(ValueMemory memory, StreamId id, Args words, int first, int fields, int expectedBytes) {
+        // The header and the first entry each have three small integers and a count.
+        int bytes = Listpack.HEADER_BYTES
+                + 2 * (3 * BlobListpack.sizeOf(0) + BlobListpack.sizeOf(3L + fields))
+                + Listpack.END_BYTES;
+        for (int i = 0; i < 2 * fields; i++) {
+            bytes = Math.addExact(bytes, BlobListpack.sizeOfText(words.length(first + i)));
         }
-        byte[] pack = new byte[(int) Math.max(FIRST_BYTES_MIN, room)];
-        int at = Listpack.HEADER_BYTES;
-        at = Listpack.write(pack, at, 0);
-        at = Listpack.write(pack, at, 0);
-        at = Listpack.write(pack, at, fields);
+        StreamBlock block = allocate(memory, id, Math.max(bytes, expectedBytes));
+        Blob pack = block.pack;
+        int at = BlobListpack.write(pack, LIVE_AT, 0);
+        at = BlobListpack.write(pack, at, 0);
+        at = BlobListpack.write(pack, at, fields);
         for (int i = 0; i < fields; i++) {
             int word = first + 2 * i;
-            at = Listpack.write(pack, at, words.array(word), words.offset(word), words.length(word));
+            at = BlobListpack.write(pack, at, words.array(word), words.offset(word), words.length(word));
         }
-        at = Listpack.write(pack, at, 0);
-        Listpack.updateHeader(pack, at, 4 + fields);
-        return new StreamBlock(id.millis(), id.sequence(), pack, owner);
+        block.setEnd(BlobListpack.write(pack, at, 0), 4 + fields);
+        return block;
     }
 
-    /** Returns a copy for another owner. */
-    StreamBlock copy(Object newOwner) {
-        return new StreamBlock(millis, sequence, pack.clone(), newOwner);
+    long millis() {
+        return pack.getLong(0);
     }
 
-    int compareTo(long otherMillis, long otherSequence) {
-        return StreamId.compare(millis, sequence, otherMillis, otherSequence);
+    long sequence() {
+        return pack.getLong(SEQUENCE_AT);
+    }
+
+    int compareTo(StreamId id) {
+        return StreamId.compare(millis(), sequence(), id.millis(), id.sequence());
     }
 
     /** Returns the size of the listpack. */
     int bytes() {
-        return Listpack.bytes(pack);
+        return pack.getInt(LISTPACK_AT);
+    }
+
+    /** Returns a {@linkplain Blob#view view} of the listpack. */
+    MemorySegment listpack() {
+        return pack.view(LISTPACK_AT, bytes());
+    }
+
+    /** Returns the offset just past the last entry. */
+    int end() {
+        return LISTPACK_AT + bytes() - Listpack.END_BYTES;
+    }
+
+    private void setEnd(int end, int addedElements) {
+        pack.set(end, (byte) 0xff);
+        pack.setInt(LISTPACK_AT, end + Listpack.END_BYTES - LISTPACK_AT);
+        pack.setChar(ELEMENTS_AT, (char) Math.min(Listpack.COUNT_UNKNOWN, pack.getChar(ELEMENTS_AT) + addedElements));
     }
 
     // ------------------------------------------------------------------ header
 
     long live() {
-        return Listpack.integer(pack, Listpack.HEADER_BYTES);
+        return BlobListpack.integer(pack, LIVE_AT);
     }
 
     long deleted() {
-        return Listpack.integer(pack, deletedAt());
+        return BlobListpack.integer(pack, deletedAt());
     }
 
     private int deletedAt() {
-        return Listpack.next(pack, Listpack.HEADER_BYTES);
+        return BlobListpack.next(pack, LIVE_AT);
     }
 
     private int fieldsAt() {
-        return Listpack.next(pack, deletedAt());
+        return BlobListpack.next(pack, deletedAt());
     }
 
     /** Returns the number of field names in the header. */
     int headFields() {
-        return (int) Listpack.integer(pack, fieldsAt());
+        return (int) BlobListpack.integer(pack, fieldsAt());
     }
 
     /** Returns the offset of the header's first field name. */
     int headFieldsAt() {
-        return Listpack.next(pack, fieldsAt());
+        return BlobListpack.next(pack, fieldsAt());
     }
 
     /** Returns the offset of the first entry. */
@@ -110,22 +140,32 @@ final class StreamBlock {
         int fields = headFields();
         int at = headFieldsAt();
         for (int i = 0; i < fields; i++) {
-            at = Listpack.next(pack, at);
+            at = BlobListpack.next(pack, at);
         }
-        return Listpack.next(pack, at);
+        return BlobListpack.next(pack, at);
+    }
+
+    /** Returns the size of the leading entries that are known to be tombstones, which a scan can skip. */
+    int trimmedBytes() {
+        return pack.getInt(TRIMMED_AT);
+    }
+
+    /** Records that all entries before the offset are tombstones. */
+    void setTrimmedUpTo(int at) {
+        pack.setInt(TRIMMED_AT, at - entriesAt());
     }
 
     /** Sets the live and deleted counts. This may shift the entries, which invalidates their offsets. */
     void count(long live, long deleted) {
         int from = fieldsAt();
-        int to = Listpack.HEADER_BYTES + Listpack.sizeOf(live) + Listpack.sizeOf(deleted);
+        int to = LIVE_AT + BlobListpack.sizeOf(live) + BlobListpack.sizeOf(deleted);
         if (to != from) {
-            int bytes = bytes();
-            ensure(to - from, true);
-            System.arraycopy(pack, from, pack, to, bytes - from);
-            Listpack.updateHeader(pack, bytes - Listpack.END_BYTES + to - from, 0);
+            int end = end();
+            ensure(to - from);
+            pack.write(to, pack, from, end - from);
+            setEnd(end + to - from, 0);
         }
-        Listpack.write(pack, Listpack.write(pack, Listpack.HEADER_BYTES, live), deleted);
+        BlobListpack.write(pack, BlobListpack.write(pack, LIVE_AT, live), deleted);
     }
 
     // ------------------------------------------------------------------ entries
@@ -134,33 +174,34 @@ final class StreamBlock {
      * Appends an entry, whose ID must be greater than all others. Its fields and values start at index {@code first}.
      */
     void add(StreamId id, Args words, int first, int fields) {
+        long millis = id.millis() - millis();
+        long sequence = id.sequence() - sequence();
         boolean same = hasFields(words, first, fields);
         int flags = same ? SAME_FIELDS : 0;
         int elements = 3 + (same ? fields : 2 * fields + 1);
-        long room = (long) Listpack.sizeOf(flags)
-                + Listpack.sizeOf(id.millis() - millis)
-                + Listpack.sizeOf(id.sequence() - sequence)
-                + (same ? 0 : Listpack.sizeOf(fields))
-                + Listpack.sizeOf(elements);
+        long room = (long) BlobListpack.sizeOf(flags)
+                + BlobListpack.sizeOf(millis)
+                + BlobListpack.sizeOf(sequence)
+                + (same ? 0 : BlobListpack.sizeOf(fields))
+                + BlobListpack.sizeOf(elements);
         for (int i = same ? 1 : 0; i < 2 * fields; i += same ? 2 : 1) {
-            room += Listpack.sizeMax(words.length(first + i));
+            room += BlobListpack.sizeOfText(words.length(first + i));
         }
         count(live() + 1, deleted());
-        ensure(room, id.millis() - millis > SLOW_MILLIS);
-        byte[] p = pack;
-        int at = Listpack.end(p);
-        at = Listpack.write(p, at, flags);
-        at = Listpack.write(p, at, id.millis() - millis);
-        at = Listpack.write(p, at, id.sequence() - sequence);
+        ensure(room);
+        int at = end();
+        at = BlobListpack.write(pack, at, flags);
+        at = BlobListpack.write(pack, at, millis);
+        at = BlobListpack.write(pack, at, sequence);
         if (!same) {
-            at = Listpack.write(p, at, fields);
+            at = BlobListpack.write(pack, at, fields);
         }
         for (int i = same ? 1 : 0; i < 2 * fields; i += same ? 2 : 1) {
             int word = first + i;
-            at = Listpack.write(p, at, words.array(word), words.offset(word), words.length(word));
+            at = BlobListpack.write(pack, at, words.array(word), words.offset(word), words.length(word));
         }
-        at = Listpack.write(p, at, elements);
-        Listpack.updateHeader(p, at, elements + 1);
+        at = BlobListpack.write(pack, at, elements);
+        setEnd(at, elements + 1);
     }
 
     private boolean hasFields(Args words, int first, int fields) {
@@ -170,78 +211,68 @@ final class StreamBlock {
         int at = headFieldsAt();
         for (int i = 0; i < fields; i++) {
             int word = first + 2 * i;
-            if (!Listpack.elementEquals(pack, at, words.array(word), words.offset(word), words.length(word))) {
+            if (!BlobListpack.matches(pack, at, words.array(word), words.offset(word), words.length(word))) {
                 return false;
             }
-            at = Listpack.next(pack, at);
+            at = BlobListpack.next(pack, at);
         }
         return true;
     }
 
-    /** Marks the entry at the offset as deleted. Flags always take one byte, so nothing shifts. */
+    /** Marks the entry at the offset as deleted. Its flags must take one byte, so that nothing shifts. */
     void markDeleted(int at) {
-        Listpack.write(pack, at, Listpack.integer(pack, at) | DELETED);
+        BlobListpack.write(pack, at, BlobListpack.integer(pack, at) | DELETED);
     }
 
     /** Returns the offset of the last entry, which may be a tombstone. */
     int lastEntryAt() {
-        return entryBefore(Listpack.end(pack));
+        return entryBefore(end());
     }
 
     /** Returns the offset of the entry that ends at {@code end}, or -1 if the header ends there. */
     int entryBefore(int end) {
-        int at = Listpack.previous(pack, end);
-        long elements = Listpack.integer(pack, at);
+        int at = BlobListpack.previous(pack, end);
+        long elements = BlobListpack.integer(pack, at);
         if (elements == 0) {
             return -1;
         }
         for (long i = 0; i < elements; i++) {
-            at = Listpack.previous(pack, at);
+            at = BlobListpack.previous(pack, at);
         }
         return at;
     }
 
     /** Returns the ID of the last entry, which may be a tombstone. The block must not be empty. */
     StreamId lastId() {
-        int millisAt = Listpack.next(pack, lastEntryAt());
-        int sequenceAt = Listpack.next(pack, millisAt);
-        return new StreamId(millis + Listpack.integer(pack, millisAt), sequence + Listpack.integer(pack, sequenceAt));
+        int millisAt = BlobListpack.next(pack, lastEntryAt());
+        int sequenceAt = BlobListpack.next(pack, millisAt);
+        return new StreamId(
+                millis() + BlobListpack.integer(pack, millisAt), sequence() + BlobListpack.integer(pack, sequenceAt));
     }
 
     // ------------------------------------------------------------------ capacity
 
-    private void ensure(long more, boolean slow) {
-        long needed = bytes() + more;
-        if (needed > pack.length) {
+    private void ensure(long more) {
+        long missing = more - spareBytes();
+        if (missing > 0) {
             // Most streams have only one or two blocks, so the last block's spare capacity matters.
-            int spare = Math.max(Math.min(pack.length >>> 1, SPARE_BYTES), pack.length >>> 3);
-            if (slow) {
-                spare = needed <= SpareArrays.BYTES_MAX ? 0 : spare / 3;
-            }
-            moveTo(SpareArrays.ofThread().take((int) Math.min(needed + spare, Integer.MAX_VALUE - 16)));
+            int length = pack.length();
+            int spare = Math.max(Math.min(length >>> 1, SPARE_BYTES), length >>> 3);
+            pack.resized(Math.toIntExact(length + missing + spare));
         }
     }
 
-    /**
-     * Moves the data and recycles the old array. Only the block's owner calls this, so no snapshot is reading that
-     * array.
-     */
-    private void moveTo(byte[] array) {
-        System.arraycopy(pack, 0, array, 0, bytes());
-        SpareArrays.ofThread().give(pack);
-        pack = array;
+    private int spareBytes() {
+        return pack.length() - LISTPACK_AT - bytes();
+    }
+
+    /** Returns whether {@link #shrink} saves enough to justify a copy. */
+    boolean isWorthShrinking() {
+        return spareBytes() > pack.length() >>> 5;
     }
 
     /** Releases spare capacity. */
-    void trim() {
-        int bytes = bytes();
-        if (pack.length > bytes) {
-            moveTo(new byte[bytes]);
-        }
-    }
-
-    /** Returns the approximate heap size. */
-    long memoryBytes() {
-        return 32 + (16L + pack.length + 7 & ~7L);
+    void shrink() {
+        pack.resized(LISTPACK_AT + bytes());
     }
 }

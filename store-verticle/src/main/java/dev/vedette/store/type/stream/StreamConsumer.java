@@ -1,5 +1,7 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.keyspace.ValueMemory;
+
 /** A consumer in a {@link StreamGroup}: its name, its activity times and the IDs of its pending entries. */
 public final class StreamConsumer {
 
@@ -15,8 +17,8 @@ public final class StreamConsumer {
     private long activeAtMillis = NEVER;
     private final StreamIds owned;
 
-    StreamConsumer(byte[] name, int number, long seenAtMillis) {
-        this(name, number, seenAtMillis, new StreamIds(0));
+    StreamConsumer(ValueMemory memory, byte[] name, int number, long seenAtMillis) {
+        this(name, number, seenAtMillis, StreamIds.withDetails(memory, 0));
     }
 
     private StreamConsumer(byte[] name, int number, long seenAtMillis, StreamIds owned) {
@@ -26,8 +28,8 @@ public final class StreamConsumer {
         this.owned = owned;
     }
 
-    StreamConsumer copy() {
-        StreamConsumer copy = new StreamConsumer(name, number, seenAtMillis, owned.copy());
+    StreamConsumer copy(ValueMemory memory) {
+        StreamConsumer copy = new StreamConsumer(name, number, seenAtMillis, owned.copy(memory));
         copy.activeAtMillis = activeAtMillis;
         return copy;
     }

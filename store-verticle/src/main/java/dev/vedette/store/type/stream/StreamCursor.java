@@ -1,7 +1,10 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.keyspace.Blob;
+import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.Decimals;
-import dev.vedette.wire.rdb.Listpack;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,46 +12,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   while (cursor.next()) {                  // an entry: millis(), sequence(), fields()
- *       while (cursor.nextField()) {         // field...() and value...()
+ *       while (cursor.nextElement()) {       // a field name or a value
  * </pre>
  *
  * <p>Any write to the stream invalidates it.
  */
 public final class StreamCursor {
 
-    /** The location of a field name or value. */
-    private static final class Word {
-        private final byte[] digits = new byte[Decimals.LENGTH_MAX];
-        private byte[] array = digits;
-        private int offset;
-        private int length;
-
-        void set(byte[] pack, int at) {
-            if (Listpack.isInteger(pack, at)) {
-                array = digits;
-                offset = 0;
-                length = Decimals.write(Listpack.integer(pack, at), digits, 0);
-            } else {
-                array = pack;
-                offset = Listpack.textOffset(pack, at);
-                length = Listpack.textLength(pack, at);
-            }
-        }
-    }
-
-    private static final byte[] NONE = new byte[0];
+    /** A write to a pinned stream copies its lists of blobs. Each of them costs as much as copying this many bytes. */
+    private static final int PIN_COST_BYTES = 32;
 
     private final StreamValue stream;
     private final StreamId start;
     private final StreamId end;
     private final boolean backwards;
     private final boolean withDeleted;
-    private final Word field = new Word();
-    private final Word value = new Word();
 
     private int nextBlock;
-    private @Nullable StreamBlock block;
-    private byte[] pack = NONE;
+    private @Nullable Blob block;
     private int packEnd;
     private int headFields;
     private int headFieldsAt;
@@ -61,7 +42,8 @@ public final class StreamCursor {
     private long millis;
     private long sequence;
     private int fields;
-    private int fieldsLeft;
+    private int elementsLeft;
+    private int elementAt;
     private int fieldAt;
     private int wordAt;
 
@@ -107,21 +89,18 @@ public final class StreamCursor {
         }
         StreamBlock next = stream.block(nextBlock);
         nextBlock += backwards ? -1 : 1;
-        block = next;
-        pack = next.pack;
-        packEnd = Listpack.end(pack);
+        block = next.pack();
+        packEnd = next.end();
         headFields = next.headFields();
         headFieldsAt = next.headFieldsAt();
-        at = backwards ? packEnd : next.entriesAt();
+        at = backwards ? packEnd : next.entriesAt() + (withDeleted ? 0 : next.trimmedBytes());
         return true;
     }
 
     /** Reads the header of the next entry in the block. Returns false if the block has no more entries. */
     private boolean enterEntry() {
-        StreamBlock here = block;
-        if (here == null) {
-            return false;
-        }
+        Blob pack = pack();
+        StreamBlock here = new StreamBlock(pack);
         int entry = at;
         if (backwards) {
             entry = here.entryBefore(at);
@@ -131,30 +110,31 @@ public final class StreamCursor {
             return false;
         }
         entryAt = entry;
-        flags = Listpack.integer(pack, entry);
-        int part = Listpack.next(pack, entry);
-        millis = here.millis + Listpack.integer(pack, part);
-        part = Listpack.next(pack, part);
-        sequence = here.sequence + Listpack.integer(pack, part);
-        wordAt = Listpack.next(pack, part);
+        flags = BlobListpack.integer(pack, entry);
+        int part = BlobListpack.next(pack, entry);
+        millis = here.millis() + BlobListpack.integer(pack, part);
+        part = BlobListpack.next(pack, part);
+        sequence = here.sequence() + BlobListpack.integer(pack, part);
+        wordAt = BlobListpack.next(pack, part);
         if ((flags & StreamBlock.SAME_FIELDS) != 0) {
             fields = headFields;
             fieldAt = headFieldsAt;
         } else {
-            fields = (int) Listpack.integer(pack, wordAt);
-            wordAt = Listpack.next(pack, wordAt);
+            fields = (int) BlobListpack.integer(pack, wordAt);
+            wordAt = BlobListpack.next(pack, wordAt);
         }
-        fieldsLeft = fields;
+        elementsLeft = 2 * fields;
         return true;
     }
 
     private int afterEntry() {
-        int words = (flags & StreamBlock.SAME_FIELDS) != 0 ? fieldsLeft : 2 * fieldsLeft;
+        int words = (flags & StreamBlock.SAME_FIELDS) != 0 ? (elementsLeft + 1) / 2 : elementsLeft;
+        Blob pack = pack();
         int position = wordAt;
         for (int i = 0; i < words; i++) {
-            position = Listpack.next(pack, position);
+            position = BlobListpack.next(pack, position);
         }
-        return Listpack.next(pack, position);
+        return BlobListpack.next(pack, position);
     }
 
     // ------------------------------------------------------------------ current entry
@@ -178,52 +158,56 @@ public final class StreamCursor {
         return fields;
     }
 
-    /** Advances to the entry's next field. Returns false at the end. */
-    public boolean nextField() {
-        if (fieldsLeft == 0) {
+    /** Advances to the entry's next element: a field name and its value alternate. Returns false at the end. */
+    public boolean nextElement() {
+        if (elementsLeft == 0) {
             return false;
         }
-        fieldsLeft--;
-        if ((flags & StreamBlock.SAME_FIELDS) != 0) {
-            field.set(pack, fieldAt);
-            fieldAt = Listpack.next(pack, fieldAt);
+        if ((elementsLeft-- & 1) == 0 && (flags & StreamBlock.SAME_FIELDS) != 0) {
+            elementAt = fieldAt;
+            fieldAt = BlobListpack.next(pack(), fieldAt);
         } else {
-            field.set(pack, wordAt);
-            wordAt = Listpack.next(pack, wordAt);
+            elementAt = wordAt;
+            wordAt = BlobListpack.next(pack(), wordAt);
         }
-        value.set(pack, wordAt);
-        wordAt = Listpack.next(pack, wordAt);
         return true;
     }
 
-    /** Returns the array that holds the field name at {@link #fieldOffset}, for {@link #fieldLength} bytes. */
-    public byte[] fieldArray() {
-        return field.array;
+    /** Returns a copy of the current element. */
+    public byte[] element() {
+        Blob pack = pack();
+        return BlobListpack.isInteger(pack, elementAt)
+                ? Decimals.bytes(BlobListpack.integer(pack, elementAt))
+                : pack.toArray(BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
     }
 
-    /** See {@link #fieldArray}. */
-    public int fieldOffset() {
-        return field.offset;
+    /** Writes the current element as a bulk string. A {@code readOnly} command may send it without copying. */
+    void replyElement(Replies out, boolean readOnly) {
+        Blob pack = pack();
+        if (BlobListpack.isInteger(pack, elementAt)) {
+            out.bulkInteger(BlobListpack.integer(pack, elementAt));
+            return;
+        }
+        int from = BlobListpack.textOffset(pack, elementAt);
+        int length = BlobListpack.textLength(pack, elementAt);
+        if (readOnly && length / PIN_COST_BYTES > stream.freeEffort()) {
+            out.bulk(stream, pack, from, length);
+        } else {
+            out.bulk(pack, from, length);
+        }
     }
 
-    /** See {@link #fieldArray}. */
-    public int fieldLength() {
-        return field.length;
+    void digestElement(ValueDigest digest) {
+        Blob pack = pack();
+        if (BlobListpack.isInteger(pack, elementAt)) {
+            digest.ordered(element());
+        } else {
+            digest.ordered(pack, BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
+        }
     }
 
-    /** Returns the array that holds the field's value at {@link #valueOffset}, for {@link #valueLength} bytes. */
-    public byte[] valueArray() {
-        return value.array;
-    }
-
-    /** See {@link #valueArray}. */
-    public int valueOffset() {
-        return value.offset;
-    }
-
-    /** See {@link #valueArray}. */
-    public int valueLength() {
-        return value.length;
+    private Blob pack() {
+        return Objects.requireNonNull(block);
     }
 
     // ------------------------------------------------------------------ for StreamValue
@@ -231,11 +215,6 @@ public final class StreamCursor {
     /** Returns the index of the block that holds the entry. */
     int blockNumber() {
         return backwards ? nextBlock + 1 : nextBlock - 1;
-    }
-
-    /** Returns whether the entry is a tombstone. */
-    boolean isDeleted() {
-        return (flags & StreamBlock.DELETED) != 0;
     }
 
     /** Returns the entry's offset in its block. */

@@ -1,13 +1,12 @@
 package dev.vedette.store.type.stream;
 
 import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +29,8 @@ public final class StreamGroup {
 
     private static final int NO_OWNER = -1;
     private static final int CONSUMER_BYTES = 160;
-    private static final int DELIVERY_BYTES = 96;
 
-    /** A key of the delivery index. The rank is the delivery time, or the release rank of a released entry. */
-    private record Delivery(long rank, StreamId id) implements Comparable<Delivery> {
-        @Override
-        public int compareTo(Delivery other) {
-            return rank == other.rank ? id.compareTo(other.id) : Long.compare(rank, other.rank);
-        }
-    }
-
+    private final ValueMemory memory;
     private final byte[] name;
     private StreamId lastId;
     private long entriesRead;
@@ -53,42 +44,52 @@ public final class StreamGroup {
     private long released;
     private long nextReleaseRank = Long.MIN_VALUE;
 
-    /** Built by the first {@link #longestIdleFirst}, so that groups that never use it do not pay for it. */
-    private @Nullable TreeSet<Delivery> deliveryIndex;
-    /** Whether the index counts towards the memory. A copy rebuilds the index on demand, but has the same size. */
-    private boolean indexed;
+    /**
+     * The pending IDs by {@link #rank}. Built by the first {@link #release} or {@link #longestIdleFirst}, so that other
+     * groups do not pay for it.
+     */
+    private @Nullable StreamIds deliveryIndex;
 
-    StreamGroup(byte[] name, StreamId lastId, long entriesRead) {
-        this(name, lastId, entriesRead, new StreamIds(3));
+    StreamGroup(ValueMemory memory, byte[] name, StreamId lastId, long entriesRead) {
+        this(memory, name, lastId, entriesRead, StreamIds.withDetails(memory, 3));
     }
 
-    private StreamGroup(byte[] name, StreamId lastId, long entriesRead, StreamIds pending) {
+    private StreamGroup(ValueMemory memory, byte[] name, StreamId lastId, long entriesRead, StreamIds pending) {
+        this.memory = memory;
         this.name = name;
         this.lastId = lastId;
         this.entriesRead = entriesRead;
         this.pending = pending;
     }
 
-    /** Returns a copy. It takes one step per consumer and one per run of about a hundred pending entries. */
-    StreamGroup copy() {
-        StreamGroup copy = new StreamGroup(name, lastId, entriesRead, pending.copy());
+    /** Returns a copy in the given memory; see {@link BlobList#copy}. */
+    StreamGroup copy(ValueMemory to) {
+        StreamGroup copy = new StreamGroup(to, name, lastId, entriesRead, pending.copy(to));
         copy.byNumber = new StreamConsumer[byNumber.length];
         for (StreamConsumer consumer : consumers) {
-            StreamConsumer own = consumer.copy();
+            StreamConsumer own = consumer.copy(to);
             copy.consumers.add(own);
             copy.byNumber[own.number] = own;
         }
         copy.nameBytes = nameBytes;
         copy.released = released;
         copy.nextReleaseRank = nextReleaseRank;
-        copy.indexed = indexed;
+        copy.deliveryIndex = deliveryIndex == null ? null : deliveryIndex.copy(to);
         return copy;
     }
 
+    /** Frees the blobs of a group that has been removed. */
+    void free() {
+        pending.clear();
+        consumers.forEach(consumer -> consumer.owned().clear());
+        if (deliveryIndex != null) {
+            deliveryIndex.clear();
+        }
+    }
+
+    /** Returns the size without the blobs. */
     long memoryBytes() {
-        // The factor covers the second copy of each pending ID, held by its consumer.
-        long entries = pending.memoryBytes() * 7 / 5 + (indexed ? DELIVERY_BYTES * pending.size() : 0);
-        return 96 + name.length + entries + (long) CONSUMER_BYTES * consumers.size() + nameBytes;
+        return 184 + name.length + (long) CONSUMER_BYTES * consumers.size() + nameBytes;
     }
 
     /** Returns the name, which must not be modified. */
@@ -132,7 +133,7 @@ public final class StreamGroup {
             return null;
         }
         int number = freeNumber();
-        StreamConsumer consumer = new StreamConsumer(consumerName, number, nowMillis);
+        StreamConsumer consumer = new StreamConsumer(memory, consumerName, number, nowMillis);
         byNumber[number] = consumer;
         consumers.add(-at - 1, consumer);
         nameBytes += consumerName.length;
@@ -147,6 +148,7 @@ public final class StreamGroup {
             unindex(inGroup);
             pending.remove(inGroup);
         }
+        owned.clear();
         consumers.remove(position(consumer.name()));
         byNumber[consumer.number] = null;
         nameBytes -= consumer.name().length;
@@ -245,7 +247,7 @@ public final class StreamGroup {
         long position = pending.add(id.millis(), id.sequence());
         if (position >= 0) {
             pending.setDetail(position, CONSUMER, NO_OWNER);
-            deliver(position, deliveredAtMillis, deliveries);
+            setDelivery(position, deliveredAtMillis, deliveries);
         }
         return position;
     }
@@ -253,6 +255,10 @@ public final class StreamGroup {
     /** Sets the pending entry's delivery time and delivery count. */
     public void deliver(long position, long deliveredAtMillis, long deliveries) {
         unindex(position);
+        setDelivery(position, deliveredAtMillis, deliveries);
+    }
+
+    private void setDelivery(long position, long deliveredAtMillis, long deliveries) {
         pending.setDetail(position, DELIVERED_AT, deliveredAtMillis);
         pending.setDetail(position, DELIVERIES, deliveries);
         index(position);
@@ -294,6 +300,8 @@ public final class StreamGroup {
      * delivery time becomes 0, so it satisfies any minimum idle time.
      */
     public void release(long position, long deliveries) {
+        // Build the index now, because a snapshot reads it from another thread.
+        deliveryIndex();
         detach(position);
         pending.setDetail(position, CONSUMER, nextReleaseRank++);
         pending.setDetail(position, DELIVERED_AT, 0);
@@ -312,16 +320,11 @@ public final class StreamGroup {
         return released;
     }
 
-    /** Returns the IDs of the released entries in release order. Scans the pending entries and modifies nothing. */
-    public List<StreamId> releasedIds() {
-        List<Delivery> found = new ArrayList<>();
-        for (long position = pending.first(); found.size() < released; position = pending.next(position)) {
-            if (isReleased(position)) {
-                found.add(delivery(position));
-            }
-        }
-        found.sort(Comparator.naturalOrder());
-        return found.stream().map(Delivery::id).toList();
+    /** Iterates over the IDs of the released entries in release order. Modifies nothing. */
+    public Iterator<StreamId> releasedIds() {
+        return released == 0
+                ? Collections.emptyIterator()
+                : deliveryIndex().ids().limit(released).iterator();
     }
 
     // ------------------------------------------------------------------ delivery index
@@ -331,32 +334,34 @@ public final class StreamGroup {
      * must have been looked up for writing. Any change to a pending entry invalidates the iterator.
      */
     public Iterator<StreamId> longestIdleFirst() {
-        TreeSet<Delivery> index = deliveryIndex;
-        if (index == null) {
-            index = new TreeSet<>();
-            for (long position = pending.first(); position >= 0; position = pending.next(position)) {
-                index.add(delivery(position));
-            }
-            deliveryIndex = index;
-            indexed = true;
-        }
-        return index.stream().map(Delivery::id).iterator();
+        return deliveryIndex().ids().iterator();
     }
 
-    private Delivery delivery(long position) {
-        return new Delivery(
-                pending.detail(position, isReleased(position) ? CONSUMER : DELIVERED_AT), pendingId(position));
+    private StreamIds deliveryIndex() {
+        if (deliveryIndex == null) {
+            deliveryIndex = StreamIds.ranked(memory);
+            for (long position = pending.first(); position >= 0; position = pending.next(position)) {
+                index(position);
+            }
+        }
+        return deliveryIndex;
+    }
+
+    /** Returns the release rank of a released entry, which is negative, and otherwise the delivery time. */
+    private long rank(long position) {
+        return isReleased(position) ? pending.detail(position, CONSUMER) : Math.max(0, deliveredAtMillis(position));
     }
 
     private void index(long position) {
         if (deliveryIndex != null) {
-            deliveryIndex.add(delivery(position));
+            deliveryIndex.add(rank(position), pending.millis(position), pending.sequence(position));
         }
     }
 
     private void unindex(long position) {
         if (deliveryIndex != null) {
-            deliveryIndex.remove(delivery(position));
+            deliveryIndex.remove(
+                    deliveryIndex.find(rank(position), pending.millis(position), pending.sequence(position)));
         }
     }
 
@@ -373,7 +378,7 @@ public final class StreamGroup {
         }
         if (exact) {
             digest.ordered(entriesRead());
-            releasedIds().forEach(id -> id.digest(digest));
+            releasedIds().forEachRemaining(id -> id.digest(digest));
             consumers().forEach(consumer -> digest.ordered(consumer.name()));
         }
     }

@@ -1,61 +1,56 @@
 package dev.vedette.store.type.stream;
 
-import java.util.Arrays;
+import dev.vedette.keyspace.Blob;
+import dev.vedette.keyspace.ValueMemory;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * A sorted map from stream IDs to a fixed number of long values ("details"). It is a two-level B-tree: an array of
- * short sorted runs.
+ * A sorted map from stream IDs to a fixed number of long values ("details"). It is a two-level B-tree: a list of short
+ * sorted runs, each in one blob.
  *
  * <pre>
- *   runs ->  | millis sequence detail ... | millis sequence detail ... |   | ...
- *            | <------- one ID ---------> |
+ *   run = | count | millis sequence detail ... | millis sequence detail ... | spare capacity |
  * </pre>
  *
- * <p>IDs are addressed by opaque positions, which are valid until an ID is added or removed. {@link #copy} shares runs
- * copy-on-write.
+ * <p>IDs are addressed by opaque positions, which are valid until an ID is added or removed.
  */
 final class StreamIds {
 
-    /** The maximum number of IDs in a run. */
-    private static final int RUN_MAX = 128;
+    private static final int RUN_BYTES_MAX = 4096;
+    private static final int COUNT_BYTES = Long.BYTES;
+    private static final int ID_BYTES = 2 * Long.BYTES;
+    private static final int CAPACITY_MIN = 4;
 
-    private static final int RUN_FIRST = 4;
-    private static final int SPARSE = RUN_MAX / 4;
-    private static final Run[] NONE = new Run[0];
-
-    private static final class Run {
-        final Object owner;
-        long[] numbers;
-        int count;
-
-        Run(Object owner, long[] numbers, int count) {
-            this.owner = owner;
-            this.numbers = numbers;
-            this.count = count;
-        }
-    }
-
-    /** Placeholder for unused elements of the run array. */
-    private static final Run EMPTY = new Run(NONE, new long[0], 0);
-
+    private final ValueMemory memory;
+    private final BlobList runs;
+    /** The size of an ID with its details. */
     private final int width;
-    private Object owner = new Object();
-    private Run[] runs = NONE;
-    private int runCount;
+
+    private final boolean ranked;
     private long size;
 
-    /** Creates an empty map with the given number of details per ID. */
-    StreamIds(int details) {
-        width = 2 + details;
+    private StreamIds(ValueMemory memory, BlobList runs, int width, boolean ranked) {
+        this.memory = memory;
+        this.runs = runs;
+        this.width = width;
+        this.ranked = ranked;
     }
 
-    /** Returns a copy that shares all runs. Another thread may read either the copy or the original. */
-    StreamIds copy() {
-        StreamIds copy = new StreamIds(width - 2);
-        copy.runs = Arrays.copyOf(runs, runCount);
-        copy.runCount = runCount;
+    /** Creates an empty map with the given number of details per ID. */
+    static StreamIds withDetails(ValueMemory memory, int details) {
+        return new StreamIds(memory, new BlobList(), ID_BYTES + details * Long.BYTES, false);
+    }
+
+    /** Creates an empty map that is sorted by a signed rank first, and then by ID. */
+    static StreamIds ranked(ValueMemory memory) {
+        return new StreamIds(memory, new BlobList(), ID_BYTES + Long.BYTES, true);
+    }
+
+    /** Returns a copy in the given memory; see {@link BlobList#copy}. */
+    StreamIds copy(ValueMemory to) {
+        StreamIds copy = new StreamIds(to, runs.copy(memory, to), width, ranked);
         copy.size = size;
-        owner = new Object();
         return copy;
     }
 
@@ -63,9 +58,10 @@ final class StreamIds {
         return size;
     }
 
-    /** Returns the approximate heap size. */
-    long memoryBytes() {
-        return 64 + 4L * runs.length + runCount * 48L + size * width * Long.BYTES * 5 / 4;
+    /** Returns the IDs in order, lazily. */
+    Stream<StreamId> ids() {
+        return LongStream.iterate(first(), at -> at >= 0, this::next)
+                .mapToObj(at -> new StreamId(millis(at), sequence(at)));
     }
 
     // ------------------------------------------------------------------ positions
@@ -77,23 +73,30 @@ final class StreamIds {
 
     /** Returns the position of the highest ID, or -1. */
     long last() {
-        return size == 0 ? -1 : position(runCount - 1, runs[runCount - 1].count - 1);
+        return size == 0 ? -1 : position(runs.size() - 1, count(runs.size() - 1) - 1);
     }
 
     /** Returns the next position, or -1. */
     long next(long position) {
+        return atOrAfter(position + 1);
+    }
+
+    private long atOrAfter(long position) {
         int run = run(position);
-        int index = index(position) + 1;
-        if (index < runs[run].count) {
-            return position(run, index);
+        if (index(position) < count(run)) {
+            return position;
         }
-        return run + 1 < runCount ? position(run + 1, 0) : -1;
+        return run + 1 < runs.size() ? position(run + 1, 0) : -1;
     }
 
     /** Returns the ID's position, or -1. */
     long find(long millis, long sequence) {
-        long position = ceiling(millis, sequence);
-        return position >= 0 && millis(position) == millis && sequence(position) == sequence ? position : -1;
+        return find(0, millis, sequence);
+    }
+
+    /** Like {@link #find(long, long)}, for a {@link #ranked} map. */
+    long find(long rank, long millis, long sequence) {
+        return size == 0 ? -1 : Math.max(-1, search(rank, millis, sequence));
     }
 
     /** Returns the position of the first ID that is not less than the given one, or -1. */
@@ -101,28 +104,24 @@ final class StreamIds {
         if (size == 0) {
             return -1;
         }
-        int run = runOf(millis, sequence);
-        int index = lowerBound(runs[run], millis, sequence);
-        if (index < runs[run].count) {
-            return position(run, index);
-        }
-        return run + 1 < runCount ? position(run + 1, 0) : -1;
+        long found = search(0, millis, sequence);
+        return found >= 0 ? found : atOrAfter(~found);
     }
 
     long millis(long position) {
-        return runs[run(position)].numbers[index(position) * width];
+        return runs.get(run(position)).getLong(offset(index(position)));
     }
 
     long sequence(long position) {
-        return runs[run(position)].numbers[index(position) * width + 1];
+        return runs.get(run(position)).getLong(offset(index(position)) + Long.BYTES);
     }
 
     long detail(long position, int which) {
-        return runs[run(position)].numbers[index(position) * width + 2 + which];
+        return runs.get(run(position)).getLong(offset(index(position)) + ID_BYTES + which * Long.BYTES);
     }
 
     void setDetail(long position, int which, long number) {
-        own(run(position)).numbers[index(position) * width + 2 + which] = number;
+        runs.writable(run(position)).setLong(offset(index(position)) + ID_BYTES + which * Long.BYTES, number);
     }
 
     private static long position(int run, int index) {
@@ -137,146 +136,143 @@ final class StreamIds {
         return (int) position;
     }
 
-    /** Returns the last run that starts at or before the ID, or the first run if none does. */
-    private int runOf(long millis, long sequence) {
+    private int offset(int index) {
+        return COUNT_BYTES + index * width;
+    }
+
+    private int count(int run) {
+        return runs.get(run).getInt(0);
+    }
+
+    /** Returns the key's position, or the complement of its insertion point. There must be a run. */
+    private long search(long rank, long millis, long sequence) {
+        int run = runOf(rank, millis, sequence);
+        Blob blob = runs.get(run);
         int low = 0;
-        int high = runCount - 1;
-        while (low < high) {
-            int middle = low + high + 1 >>> 1;
-            long[] numbers = runs[middle].numbers;
-            if (StreamId.compare(numbers[0], numbers[1], millis, sequence) <= 0) {
-                low = middle;
+        int high = count(run) - 1;
+        // Probes the end first, because most IDs are appended.
+        for (int probe = high; low <= high; probe = low + high >>> 1) {
+            int order = compare(blob, probe, rank, millis, sequence);
+            if (order == 0) {
+                return position(run, probe);
+            } else if (order < 0) {
+                low = probe + 1;
             } else {
-                high = middle - 1;
+                high = probe - 1;
+            }
+        }
+        return ~position(run, low);
+    }
+
+    /** Returns the last run that starts at or before the key, or the first run if none does. */
+    private int runOf(long rank, long millis, long sequence) {
+        int low = 0;
+        int high = runs.size() - 1;
+        for (int probe = high; low < high; probe = low + high + 1 >>> 1) {
+            if (compare(runs.get(probe), 0, rank, millis, sequence) <= 0) {
+                low = probe;
+            } else {
+                high = probe - 1;
             }
         }
         return low;
     }
 
-    /** Returns the index of the first ID in the run that is not less than the given one. */
-    private int lowerBound(Run run, long millis, long sequence) {
-        int low = 0;
-        int high = run.count;
-        while (low < high) {
-            int middle = low + high >>> 1;
-            int at = middle * width;
-            if (StreamId.compare(run.numbers[at], run.numbers[at + 1], millis, sequence) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+    private int compare(Blob run, int index, long rank, long millis, long sequence) {
+        int at = offset(index);
+        int order = ranked ? Long.compare(run.getLong(at + ID_BYTES), rank) : 0;
+        return order != 0 ? order : StreamId.compare(run.getLong(at), run.getLong(at + Long.BYTES), millis, sequence);
     }
 
     // ------------------------------------------------------------------ writing
 
-    /** Adds an ID with all details set to 0. Returns its position, or -1 if it is already present. */
+    /** Adds an ID, whose details the caller must set. Returns its position, or -1 if it is already present. */
     long add(long millis, long sequence) {
-        if (runCount == 0) {
-            insertRun(0, new Run(owner, new long[RUN_FIRST * width], 0));
+        return add(0, millis, sequence);
+    }
+
+    /** Like {@link #add(long, long)}, for a {@link #ranked} map. */
+    long add(long rank, long millis, long sequence) {
+        if (size == 0) {
+            runs.insert(0, memory.allocate(offset(CAPACITY_MIN)));
         }
-        int number = runOf(millis, sequence);
-        int index = lowerBound(runs[number], millis, sequence);
-        if (index < runs[number].count && isAt(runs[number], index, millis, sequence)) {
+        long found = search(rank, millis, sequence);
+        if (found >= 0) {
             return -1;
         }
-        if (runs[number].count == RUN_MAX) {
-            split(number, index);
-            if (index > runs[number].count || index == RUN_MAX) {
-                index -= runs[number].count;
-                number++;
-            }
+        long position = splitIfFull(~found);
+        int count = count(run(position));
+        Blob run = setCount(run(position), count + 1);
+        int at = offset(index(position));
+        run.write(at + width, run, at, offset(count) - at);
+        run.setLong(at, millis);
+        run.setLong(at + Long.BYTES, sequence);
+        if (ranked) {
+            run.setLong(at + ID_BYTES, rank);
         }
-        Run run = own(number);
-        insert(run, index, millis, sequence);
         size++;
-        return position(number, index);
+        return position;
     }
 
-    private boolean isAt(Run run, int index, long millis, long sequence) {
-        return run.numbers[index * width] == millis && run.numbers[index * width + 1] == sequence;
-    }
-
-    private void insert(Run run, int index, long millis, long sequence) {
-        if ((run.count + 1) * width > run.numbers.length) {
-            run.numbers = Arrays.copyOf(run.numbers, Math.min(RUN_MAX, 2 * run.count + RUN_FIRST) * width);
+    /** Returns the insertion point after the split. Appending starts an empty run, so that the last one stays full. */
+    private long splitIfFull(long position) {
+        int run = run(position);
+        int count = count(run);
+        if (offset(count + 1) <= RUN_BYTES_MAX) {
+            return position;
         }
-        long[] numbers = run.numbers;
-        int at = index * width;
-        System.arraycopy(numbers, at, numbers, at + width, (run.count - index) * width);
-        numbers[at] = millis;
-        numbers[at + 1] = sequence;
-        Arrays.fill(numbers, at + 2, at + width, 0);
-        run.count++;
-    }
-
-    /** Splits a full run. When appending at its end, the new run starts empty so that the old one stays full. */
-    private void split(int number, int index) {
-        Run full = own(number);
-        int kept = index == RUN_MAX ? RUN_MAX : RUN_MAX / 2;
-        int moved = RUN_MAX - kept;
-        long[] numbers = new long[(moved + RUN_FIRST) * width];
-        System.arraycopy(full.numbers, kept * width, numbers, 0, moved * width);
-        full.count = kept;
-        if (moved > 0) {
-            full.numbers = Arrays.copyOf(full.numbers, (kept + RUN_FIRST) * width);
-        }
-        insertRun(number + 1, new Run(owner, numbers, moved));
+        int kept = position > last() ? count : count / 2;
+        runs.insert(run + 1, memory.allocate(COUNT_BYTES));
+        append(run + 1, run, kept);
+        setCount(run, kept);
+        return index(position) < kept ? position : position(run + 1, index(position) - kept);
     }
 
     /** Removes the ID at the position. */
     void remove(long position) {
-        int number = run(position);
-        Run run = own(number);
-        int at = index(position) * width;
-        System.arraycopy(run.numbers, at + width, run.numbers, at, (run.count - index(position) - 1) * width);
-        run.count--;
+        int run = run(position);
+        int count = count(run) - 1;
         size--;
-        if (run.count == 0) {
-            removeRun(number);
-        } else if (run.count < SPARSE && number + 1 < runCount && runs[number + 1].count < SPARSE) {
-            join(run, number + 1);
+        if (count == 0) {
+            runs.remove(run);
+            return;
+        }
+        Blob blob = runs.writable(run);
+        int at = offset(index(position));
+        blob.write(at, blob, at + width, offset(count) - at);
+        setCount(run, count);
+        joinIfSparse(run + 1);
+        joinIfSparse(run);
+    }
+
+    /** Merges the run into the previous one, if both together fill at most half a run. */
+    private void joinIfSparse(int run) {
+        if (run > 0 && run < runs.size() && offset(count(run - 1) + count(run)) <= RUN_BYTES_MAX / 2) {
+            append(run - 1, run, 0);
+            runs.remove(run);
         }
     }
 
-    private void join(Run run, int next) {
-        Run other = runs[next];
-        int together = run.count + other.count;
-        if (together * width > run.numbers.length) {
-            run.numbers = Arrays.copyOf(run.numbers, together * width);
-        }
-        System.arraycopy(other.numbers, 0, run.numbers, run.count * width, other.count * width);
-        run.count = together;
-        removeRun(next);
+    /** Removes all IDs and frees their memory. */
+    void clear() {
+        runs.clear();
+        size = 0;
     }
 
-    private Run own(int number) {
-        Run run = runs[number];
-        if (run.owner != owner) {
-            run = new Run(owner, run.numbers.clone(), run.count);
-            runs[number] = run;
-        }
-        return run;
+    /** Appends a copy of the source run's IDs, starting at the index, to the target run. */
+    private void append(int target, int source, int fromIndex) {
+        int present = count(target);
+        int added = count(source) - fromIndex;
+        setCount(target, present + added).write(offset(present), runs.get(source), offset(fromIndex), added * width);
     }
 
-    private void insertRun(int number, Run run) {
-        if (runCount == runs.length) {
-            runs = Arrays.copyOf(runs, Math.max(1, 2 * runCount));
-            Arrays.fill(runs, runCount, runs.length, EMPTY);
+    /** Sets a run's count, grows the run if necessary, and returns its writable blob. */
+    private Blob setCount(int run, int count) {
+        Blob blob = runs.writable(run);
+        if (offset(count) > blob.length()) {
+            blob.resized(Math.min(RUN_BYTES_MAX, offset(2 * count + CAPACITY_MIN)));
         }
-        System.arraycopy(runs, number, runs, number + 1, runCount - number);
-        runs[number] = run;
-        runCount++;
-    }
-
-    private void removeRun(int number) {
-        runCount--;
-        System.arraycopy(runs, number + 1, runs, number, runCount - number);
-        if (runCount < runs.length / 4) {
-            runs = Arrays.copyOf(runs, runCount);
-        } else {
-            runs[runCount] = EMPTY;
-        }
+        blob.setInt(0, count);
+        return blob;
     }
 }

@@ -8,6 +8,7 @@ import dev.vedette.wire.rdb.RdbIdempotence;
 import dev.vedette.wire.rdb.RdbStream;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
 
 /** Streams, with their consumer groups and idempotent producers. */
@@ -36,7 +37,7 @@ public final class StreamType implements DataType<StreamValue> {
         out.beginStream(stream.blockCount());
         for (int i = 0; i < stream.blockCount(); i++) {
             StreamBlock block = stream.block(i);
-            out.streamBlock(block.millis, block.sequence, block.pack, 0, block.bytes());
+            out.streamBlock(block.millis(), block.sequence(), block.listpack());
         }
         RdbStream state = new RdbStream(
                 stream.size(),
@@ -85,7 +86,8 @@ public final class StreamType implements DataType<StreamValue> {
             }
         }
         out.streamNackedCount(group.released());
-        for (StreamId id : group.releasedIds()) {
+        for (Iterator<StreamId> ids = group.releasedIds(); ids.hasNext(); ) {
+            StreamId id = ids.next();
             out.streamNacked(id.millis(), id.sequence());
         }
     }

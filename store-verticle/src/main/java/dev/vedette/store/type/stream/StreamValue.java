@@ -7,7 +7,6 @@ import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.keyspace.ValueType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,17 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Redis stream: entries in ID order, stored in blocks, and its consumer groups.
  *
- * <pre>
- *   blocks ->  |   | 5-0 | 17-2 | 31-0 |  |       each holds consecutive entries; see {@link StreamBlock}
- *                  ^ head
- * </pre>
- *
  * <p>Entries are appended at the end and usually removed from the head, a block at a time. Deleting an entry in the
  * middle leaves a tombstone, and a block is dropped with its last live entry. Finding an ID takes a binary search over
  * the blocks and a linear search in one block. Block boundaries match Redis's under the same configuration, so
  * approximate trimming ({@code ~}) removes the same entries.
  *
- * <p>{@link #copy} shares blocks and pending entries copy-on-write.
+ * <p>{@link #successor} shares blocks and pending entries copy-on-write.
  */
 public final class StreamValue extends Value {
 
@@ -38,18 +32,19 @@ public final class StreamValue extends Value {
     /** Returned by {@link #lag} when deletions make the lag unknown. */
     public static final long UNKNOWN_LAG = Long.MIN_VALUE;
 
-    private static final StreamBlock[] NONE = new StreamBlock[0];
     private static final int ID_BYTES = 16;
     /**
      * With more groups than this, their memory is estimated by sampling, because it may be queried after every command.
      */
     private static final int MEASURED_GROUPS_MAX = 1024;
 
-    private StreamBlock[] blocks = NONE;
-    private int head;
-    private int blockCount;
-    private long blockBytes;
-    private Object owner = new Object();
+    /** From this many blocks on, a new block starts with the size of the previous one, which saves growing it. */
+    private static final int PREALLOCATING_BLOCKS_MIN = 8;
+
+    private static final int PREALLOCATED_BYTES_MAX = 8192;
+
+    /** The blobs of the {@link StreamBlock}s. */
+    private BlobList blocks = new BlobList();
 
     private long length;
     private StreamId lastId = StreamId.MIN;
@@ -57,7 +52,7 @@ public final class StreamValue extends Value {
     private StreamId maxDeletedId = StreamId.MIN;
     private long entriesAdded;
     /** Sorted by name. */
-    private final List<StreamGroup> groups = new ArrayList<>();
+    private List<StreamGroup> groups = List.of();
 
     private StreamIdempotency idempotency = new StreamIdempotency();
 
@@ -77,7 +72,7 @@ public final class StreamValue extends Value {
     @Override
     public long freeEffort() {
         // Extrapolate from the first group, since there may be many.
-        return blockCount
+        return blocks.size()
                 + (groups.isEmpty()
                         ? 0
                         : groups.size() * (1L + groups.getFirst().pending()));
@@ -91,7 +86,7 @@ public final class StreamValue extends Value {
 
     @Override
     public long memoryBytes() {
-        long bytes = 224 + 4L * blocks.length + blockBytes + idempotency.memoryBytes();
+        long bytes = 224 + blobBytes() + idempotency.memoryBytes();
         int step = Math.ceilDiv(groups.size(), MEASURED_GROUPS_MAX);
         for (int i = 0; i < groups.size(); i += step) {
             bytes += groups.get(i).memoryBytes() * Math.min(step, groups.size() - i);
@@ -99,16 +94,22 @@ public final class StreamValue extends Value {
         return bytes;
     }
 
-    /**
-     * Returns a copy that duplicates the block array and the consumers, and shares the rest copy-on-write. Another
-     * thread may read the copy while this stream is modified.
-     */
     @Override
     public StreamValue copy() {
         StreamValue copy = new StreamValue();
-        copy.blocks = Arrays.copyOfRange(blocks, head, head + blockCount);
-        copy.blockCount = blockCount;
-        copy.blockBytes = blockBytes;
+        copy.allocateLike(this);
+        return copyTo(copy);
+    }
+
+    @Override
+    public StreamValue successor() {
+        StreamValue next = new StreamValue();
+        next.inheritMemory(this);
+        return copyTo(next);
+    }
+
+    private StreamValue copyTo(StreamValue copy) {
+        copy.blocks = blocks.copy(memory(), copy.memory());
         copy.length = length;
         copy.lastId = lastId;
         copy.firstId = firstId;
@@ -116,17 +117,16 @@ public final class StreamValue extends Value {
         copy.entriesAdded = entriesAdded;
         copy.idempotency = idempotency.copy();
         for (StreamGroup group : groups) {
-            copy.groups.add(group.copy());
+            copy.modifiableGroups().add(group.copy(copy.memory()));
         }
-        owner = new Object();
         return copy;
     }
 
     @Override
     public void compact() {
-        int last = blockCount - 1;
-        if (last >= 0 && isWorthCopying(block(last).bytes(), block(last).pack.length)) {
-            trim(last);
+        int last = blocks.size() - 1;
+        if (last >= 0 && block(last).isWorthShrinking()) {
+            writable(last).shrink();
         }
     }
 
@@ -216,20 +216,26 @@ public final class StreamValue extends Value {
     }
 
     public int blockCount() {
-        return blockCount;
+        return blocks.size();
     }
 
     StreamBlock block(int number) {
-        return blocks[head + number];
+        return new StreamBlock(blocks.get(number));
     }
 
     /** Returns the index of the last block whose ID is at most {@code id}, or -1. */
     int blockOf(StreamId id) {
         int low = 0;
-        int high = blockCount - 1;
+        int high = blocks.size() - 1;
+        // Most commands work at one end of the stream.
+        if (high < 0 || block(high).compareTo(id) <= 0) {
+            return high;
+        } else if (block(0).compareTo(id) > 0) {
+            return -1;
+        }
         while (low <= high) {
             int middle = low + high >>> 1;
-            if (block(middle).compareTo(id.millis(), id.sequence()) <= 0) {
+            if (block(middle).compareTo(id) <= 0) {
                 low = middle + 1;
             } else {
                 high = middle - 1;
@@ -243,10 +249,10 @@ public final class StreamValue extends Value {
         // The tree branches at the first byte in which two consecutive IDs differ.
         int[] forks = new int[ID_BYTES + 1];
         int open = 0;
-        long nodes = blockCount == 0 ? 1 : blockCount;
+        long nodes = blocks.size() == 0 ? 1 : blocks.size();
         int child = ID_BYTES;
-        for (int i = 1; i <= blockCount; i++) {
-            int common = i < blockCount ? commonBytes(block(i - 1), block(i)) : -1;
+        for (int i = 1; i <= blocks.size(); i++) {
+            int common = i < blocks.size() ? commonBytes(block(i - 1), block(i)) : -1;
             child = ID_BYTES;
             while (open > 0 && forks[open - 1] > common) {
                 nodes += child - forks[open - 1] > 1 ? 1 : 0;
@@ -260,14 +266,14 @@ public final class StreamValue extends Value {
                 nodes += child - common > 1 ? 1 : 0;
             }
         }
-        return nodes + (blockCount > 0 && child > 0 ? 1 : 0);
+        return nodes + (blocks.size() > 0 && child > 0 ? 1 : 0);
     }
 
     private static int commonBytes(StreamBlock one, StreamBlock other) {
-        long millis = one.millis ^ other.millis;
+        long millis = one.millis() ^ other.millis();
         return millis != 0
                 ? Long.numberOfLeadingZeros(millis) >> 3
-                : 8 + (Long.numberOfLeadingZeros(one.sequence ^ other.sequence) >> 3);
+                : 8 + (Long.numberOfLeadingZeros(one.sequence() ^ other.sequence()) >> 3);
     }
 
     // ------------------------------------------------------------------ writing
@@ -286,18 +292,15 @@ public final class StreamValue extends Value {
         for (int i = 0; i < 2 * fields; i++) {
             bytes += words.length(first + i);
         }
-        int last = blockCount - 1;
-        if (last >= 0 && isFull(block(last), bytes, nodeMaxBytes, nodeMaxEntries)) {
-            trim(last);
-            last = -1;
+        int last = blocks.size() - 1;
+        if (last < 0 || isFull(block(last), bytes, nodeMaxBytes, nodeMaxEntries)) {
+            compact();
+            int expectedBytes = blocks.size() < PREALLOCATING_BLOCKS_MIN
+                    ? 0
+                    : Math.min(block(last).bytes(), PREALLOCATED_BYTES_MAX);
+            last = insert(id, StreamBlock.begin(memory(), id, words, first, fields, expectedBytes));
         }
-        if (last < 0) {
-            last = insert(StreamBlock.begin(id, words, first, fields, owner));
-        }
-        StreamBlock block = own(last);
-        blockBytes -= block.memoryBytes();
-        block.add(id, words, first, fields);
-        blockBytes += block.memoryBytes();
+        writable(last).add(id, words, first, fields);
         length++;
         // XSETID can set the maximum. A negative count would be propagated in commands that replicas reject.
         entriesAdded += entriesAdded < Long.MAX_VALUE ? 1 : 0;
@@ -331,11 +334,11 @@ public final class StreamValue extends Value {
         int number = cursor.blockNumber();
         long live = block(number).live();
         if (live == 1) {
-            remove(number);
+            blocks.remove(number);
         } else {
-            StreamBlock block = own(number);
+            StreamBlock block = writable(number);
             block.markDeleted(cursor.entryAt());
-            count(block, live - 1, block.deleted() + 1);
+            block.count(live - 1, block.deleted() + 1);
         }
         length--;
         if (length == 0 || id.equals(firstId)) {
@@ -399,7 +402,7 @@ public final class StreamValue extends Value {
 
     private long trim(long lengthMax, @Nullable StreamId minId, boolean about, long limit) {
         long removed = 0;
-        while (blockCount > 0 && (minId != null || length > lengthMax)) {
+        while (blocks.size() > 0 && (minId != null || length > lengthMax)) {
             StreamBlock block = block(0);
             long live = block.live();
             if (limit > 0 && removed + live > limit) {
@@ -411,7 +414,7 @@ public final class StreamValue extends Value {
                 removed += about ? 0 : trimWithin(lengthMax, minId);
                 break;
             }
-            remove(0);
+            blocks.remove(0);
             length -= live;
             removed += live;
         }
@@ -421,33 +424,24 @@ public final class StreamValue extends Value {
         return removed;
     }
 
+    /** Turns the first block's entries within the threshold into tombstones, and returns their number. */
     private long trimWithin(long lengthMax, @Nullable StreamId minId) {
-        StreamBlock block = own(0);
+        StreamBlock block = writable(0);
         long marked = 0;
-        StreamCursor cursor = new StreamCursor(this, StreamId.MIN, StreamId.MAX, false, true);
+        StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, false);
         while (cursor.next() && cursor.blockNumber() == 0) {
-            boolean enough = minId == null
-                    ? length <= lengthMax
-                    : StreamId.compare(cursor.millis(), cursor.sequence(), minId.millis(), minId.sequence()) >= 0;
-            if (enough) {
+            if (minId == null ? length <= lengthMax : cursor.id().compareTo(minId) >= 0) {
+                block.setTrimmedUpTo(cursor.entryAt());
                 break;
             }
-            if (!cursor.isDeleted()) {
-                block.markDeleted(cursor.entryAt());
-                marked++;
-                length--;
-            }
+            block.markDeleted(cursor.entryAt());
+            marked++;
+            length--;
         }
         if (marked > 0) {
-            count(block, block.live() - marked, block.deleted() + marked);
+            block.count(block.live() - marked, block.deleted() + marked);
         }
         return marked;
-    }
-
-    private void count(StreamBlock block, long live, long deleted) {
-        blockBytes -= block.memoryBytes();
-        block.count(live, deleted);
-        blockBytes += block.memoryBytes();
     }
 
     private void findFirst() {
@@ -457,70 +451,21 @@ public final class StreamValue extends Value {
 
     // ------------------------------------------------------------------ blocks
 
-    private StreamBlock own(int number) {
-        StreamBlock block = block(number);
-        if (block.owner != owner) {
-            block = block.copy(owner);
-            blocks[head + number] = block;
-        }
-        return block;
-    }
-
-    private void trim(int number) {
-        StreamBlock block = own(number);
-        blockBytes -= block.memoryBytes();
-        block.trim();
-        blockBytes += block.memoryBytes();
+    private StreamBlock writable(int number) {
+        return new StreamBlock(blocks.writable(number));
     }
 
     /**
      * Inserts a block in ID order, usually at the end, and returns its index. An existing block with the same ID can
      * hold only tombstones, and is replaced.
      */
-    private int insert(StreamBlock block) {
-        int before = blockCount == 0 || block(blockCount - 1).compareTo(block.millis, block.sequence) < 0
-                ? blockCount - 1
-                : blockOf(new StreamId(block.millis, block.sequence));
-        if (before >= 0 && block(before).compareTo(block.millis, block.sequence) == 0) {
-            remove(before);
-            before--;
+    private int insert(StreamId id, StreamBlock block) {
+        int before = blockOf(id);
+        if (before >= 0 && block(before).compareTo(id) == 0) {
+            blocks.remove(before--);
         }
-        if (head + blockCount == blocks.length) {
-            makeRoom();
-        }
-        int at = head + before + 1;
-        System.arraycopy(blocks, at, blocks, at + 1, head + blockCount - at);
-        blocks[at] = block;
-        blockCount++;
-        blockBytes += block.memoryBytes();
+        blocks.insert(before + 1, block.pack());
         return before + 1;
-    }
-
-    private void makeRoom() {
-        // Shift the blocks down if there is plenty of space before the head; otherwise grow the array.
-        StreamBlock[] roomy = head > blockCount / 2 ? blocks : new StreamBlock[Math.max(1, 2 * blockCount)];
-        System.arraycopy(blocks, head, roomy, 0, blockCount);
-        Arrays.fill(roomy, blockCount, roomy.length, null);
-        blocks = roomy;
-        head = 0;
-    }
-
-    private void remove(int number) {
-        blockBytes -= block(number).memoryBytes();
-        if (number == 0) {
-            blocks[head++] = null;
-        } else {
-            System.arraycopy(blocks, head + number + 1, blocks, head + number, blockCount - number - 1);
-            blocks[head + blockCount - 1] = null;
-        }
-        blockCount--;
-        if (blockCount == 0) {
-            blocks = NONE;
-            head = 0;
-        } else if (blockCount < blocks.length / 8) {
-            blocks = Arrays.copyOfRange(blocks, head, head + 2 * blockCount);
-            head = 0;
-        }
     }
 
     // ------------------------------------------------------------------ groups
@@ -542,8 +487,8 @@ public final class StreamValue extends Value {
         if (at >= 0) {
             return null;
         }
-        StreamGroup group = new StreamGroup(name, last, entriesRead);
-        groups.add(-at - 1, group);
+        StreamGroup group = new StreamGroup(memory(), name, last, entriesRead);
+        modifiableGroups().add(-at - 1, group);
         return group;
     }
 
@@ -551,9 +496,16 @@ public final class StreamValue extends Value {
     public boolean destroyGroup(byte[] name) {
         int at = position(name);
         if (at >= 0) {
-            groups.remove(at);
+            groups.remove(at).free();
         }
         return at >= 0;
+    }
+
+    private List<StreamGroup> modifiableGroups() {
+        if (groups.isEmpty()) {
+            groups = new ArrayList<>(1);
+        }
+        return groups;
     }
 
     private int position(byte[] name) {
@@ -620,12 +572,13 @@ public final class StreamValue extends Value {
      * Adds a block from an RDB file. The listpack must be valid. Returns false if a block with this ID already exists.
      */
     public boolean load(long millis, long sequence, byte[] listpack) {
-        StreamBlock block = new StreamBlock(millis, sequence, listpack, owner);
-        int before = blockCount == 0 ? -1 : blockOf(new StreamId(millis, sequence));
-        if (before >= 0 && block(before).compareTo(millis, sequence) == 0) {
+        StreamId id = new StreamId(millis, sequence);
+        int before = blockOf(id);
+        if (before >= 0 && block(before).compareTo(id) == 0) {
             return false;
         }
-        insert(block);
+        StreamBlock block = StreamBlock.of(memory(), id, listpack);
+        blocks.insert(before + 1, block.pack());
         length += block.live();
         return true;
     }
@@ -649,13 +602,11 @@ public final class StreamValue extends Value {
         boolean withMetadata = digest.scope() != ValueDigest.Scope.ELEMENTS;
         for (StreamCursor at = cursor(StreamId.MIN, StreamId.MAX, false); at.next(); ) {
             digest.ordered(at.id().toString().replace('-', '.').getBytes(StandardCharsets.US_ASCII));
-            long fields = 0;
-            for (; at.nextField(); fields++) {
-                digest.ordered(at.fieldArray(), at.fieldOffset(), at.fieldLength());
-                digest.ordered(at.valueArray(), at.valueOffset(), at.valueLength());
+            while (at.nextElement()) {
+                at.digestElement(digest);
             }
             if (withMetadata) {
-                digest.ordered(fields);
+                digest.ordered(at.fields());
             }
         }
         if (withMetadata) {

@@ -96,9 +96,8 @@ final class Contents {
         StreamCursor cursor = stream.cursor(StreamId.MIN, StreamId.MAX, false);
         while (cursor.next()) {
             seen.append(' ').append(cursor.id());
-            while (cursor.nextField()) {
-                seen.append(' ').append(text(cursor.fieldArray(), cursor.fieldOffset(), cursor.fieldLength()));
-                seen.append('=').append(text(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength()));
+            while (cursor.nextElement()) {
+                seen.append(' ').append(text(cursor.element()));
             }
         }
         for (StreamGroup group : stream.groups()) {

@@ -19,11 +19,12 @@ class StreamGroupTest {
     @Test
     void releasedEntriesComeFirstAndTheOthersByDeliveryTime() {
         Random random = new Random(SEED);
-        StreamGroup group = new StreamGroup(new byte[0], StreamId.MIN, 0);
+        StreamValue stream = new StreamValue();
+        StreamGroup group = Objects.requireNonNull(stream.createGroup(new byte[0], StreamId.MIN, 0));
         List<StreamId> released = new ArrayList<>();
         Map<StreamId, Long> delivered = new TreeMap<>();
         for (int step = 0; step < 3000; step++) {
-            StreamId id = new StreamId(random.nextInt(40), 0);
+            StreamId id = new StreamId(random.nextInt(step < 1500 ? 40 : 600), 0);
             long position = group.findPending(id);
             byte[] name = {(byte) random.nextInt(3)};
             group.createConsumer(name, 0);
@@ -42,7 +43,7 @@ class StreamGroupTest {
                 group.assign(position, consumer);
                 delivered.put(id, at);
             }
-            if (random.nextInt(50) == 0) {
+            if (random.nextInt(step < 1500 ? 50 : 600) == 0) {
                 StreamIds owned = consumer.owned();
                 for (long next = owned.first(); next >= 0; next = owned.next(next)) {
                     delivered.remove(new StreamId(owned.millis(next), owned.sequence(next)));
@@ -50,7 +51,8 @@ class StreamGroupTest {
                 group.deleteConsumer(consumer);
             }
             if (random.nextInt(100) == 0) {
-                group = group.copy();
+                stream = stream.copy();
+                group = stream.groups().getFirst();
             }
             List<StreamId> expected = new ArrayList<>(released);
             delivered.entrySet().stream()
@@ -59,7 +61,9 @@ class StreamGroupTest {
             List<StreamId> actual = new ArrayList<>();
             group.longestIdleFirst().forEachRemaining(actual::add);
             assertEquals(expected, actual, "seed " + SEED + ", step " + step);
-            assertEquals(released, group.releasedIds());
+            actual.clear();
+            group.releasedIds().forEachRemaining(actual::add);
+            assertEquals(released, actual);
         }
     }
 }

@@ -7,15 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.ValueMemory;
 import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +29,45 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamValueTest {
 
     private static final int STEPS = 4000;
+    private static final byte[] KEY = {'s'};
+
+    private final Keyspace keyspace = Keyspace.of(1);
+    private final List<ValueMemory.Pin> pins = new ArrayList<>();
+    private final List<StreamValue> retained = new ArrayList<>();
+
+    @AfterEach
+    void nothingLeaks() {
+        pins.forEach(ValueMemory.Pin::close);
+        retained.forEach(StreamValue::release);
+        keyspace.database(0).remove(KEY, 0, 1);
+        reclaim();
+        assertEquals(0, keyspace.allocatedBlobBytes());
+    }
+
+    private void reclaim() {
+        assertFalse(keyspace.defragment(System.nanoTime() + 60_000_000_000L));
+    }
+
+    private StreamValue storedOffHeap() {
+        StreamValue stream = new StreamValue();
+        keyspace.attach(stream);
+        keyspace.database(0).put(KEY, 0, 1, stream, -1);
+        return stream;
+    }
+
+    /** Pins the stored stream, as a snapshot does, and returns the successor that receives the writes. */
+    private StreamValue pinAndSucceed(StreamValue stream) {
+        pins.add(stream.pin());
+        reclaim();
+        Object entry = Objects.requireNonNull(keyspace.database(0).lookupForWrite(KEY, 0, 1));
+        return (StreamValue) Objects.requireNonNull(Entries.value(entry));
+    }
+
+    private StreamValue retainedCopy(StreamValue stream) {
+        retained.add(stream.copy());
+        retained.getLast().retain();
+        return retained.getLast();
+    }
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
@@ -45,9 +89,8 @@ class StreamValueTest {
             assertTrue(before == null || before.compareTo(cursor.id()) * (back ? -1 : 1) < 0, "in order");
             before = cursor.id();
             List<String> words = new ArrayList<>();
-            while (cursor.nextField()) {
-                words.add(text(cursor.fieldArray(), cursor.fieldOffset(), cursor.fieldLength()));
-                words.add(text(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength()));
+            while (cursor.nextElement()) {
+                words.add(new String(cursor.element(), StandardCharsets.ISO_8859_1));
             }
             found.put(cursor.id(), words);
         }
@@ -76,8 +119,8 @@ class StreamValueTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void entriesAreThoseOfAModel(long seed) {
         Random random = new Random(seed);
-        long nodeMaxEntries = seed * 3;
-        StreamValue stream = new StreamValue();
+        long nodeMaxEntries = seed * seed * 5;
+        StreamValue stream = storedOffHeap();
         TreeMap<StreamId, List<String>> model = new TreeMap<>();
         List<Copy> copies = new ArrayList<>();
         for (int step = 0; step < STEPS; step++) {
@@ -107,12 +150,10 @@ class StreamValueTest {
                 }
                 case 4 -> {
                     if (random.nextInt(20) == 0) {
-                        copies.add(new Copy(stream.copy(), new TreeMap<>(model)));
-                    } else if (random.nextInt(50) == 0) {
-                        // As under a snapshot: writes continue on the copy, and the original stays unchanged.
-                        StreamValue successor = stream.copy();
+                        copies.add(new Copy(retainedCopy(stream), new TreeMap<>(model)));
+                    } else if (random.nextInt(10) == 0) {
                         copies.add(new Copy(stream, new TreeMap<>(model)));
-                        stream = successor;
+                        stream = pinAndSucceed(stream);
                     }
                 }
                 default -> {
@@ -133,6 +174,10 @@ class StreamValueTest {
         }
         checkRanges(random, stream, model);
         assertTrue(copies.size() > 3);
+        stream.trimToLength(0, false, 0);
+        stream.trimBefore(StreamId.MAX, false, 0);
+        assertEquals(0, stream.blobBytes());
+        reclaim();
         for (Copy copy : copies) {
             checkRanges(random, copy.stream, copy.model);
         }
@@ -163,7 +208,7 @@ class StreamValueTest {
     }
 
     @Test
-    void streamsThatPassArraysOnKeepTheirOwnEntriesAndSoDoTheirCopies() {
+    void copiesGrowAndShrinkIndependently() {
         Random random = new Random(1);
         List<StreamValue> streams = new ArrayList<>(List.of(new StreamValue()));
         List<Map<StreamId, List<String>>> models = new ArrayList<>(List.of(new TreeMap<>()));
@@ -176,7 +221,7 @@ class StreamValueTest {
             } else if (step % 37 == 0) {
                 stream.compact();
             }
-            // Seconds apart, as in a slowly written stream.
+
             StreamId id = new StreamId(1000L * step, 0);
             List<String> words = List.of("field", step + "x".repeat(random.nextInt(100)));
             add(stream, id, words, 100);
@@ -185,6 +230,23 @@ class StreamValueTest {
         for (int i = 0; i < streams.size(); i++) {
             assertEquals(models.get(i), entries(streams.get(i), StreamId.MIN, StreamId.MAX, false));
         }
+    }
+
+    @Test
+    void aWriteToAPinnedStreamCopiesOnlyOneBlock() {
+        StreamValue stream = storedOffHeap();
+        List<String> huge = List.of("n".repeat(20_000), "x".repeat(3_000_000));
+        for (int i = 1; i <= 1000; i++) {
+            add(stream, new StreamId(i, 0), i == 500 ? huge : List.of("field", "x".repeat(200)), 100);
+        }
+        long before = keyspace.allocatedBlobBytes();
+        assertTrue(before > 3_220_000 && before < 3_300_000, () -> before + " bytes");
+        StreamValue next = pinAndSucceed(stream);
+        add(next, new StreamId(1001, 0), List.of("field", "y"), 100);
+        assertTrue(keyspace.allocatedBlobBytes() - before < 5000);
+        assertTrue(next.delete(new StreamId(500, 0)));
+        reclaim();
+        assertEquals(huge, entries(stream, StreamId.MIN, StreamId.MAX, true).get(new StreamId(500, 0)));
     }
 
     @Test
@@ -255,7 +317,7 @@ class StreamValueTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void pendingEntriesAreThoseOfAModel(long seed) {
         Random random = new Random(seed);
-        StreamValue stream = new StreamValue();
+        StreamValue stream = storedOffHeap();
         StreamGroup group = Objects.requireNonNull(stream.createGroup(bytes("g"), StreamId.MIN, 0));
         TreeMap<StreamId, Pending> model = new TreeMap<>();
         List<StreamValue> copies = new ArrayList<>();
@@ -287,7 +349,7 @@ class StreamValueTest {
                     if (random.nextInt(60) == 0) {
                         copies.add(stream);
                         copied.add(pending(group));
-                        stream = stream.copy();
+                        stream = pinAndSucceed(stream);
                         group = Objects.requireNonNull(stream.group(bytes("g")));
                     }
                 }
@@ -309,6 +371,17 @@ class StreamValueTest {
         }
         check(group, model, random);
         assertTrue(copies.size() > 3);
+        assertTrue(group.longestIdleFirst().hasNext());
+        List<StreamId> ids = new ArrayList<>(model.keySet());
+        Collections.shuffle(ids, random);
+        for (StreamId id : ids.subList(20, ids.size())) {
+            group.removePending(group.findPending(id));
+            model.remove(id);
+        }
+        check(group, model, random);
+        assertTrue(stream.destroyGroup(bytes("g")));
+        assertEquals(0, stream.blobBytes());
+        reclaim();
         for (int i = 0; i < copies.size(); i++) {
             assertEquals(
                     copied.get(i), pending(Objects.requireNonNull(copies.get(i).group(bytes("g")))));
