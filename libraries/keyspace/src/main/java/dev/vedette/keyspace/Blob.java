@@ -78,6 +78,11 @@ public final class Blob {
         return owner.resize(this, newLength);
     }
 
+    /** Like {@link #writable}, and also replaces the content with a copy of the range. */
+    public Blob overwritten(byte[] from, int offset, int count) {
+        return owner.overwrite(this, from, offset, count);
+    }
+
     /** Frees a blob that its value no longer uses. Pinned readers can still read it. */
     public void free() {
         owner.free(this);

@@ -34,6 +34,10 @@ public final class ContentDigest implements ValueDigest {
         if (!Entries.isString(entry)) {
             return digest.of(Objects.requireNonNull(Entries.value(entry)));
         }
+        if (Entries.value(entry) instanceof StringValue string) {
+            string.digestParts(digest);
+            return digest.hash.getAsLong();
+        }
         if (Entries.isInteger(entry)) {
             return digest.hash.putBytes(Decimals.bytes(Entries.integer(entry))).getAsLong();
         }
@@ -67,6 +71,24 @@ public final class ContentDigest implements ValueDigest {
     public void ordered(Blob blob, int at, int length) {
         put(hash, blob, at, length);
     }
+
+    @Override
+    public void beginOrdered(long length) {
+        hash.putInt((int) length);
+    }
+
+    @Override
+    public void part(byte[] array, int offset, int length) {
+        hash.putBytes(array, offset, length);
+    }
+
+    @Override
+    public void part(Blob blob, int at, int length) {
+        putContent(hash, blob, at, length);
+    }
+
+    @Override
+    public void endOrdered() {}
 
     @Override
     public void member(Blob blob, int at, int length) {

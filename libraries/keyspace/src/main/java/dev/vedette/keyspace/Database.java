@@ -231,8 +231,7 @@ public final class Database {
     // ------------------------------------------------------------------ writing
 
     /**
-     * Sets a string, replacing any existing value. A canonical integer is stored as an integer. A long string is stored
-     * on the heap and may take ownership of the array ({@link StringValue#of}).
+     * Sets a string, replacing any existing value. A canonical integer is stored as an integer. The bytes are copied.
      *
      * @param expireAt Unix time in milliseconds, or -1 for no TTL
      */
@@ -251,8 +250,7 @@ public final class Database {
      * pads it with zero bytes to {@code minLength}, marks its encoding as raw and keeps its TTL. An existing value must
      * be a string.
      *
-     * @return the entry. The caller may write to {@link Entries#stringArray} and must then call {@link
-     *     Entries#changed}, both before the next call to this database.
+     * @return the entry, which the caller may pass to {@link Entries#writeString} before the next call to this database
      */
     public Object stringForChange(byte[] key, int keyOffset, int keyLength, int minLength) {
         return StringWrites.forChange(this, key, keyOffset, keyLength, minLength);
@@ -412,6 +410,16 @@ public final class Database {
         Expiry.scheduleFieldExpiry(this, entry);
         content.features.add(this, entry);
         content.moduleKeys.added(entry);
+        notifyStored(slot, entry);
+    }
+
+    /** Like {@link #store}, after the value of the slot's heap entry has been overwritten in place. */
+    void storedInPlace(long hash, Segment segment, int slot, long expireAt) {
+        Entry entry = segment.object(slot);
+        entry.access = freshAccess(segment, slot);
+        table.admit(hash, segment, slot, expireAt);
+        entry.expireAtMillis = expireAt;
+        content.bytes.markDirty(entry);
         notifyStored(slot, entry);
     }
 

@@ -1,7 +1,8 @@
 package dev.vedette.keyspace;
 
 import dev.vedette.syntax.Decimals;
-import java.util.Arrays;
+import java.lang.foreign.ValueLayout;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,28 +143,25 @@ public final class Entries {
         return PackedString.integer(((PackedString) entry).address());
     }
 
-    /**
-     * Returns the array that holds a non-integer string at {@link #stringOffset}, valid as long as the entry is. A
-     * caller that modifies a writable entry through this array must then call {@link #changed}.
-     */
+    /** Returns an array with a copy of a packed non-integer string at {@link #stringOffset}, valid as long as the entry is. */
     public static byte[] stringArray(Object entry) {
-        return entry instanceof PackedString packed ? packed.bytes() : ((StringValue) ((Entry) entry).value).array();
+        return ((PackedString) entry).bytes();
     }
 
     /** Returns the string's offset in {@link #stringArray}. */
     public static int stringOffset(Object entry) {
-        if (entry instanceof PackedString packed) {
-            long address = packed.address();
-            return (int) (PackedString.valueAddress(address, PackedString.header(address)) - address);
-        }
-        return 0;
+        PackedString packed = (PackedString) entry;
+        return (int) (stringAddress(packed, 0, 0) - packed.address());
     }
 
-    /** Commits changes made to the entry's {@link #stringArray}. */
-    public static void changed(Object entry) {
-        if (entry instanceof PackedString packed) {
-            packed.writeBack();
-        }
+    private static long stringAddress(PackedString packed, int at, int count) {
+        long header = PackedString.header(packed.address());
+        return PackedString.valueAddress(packed.address(), header)
+                + Objects.checkFromIndexSize(at, count, PackedString.valueLength(header));
+    }
+
+    private static StringValue string(Object entry) {
+        return (StringValue) ((Entry) entry).value;
     }
 
     /** Returns the string's length in bytes. An integer is measured as decimal text. */
@@ -174,7 +172,7 @@ public final class Entries {
             }
             return PackedString.valueLength(PackedString.header(packed.address()));
         }
-        return ((StringValue) ((Entry) entry).value).length();
+        return string(entry).length();
     }
 
     /** Returns a copy of the string. An integer is formatted as decimal text. */
@@ -182,17 +180,45 @@ public final class Entries {
         if (entry instanceof PackedString packed) {
             return PackedString.value(packed.address());
         }
-        return Arrays.copyOf(stringArray(entry), stringLength(entry));
+        return string(entry).toArray(0, stringLength(entry));
     }
 
-    /** Copies a range of a non-integer string. */
+    /** Copies a range of the string. An integer is formatted as decimal text. */
     public static void copyString(Object entry, int from, byte[] to, int at, int length) {
-        if (entry instanceof PackedString packed) {
-            long address = packed.address();
-            PackedString.copyOut(
-                    PackedString.valueAddress(address, PackedString.header(address)) + from, to, at, length);
+        if (!(entry instanceof PackedString packed)) {
+            string(entry).read(from, to, at, length);
+        } else if (isInteger(packed)) {
+            System.arraycopy(stringBytes(packed), from, to, at, length);
         } else {
-            System.arraycopy(stringArray(entry), from, to, at, length);
+            PackedString.copyOut(stringAddress(packed, from, length), to, at, length);
+        }
+    }
+
+    /** Returns one byte of the string. An integer is formatted as decimal text. */
+    public static byte stringByte(Object entry, int at) {
+        if (entry instanceof PackedString packed) {
+            return isInteger(packed)
+                    ? stringBytes(packed)[at]
+                    : NativeMemory.ALL.get(ValueLayout.JAVA_BYTE, stringAddress(packed, at, 1));
+        }
+        return string(entry).get(at);
+    }
+
+    /** Overwrites a range of an entry that {@link Database#stringForChange} has returned. */
+    public static void writeString(Object entry, int at, byte[] from, int offset, int length) {
+        if (entry instanceof PackedString packed) {
+            PackedString.copyIn(from, offset, stringAddress(packed, at, length), length);
+        } else {
+            string(entry).write(at, from, offset, length);
+        }
+    }
+
+    /** Like {@link #writeString}, for one byte. */
+    public static void setStringByte(Object entry, int at, byte value) {
+        if (entry instanceof PackedString packed) {
+            NativeMemory.ALL.set(ValueLayout.JAVA_BYTE, stringAddress(packed, at, 1), value);
+        } else {
+            string(entry).set(at, value);
         }
     }
 

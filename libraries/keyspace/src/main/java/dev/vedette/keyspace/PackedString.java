@@ -110,13 +110,6 @@ final class PackedString {
         return copied;
     }
 
-    /** Copies the value from the array returned by {@link #bytes} back to the cell. Its length must be unchanged. */
-    void writeBack() {
-        long header = header(address);
-        long from = valueAddress(address, header);
-        copyIn(copied, (int) (from - address), from, valueLength(header));
-    }
-
     /** Writes the value bytes. The header must already hold their length. */
     void setValue(byte[] from, int offset, int length) {
         copyIn(from, offset, valueAddress(address, header(address)), length);

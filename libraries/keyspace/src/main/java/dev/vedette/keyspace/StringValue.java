@@ -1,133 +1,196 @@
 package dev.vedette.keyspace;
 
 import dev.vedette.syntax.Decimals;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
 /**
- * A heap string that can grow in place through APPEND, SETRANGE and SETBIT. Used for strings that do not fit in a cell.
+ * A string that does not fit in a cell. It is stored in pages, so neither growth nor a write under a pinned reader copies
+ * more than the pages that it touches.
  *
- * <p>Like a Redis string, it keeps spare capacity so that appends take amortized constant time per byte. A large string
- * has spare capacity from the start, because the GC allocates whole heap regions for it anyway. Its first append
- * therefore needs no copy.
+ * <p>Invariant: every page but the last has {@link #PAGE_BYTES}. The last one may have spare capacity, which holds zeros.
  */
 public final class StringValue extends Value {
 
-    /** Strings of at least this length are created with spare capacity. */
-    private static final int LARGE_BYTES = 1 << 20;
+    public static final int PAGE_BYTES = 256 * 1024;
 
-    /** The GC region size. A large array occupies whole regions exclusively. */
-    private static final int REGION_BYTES = 1 << 20;
+    /** This object, its {@link ValueMemory} and the header of {@link #pages}. */
+    private static final int OBJECT_BYTES = 96;
 
-    private static final int ARRAY_HEADER_BYTES = 16;
+    /** A string that grows for the first time gains this fraction as spare capacity. Later, it doubles, up to a page. */
+    private static final int SPARE_DIVISOR = 16;
 
-    /** Minimum spare capacity of a large string. */
-    private static final int SPARE_BYTES_MIN = 1 << 14;
+    private static final Blob[] NO_PAGES = {};
 
-    /**
-     * On its first reallocation, a string gains 1/16 of its length as spare capacity. Later reallocations double it,
-     * adding at most this many bytes or 1/16, whichever is more.
-     */
-    private static final int SPARE_BYTES_MAX = 1 << 20;
-
-    private static final int SPARE_PART = 16;
-
-    private static final int ARRAY_BYTES_MAX = Integer.MAX_VALUE - 16;
-
-    private byte[] bytes;
+    private Blob[] pages = NO_PAGES;
     private int length;
+
+    /** Whether OBJECT ENCODING reports "raw" regardless of length. */
     private boolean raw;
-    private boolean lent;
-    /**
-     * Whether the string has been reallocated since it was set or compacted. Most strings are appended to only a few
-     * times.
-     */
+
+    /** Whether the string has grown since it was set or compacted. Most strings are appended to only a few times. */
     private boolean growing;
 
-    /** Returns the array capacity to allocate for a string of the given length. */
-    public static int roomFor(int length) {
-        if (length < LARGE_BYTES) {
-            return length;
-        }
-        long wanted = (long) length + SPARE_BYTES_MIN + ARRAY_HEADER_BYTES;
-        long given = (wanted + REGION_BYTES - 1) / REGION_BYTES * REGION_BYTES;
-        return (int) Math.min(given - ARRAY_HEADER_BYTES, ARRAY_BYTES_MAX);
-    }
+    /** Creates an empty string. */
+    public StringValue() {}
 
-    /** Takes ownership of {@code bytes}; the caller must not use the array afterwards. */
+    /** Creates a string with a copy of the bytes. */
     public StringValue(byte[] bytes) {
-        this(bytes, bytes.length, false);
+        this(bytes, false);
     }
 
-    /**
-     * Creates a string from an array range. If the range starts at offset 0 and the array's length is {@code length} or
-     * {@link #roomFor roomFor(length)}, takes ownership of the array, which the caller must not use afterwards.
-     */
-    static StringValue of(byte[] array, int offset, int length) {
-        int room = roomFor(length);
-        if (offset == 0 && (array.length == length || array.length == room)) {
-            return new StringValue(array, length, false);
-        }
-        byte[] own = new byte[room];
-        System.arraycopy(array, offset, own, 0, length);
-        return new StringValue(own, length, false);
-    }
-
-    /** Takes ownership of {@code bytes}. If {@code raw} is set, OBJECT ENCODING reports "raw" regardless of length. */
     StringValue(byte[] bytes, boolean raw) {
-        this(bytes, bytes.length, raw);
-    }
-
-    private StringValue(byte[] bytes, int length, boolean raw) {
-        this.bytes = bytes;
-        this.length = length;
+        assign(bytes, 0, bytes.length);
         this.raw = raw;
     }
 
-    /** Returns the backing array. The string occupies its first {@link #length()} bytes. */
-    public byte[] array() {
-        return bytes;
-    }
+    // ------------------------------------------------------------------ reading
 
-    /**
-     * Returns the backing array for zero-copy reading after the command ends. The content stays stable, because later
-     * writes go to a copy.
-     */
-    public byte[] lend() {
-        lent = true;
-        return bytes;
-    }
-
-    @Override
-    boolean isLent() {
-        return lent;
-    }
-
-    /** Returns the length in bytes. */
     public int length() {
         return length;
+    }
+
+    byte get(int at) {
+        return pages[at / PAGE_BYTES].get(at % PAGE_BYTES);
+    }
+
+    /** Copies {@code count} bytes to the array. */
+    public void read(int at, byte[] to, int offset, int count) {
+        Objects.checkFromIndexSize(at, count, length);
+        for (int done = 0; done < count; ) {
+            int position = at + done;
+            int part = inPage(position, count - done);
+            pages[position / PAGE_BYTES].read(position % PAGE_BYTES, to, offset + done, part);
+            done += part;
+        }
+    }
+
+    /** Returns a copy of a range. */
+    public byte[] toArray(int at, int count) {
+        byte[] copy = new byte[count];
+        read(at, copy, 0, count);
+        return copy;
+    }
+
+    /** Returns a range as one {@link Blob#view} per page. */
+    public List<MemorySegment> views(int at, int count) {
+        Objects.checkFromIndexSize(at, count, length);
+        List<MemorySegment> views = new ArrayList<>(count / PAGE_BYTES + 2);
+        for (int position = at; position < at + count; ) {
+            int part = inPage(position, at + count - position);
+            views.add(pages[position / PAGE_BYTES].view(position % PAGE_BYTES, part));
+            position += part;
+        }
+        return views;
+    }
+
+    /** Returns how many bytes of a range lie in its first page. */
+    private static int inPage(int at, int count) {
+        return Math.min(count, PAGE_BYTES - at % PAGE_BYTES);
+    }
+
+    /** Returns the number of bytes in the given page of a string of {@code length} bytes. */
+    private static int pageLength(int index, long length) {
+        return (int) Math.min(PAGE_BYTES, length - (long) index * PAGE_BYTES);
+    }
+
+    // ------------------------------------------------------------------ writing
+
+    /** Replaces the content with a copy of the range, reusing the pages. */
+    void assign(byte[] from, int offset, int count) {
+        int pageCount = Math.ceilDiv(count, PAGE_BYTES);
+        int kept = Math.min(pageCount, pages.length);
+        for (int i = kept; i < pages.length; i++) {
+            pages[i].free();
+        }
+        if (pageCount != pages.length) {
+            pages = Arrays.copyOf(pages, pageCount);
+        }
+        for (int i = 0; i < pageCount; i++) {
+            int start = offset + i * PAGE_BYTES;
+            int part = pageLength(i, count);
+            setPage(i, i < kept ? pages[i].overwritten(from, start, part) : memory().copyOf(from, start, part));
+        }
+        length = count;
+        growing = false;
+    }
+
+    /** Appends the next piece of a string that will have {@code finalLength} bytes. Allocates at most one page ahead. */
+    public void append(byte[] from, int offset, int count, int finalLength) {
+        int at = length;
+        grow(at + count, Math.max(at + count, finalLength));
+        write(at, from, offset, count);
     }
 
     /** Pads the string with zero bytes to at least {@code newLength}. */
     public void ensureLength(int newLength) {
         raw = true;
-        if (newLength <= length) {
-            return;
+        if (newLength > capacity()) {
+            int spare = growing ? Math.min(length, PAGE_BYTES) : length / SPARE_DIVISOR;
+            growing = length > 0;
+            grow(newLength, (long) newLength + spare);
         }
-        if (newLength > bytes.length) {
-            int spare = Math.max(growing ? Math.min(newLength, SPARE_BYTES_MAX) : 0, newLength / SPARE_PART);
-            growing = true;
-            bytes = Arrays.copyOf(bytes, (int) Math.min((long) newLength + spare, ARRAY_BYTES_MAX));
-        } else {
-            Arrays.fill(bytes, length, newLength, (byte) 0);
+        length = Math.max(length, newLength);
+    }
+
+    private long capacity() {
+        int last = pages.length - 1;
+        return last < 0 ? 0 : (long) last * PAGE_BYTES + pages[last].length();
+    }
+
+    /** Pads the string to {@code newLength}. The capacity ends with the last page at the latest. */
+    private void grow(int newLength, long capacity) {
+        if (newLength > capacity()) {
+            int present = pages.length;
+            int pageCount = Math.ceilDiv(newLength, PAGE_BYTES);
+            if (present > 0 && pages[present - 1].length() < PAGE_BYTES) {
+                setPage(present - 1, pages[present - 1].resized(pageLength(present - 1, capacity)));
+            }
+            if (pageCount > present) {
+                Blob[] more = Arrays.copyOf(pages, pageCount);
+                for (int i = present; i < pageCount; i++) {
+                    more[i] = memory().allocate(pageLength(i, capacity));
+                }
+                pages = more;
+            }
         }
         length = newLength;
     }
 
     /** Writes bytes at offset {@code at}, growing the string if needed. */
     public void write(int at, byte[] from, int offset, int count) {
-        ensureLength(at + count);
-        System.arraycopy(from, offset, bytes, at, count);
+        if (at + count > length) {
+            ensureLength(at + count);
+        }
+        for (int done = 0; done < count; ) {
+            int position = at + done;
+            int part = inPage(position, count - done);
+            writablePage(position).write(position % PAGE_BYTES, from, offset + done, part);
+            done += part;
+        }
     }
+
+    void set(int at, byte value) {
+        writablePage(at).set(at % PAGE_BYTES, value);
+    }
+
+    private Blob writablePage(int at) {
+        Blob page = pages[at / PAGE_BYTES].writable();
+        setPage(at / PAGE_BYTES, page);
+        return page;
+    }
+
+    private void setPage(int index, Blob page) {
+        // Usually unchanged, so skip the GC write barrier.
+        if (pages[index] != page) {
+            pages[index] = page;
+        }
+    }
+
+    // ------------------------------------------------------------------ Value
 
     @Override
     public ValueType type() {
@@ -139,7 +202,7 @@ public final class StringValue extends Value {
         if (raw || length > Entries.EMBEDDED_BYTES_MAX) {
             return "raw";
         }
-        return Decimals.isInteger(bytes, 0, length) ? "int" : "embstr";
+        return Decimals.isInteger(toArray(0, length), 0, length) ? "int" : "embstr";
     }
 
     @Override
@@ -149,24 +212,52 @@ public final class StringValue extends Value {
 
     @Override
     public long memoryBytes() {
-        return 40L + bytes.length;
+        return OBJECT_BYTES + (long) Integer.BYTES * pages.length + blobBytes();
     }
 
     @Override
     public void compact() {
-        if (isWorthCopying(roomFor(length), bytes.length)) {
-            bytes = Arrays.copyOf(bytes, roomFor(length));
+        int last = pages.length - 1;
+        if (isWorthCopying(length, capacity()) && !pages[last].isFrozen()) {
+            setPage(last, pages[last].resized(pageLength(last, length)));
             growing = false;
         }
     }
 
     @Override
+    public StringValue successor() {
+        StringValue next = withSamePages();
+        next.inheritMemory(this);
+        next.growing = growing;
+        return next;
+    }
+
+    @Override
     public StringValue copy() {
-        return new StringValue(Arrays.copyOf(bytes, length), raw);
+        StringValue copy = withSamePages();
+        copy.allocateLike(this);
+        Arrays.setAll(copy.pages, i -> copy.memory().copyOf(pages[i], pageLength(i, length)));
+        return copy;
+    }
+
+    private StringValue withSamePages() {
+        StringValue other = new StringValue();
+        other.pages = pages.clone();
+        other.length = length;
+        other.raw = raw;
+        return other;
     }
 
     @Override
     public void digest(ValueDigest digest) {
-        digest.ordered(array(), 0, length());
+        digest.beginOrdered(length);
+        digestParts(digest);
+        digest.endOrdered();
+    }
+
+    void digestParts(ValueDigest digest) {
+        for (int i = 0; i < pages.length; i++) {
+            digest.part(pages[i], 0, pageLength(i, length));
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.vedette.keyspace;
 
 import dev.vedette.syntax.Decimals;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Writes string values to a {@link Database}: packed into a cell if they fit, and in place if possible. */
 final class StringWrites {
@@ -44,11 +45,15 @@ final class StringWrites {
         Segment segment = db.segment(hash);
         int slot = db.findForSet(hash, segment, key, keyOffset, keyLength);
         if (length > Entries.PACKED_VALUE_BYTES_MAX) {
-            db.store(
-                    hash,
-                    segment,
-                    slot,
-                    Database.entry(key, keyOffset, keyLength, StringValue.of(value, offset, length), expireAt));
+            StringValue reusable = reusable(db, segment, slot);
+            StringValue string = reusable == null ? new StringValue() : reusable;
+            db.keyspace().attach(string);
+            string.assign(value, offset, length);
+            if (reusable == null) {
+                db.store(hash, segment, slot, Database.entry(key, keyOffset, keyLength, string, expireAt));
+            } else {
+                db.storedInPlace(hash, segment, slot, expireAt);
+            }
             return;
         }
         PackedString packed = db.pack(hash, segment, slot, flags, key, keyOffset, keyLength, length, expireAt);
@@ -60,6 +65,17 @@ final class StringWrites {
         }
         packed.setValue(value, offset, length);
         db.notifyAdded(slot, packed);
+    }
+
+    /** Returns the slot's string object if no snapshot and no reply holds it, or else null. */
+    private static @Nullable StringValue reusable(Database db, Segment segment, int slot) {
+        return slot >= 0
+                        && segment.cellId(slot) == 0
+                        && segment.object(slot).value instanceof StringValue string
+                        && !db.keyspace().isHeld(string)
+                        && !string.isLent()
+                ? string
+                : null;
     }
 
     static Object forChange(Database db, byte[] key, int keyOffset, int keyLength, int minLength) {
@@ -124,16 +140,22 @@ final class StringWrites {
             byte[] bytes,
             int minLength,
             long expireAt) {
-        byte[] value = Arrays.copyOf(bytes, Math.max(bytes.length, minLength));
-        PackedString packed = value.length > Entries.PACKED_VALUE_BYTES_MAX
+        int length = Math.max(bytes.length, minLength);
+        boolean large = length > Entries.PACKED_VALUE_BYTES_MAX;
+        PackedString packed = large
                 ? null
-                : db.pack(hash, segment, slot, PackedString.RAW, key, keyOffset, keyLength, value.length, expireAt);
+                : db.pack(hash, segment, slot, PackedString.RAW, key, keyOffset, keyLength, length, expireAt);
         if (packed == null) {
-            Entry entry = Database.entry(key, keyOffset, keyLength, new StringValue(value, true), expireAt);
+            StringValue string = new StringValue(bytes);
+            if (large) {
+                db.keyspace().attach(string);
+            }
+            string.ensureLength(length);
+            Entry entry = Database.entry(key, keyOffset, keyLength, string, expireAt);
             db.store(hash, segment, slot, entry);
             return entry;
         }
-        packed.setValue(value, 0, value.length);
+        packed.setValue(Arrays.copyOf(bytes, length), 0, length);
         db.notifyAdded(slot, packed);
         return packed;
     }

@@ -30,6 +30,15 @@ public interface ValueDigest {
         ordered(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
+    /** Like {@link #ordered}, for an item that is passed by calls to {@link #part} and ends with {@link #endOrdered}. */
+    void beginOrdered(long length);
+
+    void part(byte[] array, int offset, int length);
+
+    void part(Blob blob, int at, int length);
+
+    void endOrdered();
+
     /** Adds a member whose position does not matter. */
     void member(byte[] array, int offset, int length);
 

@@ -134,6 +134,21 @@ public final class ValueMemory {
         return blob;
     }
 
+    Blob overwrite(Blob blob, byte[] from, int offset, int length) {
+        checkLive(blob);
+        if (isFrozen(blob)) {
+            free(blob);
+            return copyOf(from, offset, length);
+        }
+        if (length != blob.length) {
+            count(blob, -1);
+            discard(blob);
+            place(blob, length, length);
+        }
+        blob.write(0, from, offset, length);
+        return blob;
+    }
+
     /** Gives the blob storage of the new length. Keeps its content, and clears the bytes from {@code zerosFrom} on. */
     private void place(Blob blob, int length, int zerosFrom) {
         if (length < 0) {

@@ -247,8 +247,7 @@ class DatabaseModelTest {
         Database database = keyspace.database(number);
         Object entry = database.stringForChange(name, 1, name.length - 2, at + part.length());
         byte[] from = bytes(part);
-        System.arraycopy(from, 0, Entries.stringArray(entry), Entries.stringOffset(entry) + at, from.length);
-        Entries.changed(entry);
+        Entries.writeString(entry, at, from, 0, from.length);
         StringBuilder changed = new StringBuilder(old);
         changed.setLength(Math.max(old.length(), at + part.length()));
         changed.replace(at, at + part.length(), part);

@@ -46,6 +46,18 @@ public interface ReplyWriter {
      */
     void bulk(Value owner, Blob blob, int at, int count);
 
+    /** Starts a bulk string whose bytes follow in calls to {@link #bulkPart}. It ends with {@link #endBulk}. */
+    void beginBulk(long length);
+
+    /** Copies the next bytes of a bulk string. */
+    void bulkPart(byte[] array, int offset, int count);
+
+    /** Copies the next bytes of a bulk string. */
+    void bulkPart(Blob blob, int at, int count);
+
+    /** Ends a bulk string after its last part. */
+    void endBulk();
+
     /** Writes text as a UTF-8 bulk string. */
     void bulk(String text);
 

@@ -44,7 +44,7 @@ class ModuleTypeTest {
             out.unsigned(300);
             out.signed(-2);
             out.doubleValue(0.5);
-            out.string(value.array(), 0, value.length());
+            out.string(value.toArray(0, value.length()), 0, value.length());
         }
 
         @Override
@@ -90,7 +90,7 @@ class ModuleTypeTest {
     void readsWhatItWrote() throws IOException {
         for (String text : List.of("", "12345", "compressible ".repeat(100))) {
             StringValue read = assertInstanceOf(StringValue.class, read(written(TYPE, text)));
-            assertEquals(text, new String(read.array(), 0, read.length(), US_ASCII));
+            assertEquals(text, new String(read.toArray(0, read.length()), US_ASCII));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.vedette.store.command.feed;
 
 import dev.vedette.commands.Args;
-import dev.vedette.keyspace.StringValue;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Words;
 import java.util.Arrays;
@@ -330,8 +329,8 @@ public final class RequestParser {
         if (part.filled + count > large.length) {
             int wanted = part.filled + count;
             int room = wanted >= TRUSTED_BYTES
-                    ? StringValue.roomFor(part.largeLength)
-                    : (int) Math.min(StringValue.roomFor(part.largeLength), Math.max(4L * large.length, wanted));
+                    ? part.largeLength
+                    : (int) Math.min(part.largeLength, Math.max(4L * large.length, wanted));
             if (!limits.hasRoomFor(room)) {
                 return -1;
             }

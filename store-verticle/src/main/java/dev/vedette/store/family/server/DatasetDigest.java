@@ -171,6 +171,24 @@ final class DatasetDigest {
         }
 
         @Override
+        public void beginOrdered(long length) {}
+
+        @Override
+        public void part(byte[] array, int offset, int length) {
+            sha1.update(array, offset, length);
+        }
+
+        @Override
+        public void part(Blob blob, int at, int length) {
+            feed(blob, at, length);
+        }
+
+        @Override
+        public void endOrdered() {
+            mixFed(to);
+        }
+
+        @Override
         public void member(Blob blob, int at, int length) {
             feed(blob, at, length);
             addFed(to);

@@ -8,7 +8,6 @@ import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -66,7 +65,7 @@ final class SlotCommandWriter implements DataSetWriter {
     private void inPieces(byte[] key, StringValue string, long expireAt) throws IOException {
         for (int to = string.length(); to > 0; to -= PIECE_BYTES) {
             int from = Math.max(0, to - PIECE_BYTES);
-            out.command(SETRANGE, key, Decimals.bytes(from), Arrays.copyOfRange(string.array(), from, to));
+            out.command(SETRANGE, key, Decimals.bytes(from), string.toArray(from, to - from));
         }
         if (expireAt >= 0) {
             out.command(PEXPIREAT, key, Decimals.bytes(expireAt));

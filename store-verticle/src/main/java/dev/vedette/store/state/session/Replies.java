@@ -36,6 +36,7 @@ public final class Replies implements ReplyWriter {
     private static final byte[] NULL_BULK = "$-1\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NULL_ARRAY = "*-1\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NULL = "_\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CRLF = {'\r', '\n'};
     private static final byte[] NONE = new byte[0];
     private static final int FIRST_BYTES = 1024;
     /** Strings of at least this length are added to a reply by reference instead of being copied. */
@@ -48,6 +49,9 @@ public final class Replies implements ReplyWriter {
     static final int PART_BYTES = 4 * 1024 * 1024;
 
     private static final int PART_BYTES_MIN = PART_BYTES / 2;
+
+    /** A long string is copied in pieces of this size, so that the buffer never has to hold all of it. */
+    private static final int PIECE_BYTES = 256 * 1024;
     /** Doubles of this magnitude or more are formatted with an exponent. */
     private static final long MAX_PLAIN_INTEGER = 100_000_000_000_000_000L;
 
@@ -551,6 +555,11 @@ public final class Replies implements ReplyWriter {
             return;
         }
         header('$', count);
+        if (count > PIECE_BYTES) {
+            bulkPart(blob, at, count);
+            endBulk();
+            return;
+        }
         ensure(count + 2);
         blob.read(at, buffer, length, count);
         length += count;
@@ -563,12 +572,38 @@ public final class Replies implements ReplyWriter {
         bulk(blob, at, count);
     }
 
+    @Override
+    public void beginBulk(long count) {
+        header('$', count);
+    }
+
+    @Override
+    public void bulkPart(byte[] array, int offset, int count) {
+        raw(array, offset, count);
+    }
+
+    @Override
+    public void bulkPart(Blob blob, int at, int count) {
+        for (int done = 0; done < count && !muted; ) {
+            int piece = Math.min(count - done, PIECE_BYTES);
+            ensure(piece);
+            blob.read(at + done, buffer, length, piece);
+            length += piece;
+            done += piece;
+        }
+    }
+
+    @Override
+    public void endBulk() {
+        put(CRLF);
+    }
+
     /** Writes a non-integer string entry as a bulk string. */
     public void bulkOf(Object entry) {
         bulkOf(entry, 0, Entries.stringLength(entry));
     }
 
-    /** Writes a range of a non-integer string entry as a bulk string. */
+    /** Writes a range of a string entry as a bulk string. */
     public void bulkOf(Object entry, int from, int count) {
         if (muted) {
             return;
@@ -576,7 +611,7 @@ public final class Replies implements ReplyWriter {
         header('$', count);
         if (outlet != null && count >= LENT_BYTES_MIN && Entries.value(entry) instanceof StringValue string) {
             lent = lent.isEmpty() ? new ArrayList<>() : lent;
-            lent.add(new Lent(length, string.lend(), from, count));
+            lent.add(new Lent(length, string.toArray(from, count), 0, count));
             ensure(2);
         } else {
             ensure(count + 2);

@@ -17,10 +17,13 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.StringValue;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.syntax.Decimals;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Bitmap commands: SETBIT, GETBIT, BITCOUNT, BITPOS, BITOP and BITFIELD. */
 final class BitCommands {
@@ -80,7 +83,7 @@ final class BitCommands {
                     .keys(at(1, READ))
                     .runs(call -> Bitfield.run(call, true)));
 
-    private static final byte[] EMPTY = {};
+    private static final byte[] APPEND = "APPEND".getBytes(StandardCharsets.US_ASCII);
 
     private BitCommands() {}
 
@@ -88,7 +91,7 @@ final class BitCommands {
         return command(name, summary).group("bitmap").acl(AclCategory.BITMAP);
     }
 
-    // ------------------------------------------------------------------ arguments and bytes
+    // ------------------------------------------------------------------ arguments
 
     /**
      * Parses a bit offset. If {@code width} is not 0, also accepts {@code #n}, the offset of the n-th field of that
@@ -116,18 +119,6 @@ final class BitCommands {
         return bit;
     }
 
-    /**
-     * Returns the array that holds the string's bytes, starting at {@link #offset}. An integer-encoded value is
-     * converted to decimal text.
-     */
-    static byte[] array(Object entry) {
-        return Entries.isInteger(entry) ? Decimals.bytes(Entries.integer(entry)) : Entries.stringArray(entry);
-    }
-
-    static int offset(Object entry) {
-        return Entries.isInteger(entry) ? 0 : Entries.stringOffset(entry);
-    }
-
     // ------------------------------------------------------------------ single bits
 
     private static void setbit(Call call) {
@@ -144,20 +135,25 @@ final class BitCommands {
             return;
         }
         int lengthBefore = present == null ? -1 : Entries.stringLength(present);
-        if (bit >>> 3 >= lengthBefore && !StringCommands.hasMemory(call, (bit >>> 3) + 1)) {
+        if (!StringCommands.hasMemory(call, (bit >>> 3) - lengthBefore)) {
             return;
         }
         Object entry = call.stringForChange(1, (int) (bit >>> 3) + 1);
-        byte[] array = Entries.stringArray(entry);
-        int offset = Entries.stringOffset(entry);
-        int length = Entries.stringLength(entry);
-        boolean before = Bits.get(array, offset, length, bit);
-        if (length != lengthBefore || before != (value == 1)) {
-            Bits.set(array, offset, bit, value == 1);
-            Entries.changed(entry);
+        boolean before = isSet(entry, bit);
+        boolean flips = before != (value == 1);
+        if (flips) {
+            int at = (int) (bit >>> 3);
+            Entries.setStringByte(entry, at, (byte) (Entries.stringByte(entry, at) ^ Bits.mask(bit)));
+        }
+        if (flips || Entries.stringLength(entry) != lengthBefore) {
             call.modified(1, NotifyClass.STRING, "setbit");
         }
         call.out().integer(before ? 1 : 0);
+    }
+
+    private static boolean isSet(Object entry, long bit) {
+        return bit >>> 3 < Entries.stringLength(entry)
+                && (Entries.stringByte(entry, (int) (bit >>> 3)) & Bits.mask(bit)) != 0;
     }
 
     private static void getbit(Call call) {
@@ -169,7 +165,7 @@ final class BitCommands {
         if (call.failed()) {
             return;
         }
-        boolean one = entry != null && Bits.get(array(entry), offset(entry), Entries.stringLength(entry), bit);
+        boolean one = entry != null && isSet(entry, bit);
         call.out().integer(one ? 1 : 0);
     }
 
@@ -194,7 +190,32 @@ final class BitCommands {
         }
         long bits = 8L * Entries.stringLength(entry);
         long first = firstBit(start, bits, unit);
-        call.out().integer(Bits.count(array(entry), offset(entry), first, endBit(last, bits, unit)));
+        call.out().integer(count(entry, first, endBit(last, bits, unit)));
+    }
+
+    private static long count(Object entry, long first, long end) {
+        long ones = 0;
+        for (StringPieces piece = pieces(entry, first, end); piece.next(); ) {
+            long base = 8L * piece.position();
+            ones += Bits.count(piece.array(), 0, Math.max(0, first - base), Math.min(end - base, 8L * piece.length()));
+        }
+        return ones;
+    }
+
+    private static long find(Object entry, long first, long end, boolean one) {
+        for (StringPieces piece = pieces(entry, first, end); piece.next(); ) {
+            long base = 8L * piece.position();
+            long found = Bits.find(
+                    piece.array(), 0, Math.max(0, first - base), Math.min(end - base, 8L * piece.length()), one);
+            if (found >= 0) {
+                return base + found;
+            }
+        }
+        return -1;
+    }
+
+    private static StringPieces pieces(Object entry, long firstBit, long endBit) {
+        return new StringPieces(entry, (int) (firstBit / 8), (int) Math.ceilDiv(endBit, 8));
     }
 
     /** Parses BIT or BYTE and returns the size of that unit in bits. */
@@ -254,7 +275,7 @@ final class BitCommands {
         long bits = 8L * Entries.stringLength(entry);
         long first = firstBit(start, bits, unit);
         long end = bits == 0 ? 0 : endBit(last, bits, unit);
-        long found = Bits.find(array(entry), offset(entry), first, end, one);
+        long found = find(entry, first, end, one);
         // If no end was given, the string is treated as padded with zeros.
         boolean beyond = found < 0 && !one && !endGiven && first < end;
         call.out().integer(beyond ? bits : found);
@@ -277,24 +298,21 @@ final class BitCommands {
             return;
         }
         int count = call.argc() - 3;
-        byte[][] sources = new byte[count][];
+        StringValue[] sources = new StringValue[count];
         int length = 0;
         for (int i = 0; i < count; i++) {
             Object entry = call.readString(3 + i);
             if (call.failed()) {
                 return;
             }
-            sources[i] = entry == null ? EMPTY : Entries.stringBytes(entry);
-            length = Math.max(length, sources[i].length);
+            sources[i] = source(entry);
+            length = Math.max(length, sources[i].length());
+        }
+        if (!StringCommands.hasMemory(call, length)) {
+            return;
         }
         if (length > 0) {
-            Args args = call.args();
-            byte[] result = operator.apply(sources, length);
-            call.db().setRawString(args.array(2), args.offset(2), args.length(2), result, -1);
-            call.modified(2, NotifyClass.STRING, "set");
-            if (!operator.isPortable()) {
-                StringCommands.propagateSet(call, 2, result, -1, false);
-            }
+            storeResult(call, operator, sources, length);
         } else if (call.remove(2)) {
             call.modified(2, NotifyClass.GENERIC, "del");
             if (!operator.isPortable()) {
@@ -302,5 +320,45 @@ final class BitCommands {
             }
         }
         call.out().integer(length);
+    }
+
+    /** Copies a packed string, because its entry is valid only for a few more lookups. */
+    private static StringValue source(@Nullable Object entry) {
+        if (entry == null) {
+            return new StringValue();
+        }
+        return Entries.value(entry) instanceof StringValue string
+                ? string
+                : new StringValue(Entries.stringBytes(entry));
+    }
+
+    private static void storeResult(Call call, BitOperator operator, StringValue[] sources, int length) {
+        Args args = call.args();
+        StringValue result = new StringValue();
+        if (length > Entries.PACKED_VALUE_BYTES_MAX) {
+            call.keyspace().attach(result);
+            operator.apply(sources, length, result);
+            call.db().put(args.array(2), args.offset(2), args.length(2), result, -1);
+        } else {
+            operator.apply(sources, length, result);
+            call.db().setRawString(args.array(2), args.offset(2), args.length(2), result.toArray(0, length), -1);
+        }
+        call.modified(2, NotifyClass.STRING, "set");
+        if (!operator.isPortable()) {
+            propagateResult(call, result);
+        }
+    }
+
+    /** Propagates a SET of the first page, and an APPEND of each further one. */
+    private static void propagateResult(Call call, StringValue result) {
+        for (int at = 0; at < result.length(); ) {
+            byte[] page = result.toArray(at, Math.min(StringValue.PAGE_BYTES, result.length() - at));
+            if (at == 0) {
+                StringCommands.propagateSet(call, 2, page, -1, false);
+            } else {
+                call.propagation().command(APPEND, call.bytes(2), page);
+            }
+            at += page.length;
+        }
     }
 }

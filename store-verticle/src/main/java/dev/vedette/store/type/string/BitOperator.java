@@ -1,6 +1,7 @@
 package dev.vedette.store.type.string;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.StringValue;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -42,44 +43,76 @@ enum BitOperator {
         return this != ONE && !needsTwoSources();
     }
 
-    /** Combines the sources into a new array of the given length, which is that of the longest source. */
-    byte[] apply(byte[][] sources, int length) {
-        return switch (this) {
-            case AND, OR, XOR -> fold(sources, 0, length);
-            case NOT -> not(Arrays.copyOf(sources[0], length));
-            case DIFF -> and(not(OR.fold(sources, 1, length)), sources[0]);
-            case DIFF1 -> and(not(Arrays.copyOf(sources[0], length)), OR.fold(sources, 1, length));
-            case ANDOR -> and(OR.fold(sources, 1, length), sources[0]);
-            case ONE -> one(sources, length);
-        };
-    }
-
-    /** Combines the sources from index {@code first} on with AND, OR or XOR. */
-    private byte[] fold(byte[][] sources, int first, int length) {
-        byte[] result = Arrays.copyOf(sources[first], length);
-        for (int i = first + 1; i < sources.length; i++) {
-            byte[] source = sources[i];
-            if (this == AND) {
-                and(result, source);
-            } else if (this == OR) {
-                for (int at = 0; at < source.length; at++) {
-                    result[at] |= source[at];
-                }
-            } else {
-                for (int at = 0; at < source.length; at++) {
-                    result[at] ^= source[at];
+    /** Combines the sources piece by piece into an empty string. {@code length} is that of the longest source. */
+    void apply(StringValue[] sources, int length, StringValue into) {
+        byte[] result = new byte[Math.min(length, StringPieces.PIECE_BYTES)];
+        byte[] source = new byte[result.length];
+        byte[] mask = new byte[isPortable() ? 0 : result.length];
+        for (int at = 0; at < length; at = into.length()) {
+            readPadded(sources[0], at, result);
+            Arrays.fill(mask, (byte) 0);
+            for (int i = 1; i < sources.length; i++) {
+                if (this == AND || at < sources[i].length()) {
+                    readPadded(sources[i], at, source);
+                    accumulate(result, mask, source);
                 }
             }
+            finish(result, mask);
+            into.append(result, 0, Math.min(result.length, length - at), length);
         }
-        return result;
     }
 
-    private static byte[] and(byte[] result, byte[] source) {
-        for (int at = 0; at < source.length; at++) {
+    private static void readPadded(StringValue string, int at, byte[] to) {
+        int count = Math.clamp((long) string.length() - at, 0, to.length);
+        if (count > 0) {
+            string.read(at, to, 0, count);
+        }
+        Arrays.fill(to, count, to.length, (byte) 0);
+    }
+
+    /** Adds a source after the first. The mask collects the union of these sources or, for ONE, the bits seen twice. */
+    private void accumulate(byte[] result, byte[] mask, byte[] source) {
+        switch (this) {
+            case AND -> and(result, source);
+            case OR -> or(result, source);
+            case XOR -> xor(result, source);
+            case DIFF, DIFF1, ANDOR -> or(mask, source);
+            case ONE -> {
+                for (int at = 0; at < result.length; at++) {
+                    mask[at] |= (byte) (result[at] & source[at]);
+                }
+                or(result, source);
+            }
+            case NOT -> throw new IllegalArgumentException("NOT has one source");
+        }
+    }
+
+    private void finish(byte[] result, byte[] mask) {
+        switch (this) {
+            case NOT -> not(result);
+            case DIFF, ONE -> and(result, not(mask));
+            case DIFF1 -> and(not(result), mask);
+            case ANDOR -> and(result, mask);
+            case AND, OR, XOR -> {}
+        }
+    }
+
+    private static void and(byte[] result, byte[] source) {
+        for (int at = 0; at < result.length; at++) {
             result[at] &= source[at];
         }
-        Arrays.fill(result, source.length, result.length, (byte) 0);
-        return result;
+    }
+
+    private static void or(byte[] result, byte[] source) {
+        for (int at = 0; at < result.length; at++) {
+            result[at] |= source[at];
+        }
+    }
+
+    private static void xor(byte[] result, byte[] source) {
+        for (int at = 0; at < result.length; at++) {
+            result[at] ^= source[at];
+        }
     }
 
     private static byte[] not(byte[] result) {
@@ -87,17 +120,5 @@ enum BitOperator {
             result[at] = (byte) ~result[at];
         }
         return result;
-    }
-
-    private static byte[] one(byte[][] sources, int length) {
-        byte[] once = new byte[length];
-        byte[] twice = new byte[length];
-        for (byte[] source : sources) {
-            for (int at = 0; at < source.length; at++) {
-                twice[at] |= (byte) (once[at] & source[at]);
-                once[at] |= source[at];
-            }
-        }
-        return and(once, not(twice));
     }
 }

@@ -28,7 +28,13 @@ final class Bitfield {
         FAIL
     }
 
-    private record Operation(Action action, Field field, long bit, long operand, Overflow overflow) {}
+    private record Operation(Action action, Field field, long bit, long operand, Overflow overflow) {
+
+        /** Returns the number of bytes that the field overlaps. */
+        int bytes() {
+            return Math.ceilDiv((int) (bit & 7) + field.width, 8);
+        }
+    }
 
     /** Returns true if the command has only GET and OVERFLOW operations, each with enough arguments. */
     static boolean onlyReads(Args args) {
@@ -104,6 +110,10 @@ final class Bitfield {
 
     private final Call call;
     private final List<Operation> operations = new ArrayList<>();
+
+    /** The bytes of the field that was last read. */
+    private final byte[] window = new byte[Long.BYTES + 1];
+
     private boolean writes;
     private long lastBitWritten;
 
@@ -203,13 +213,19 @@ final class Bitfield {
         if (call.failed()) {
             return;
         }
-        byte[] bytes = entry == null ? new byte[0] : BitCommands.array(entry);
-        int offset = entry == null ? 0 : BitCommands.offset(entry);
-        int length = entry == null ? 0 : Entries.stringLength(entry);
         call.out().array(operations.size());
         for (Operation operation : operations) {
-            call.out().integer(operation.field.read(bytes, offset, length, operation.bit));
+            call.out().integer(entry == null ? 0 : readField(entry, operation));
         }
+    }
+
+    private long readField(Object entry, Operation operation) {
+        long at = operation.bit >>> 3;
+        int count = Math.clamp(Entries.stringLength(entry) - at, 0, operation.bytes());
+        if (count > 0) {
+            Entries.copyString(entry, (int) at, window, 0, count);
+        }
+        return operation.field.read(window, 0, count, operation.bit & 7);
     }
 
     private void write() {
@@ -218,22 +234,19 @@ final class Bitfield {
             return;
         }
         int lengthBefore = present == null ? -1 : Entries.stringLength(present);
-        if (lastBitWritten >>> 3 >= lengthBefore && !StringCommands.hasMemory(call, (lastBitWritten >>> 3) + 1)) {
+        if (!StringCommands.hasMemory(call, (lastBitWritten >>> 3) - lengthBefore)) {
             return;
         }
         Object entry = call.stringForChange(1, (int) (lastBitWritten >>> 3) + 1);
-        byte[] array = Entries.stringArray(entry);
-        int offset = Entries.stringOffset(entry);
-        int length = Entries.stringLength(entry);
-        boolean grown = length != lengthBefore;
+        boolean grown = Entries.stringLength(entry) != lengthBefore;
         int changes = 0;
         call.out().array(operations.size());
         for (Operation operation : operations) {
-            if (apply(operation, array, offset, length, grown)) {
+            if (apply(operation, entry, grown)) {
                 changes++;
             }
         }
-        Entries.changed(entry);
+
         // The key is created or padded even if every write overflows.
         if (changes > 0 || grown) {
             call.modified(1, NotifyClass.STRING, "setbit");
@@ -242,9 +255,9 @@ final class Bitfield {
     }
 
     /** Runs one operation and writes its reply. Returns true if it changed the string. */
-    private boolean apply(Operation operation, byte[] array, int offset, int length, boolean grown) {
+    private boolean apply(Operation operation, Object entry, boolean grown) {
         Field field = operation.field;
-        long before = field.read(array, offset, length, operation.bit);
+        long before = readField(entry, operation);
         if (operation.action == Action.GET) {
             call.out().integer(before);
             return false;
@@ -259,7 +272,8 @@ final class Bitfield {
         }
         long sum = base + increment;
         long after = excess == 0 ? sum : field.fitted(sum, excess, operation.overflow);
-        Bits.setField(array, offset, operation.bit, field.width, after);
+        Bits.setField(window, 0, operation.bit & 7, field.width, after);
+        Entries.writeString(entry, (int) (operation.bit >>> 3), window, 0, operation.bytes());
         call.out().integer(increments ? after : before);
         return grown || after != before;
     }

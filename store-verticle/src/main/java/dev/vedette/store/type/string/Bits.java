@@ -68,17 +68,9 @@ final class Bits {
         return -1;
     }
 
-    /** Returns true if the given bit is 1 in a string of {@code length} bytes. */
-    static boolean get(byte[] array, int offset, int length, long bit) {
-        long index = bit >>> 3;
-        return index < length && (array[offset + (int) index] >> 7 - (bit & 7) & 1) != 0;
-    }
-
-    /** Sets or clears a bit, which must be within the array. */
-    static void set(byte[] array, int offset, long bit, boolean one) {
-        int index = offset + (int) (bit >>> 3);
-        int mask = 1 << 7 - (bit & 7);
-        array[index] = (byte) (one ? array[index] | mask : array[index] & ~mask);
+    /** Returns the mask that selects a bit in its byte. */
+    static int mask(long bit) {
+        return 0x80 >>> (bit & 7);
     }
 
     /** Reads an unsigned integer of {@code width} (1 to 64) bits starting at {@code bit}. */

@@ -147,20 +147,17 @@ final class BoundedIncrement {
 
     /** Parses the stored string. Replies with an error if it is not a number of the increment's type. */
     private BigDecimal value(Object entry) {
-        byte[] array = BitCommands.array(entry);
-        int offset = BitCommands.offset(entry);
-        int length = Entries.stringLength(entry);
+        StringPieces text = StringPieces.first(entry);
+        byte[] array = text.array();
+        int length = text.length();
         if (floating) {
-            BigDecimal number = LongDoubles.parse(array, offset, length);
+            BigDecimal number = LongDoubles.parse(array, 0, length);
             if (number != null) {
                 return number;
             }
-            call.fail(
-                    LongDoubles.isInfinity(array, offset, length)
-                            ? "ERR value cannot be Infinity"
-                            : Errors.NOT_A_FLOAT);
-        } else if (Decimals.isInteger(array, offset, length)) {
-            return BigDecimal.valueOf(Decimals.parse(array, offset, length));
+            call.fail(LongDoubles.isInfinity(array, 0, length) ? "ERR value cannot be Infinity" : Errors.NOT_A_FLOAT);
+        } else if (Decimals.isInteger(array, 0, length)) {
+            return BigDecimal.valueOf(Decimals.parse(array, 0, length));
         } else {
             call.fail(Errors.NOT_AN_INTEGER);
         }

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.string;
 
+import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Entries;
@@ -35,9 +36,15 @@ enum Comparison {
 
     /** Returns the 64-bit XXH3 hash of a string entry as 16 lower-case hexadecimal digits. */
     static String digest(Object entry) {
-        long hash = Hashing.xxh3_64()
-                .hashBytesToLong(BitCommands.array(entry), BitCommands.offset(entry), Entries.stringLength(entry));
-        return HexFormat.of().toHexDigits(hash);
+        StringPieces piece = StringPieces.first(entry);
+        if (piece.length() == Entries.stringLength(entry)) {
+            return HexFormat.of().toHexDigits(Hashing.xxh3_64().hashBytesToLong(piece.array(), 0, piece.length()));
+        }
+        HashStream64 hash = Hashing.xxh3_64().hashStream();
+        do {
+            hash.putBytes(piece.array(), 0, piece.length());
+        } while (piece.next());
+        return HexFormat.of().toHexDigits(hash.getAsLong());
     }
 
     /**
@@ -65,13 +72,12 @@ enum Comparison {
         if (Entries.stringLength(entry) != length) {
             return false;
         }
-        int from = BitCommands.offset(entry);
-        return Arrays.equals(
-                BitCommands.array(entry),
-                from,
-                from + length,
-                args.array(arg),
-                args.offset(arg),
-                args.offset(arg) + length);
+        for (StringPieces piece = new StringPieces(entry); piece.next(); ) {
+            int from = args.offset(arg) + piece.position();
+            if (!Arrays.equals(piece.array(), 0, piece.length(), args.array(arg), from, from + piece.length())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -33,7 +33,7 @@ final class HyperLogLog {
     static final int DENSE_BYTES = 16 + REGISTERS * 6 / 8;
 
     private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
-    private static final int HEADER_BYTES = 16;
+    static final int HEADER_BYTES = 16;
     private static final int ENCODING_AT = 4;
     private static final int CARDINALITY_AT = 8;
     private static final int DENSE = 0;
@@ -96,11 +96,6 @@ final class HyperLogLog {
         return bytes[offset + ENCODING_AT] == DENSE;
     }
 
-    /** Returns true if the sketch has its own array, so the caller's array does not reflect its changes. */
-    boolean isOwn() {
-        return own;
-    }
-
     /** Returns the sketch in an array of exactly its length. */
     byte[] toBytes() {
         return own && bytes.length == length ? bytes : Arrays.copyOfRange(bytes, offset, offset + length);
@@ -115,9 +110,20 @@ final class HyperLogLog {
      * @return whether a register changed
      */
     boolean add(byte[] array, int from, int count, int sparseBytesMax) throws CorruptException {
-        long hash = MurmurHash.hash64(array, from, count, HASH_SEED);
-        int rank = Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_BITS) + 1;
-        return raise((int) hash & REGISTERS - 1, rank, sparseBytesMax);
+        long hash = hash(array, from, count);
+        return raise(register(hash), rank(hash), sparseBytesMax);
+    }
+
+    static long hash(byte[] array, int from, int count) {
+        return MurmurHash.hash64(array, from, count, HASH_SEED);
+    }
+
+    static int register(long hash) {
+        return (int) hash & REGISTERS - 1;
+    }
+
+    static int rank(long hash) {
+        return Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_BITS) + 1;
     }
 
     /** Raises a register to at least {@code value}. Returns true if the register changed. */

@@ -21,9 +21,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.type.string.HyperLogLog.CorruptException;
-import dev.vedette.syntax.ByteText;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** HyperLogLog commands: PFADD, PFCOUNT and PFMERGE. Sketches are stored as strings. */
@@ -79,32 +77,24 @@ final class HyperLogLogCommands {
 
     /** Returns the entry's sketch. Replies with an error and returns null if the value is not a HyperLogLog. */
     private static @Nullable HyperLogLog sketch(Call call, Object entry) {
-        if (!Entries.isInteger(entry)) {
-            byte[] array = Entries.stringArray(entry);
-            int offset = Entries.stringOffset(entry);
-            int length = Entries.stringLength(entry);
-            if (HyperLogLog.isValid(array, offset, length)) {
-                return new HyperLogLog(array, offset, length);
-            }
+        return header(call, entry) == null ? null : StoredSketch.read(entry);
+    }
+
+    /** Like {@link #sketch}, for {@link StoredSketch#header}. */
+    private static @Nullable HyperLogLog header(Call call, Object entry) {
+        HyperLogLog header = StoredSketch.header(entry);
+        if (header == null) {
+            call.fail(NOT_A_SKETCH);
         }
-        call.fail(NOT_A_SKETCH);
-        return null;
+        return header;
     }
 
-    /** Returns the key's sketch backed by an array that is safe to modify in place. */
-    private static HyperLogLog writable(Call call, int arg, Object entry) {
-        Object own = call.stringForChange(arg, Entries.stringLength(entry));
-        return new HyperLogLog(Entries.stringArray(own), Entries.stringOffset(own), Entries.stringLength(own));
-    }
-
-    /** Stores the sketch at the key unless it was modified in place. Keeps the TTL. */
+    /** Stores the sketch at the key. Keeps the TTL. */
     private static void store(Call call, int arg, HyperLogLog sketch) {
         Object present = call.peek(arg);
-        if (sketch.isOwn() || present != null && Entries.value(present) == null) {
-            long expireAt = present == null ? -1 : Entries.expireAt(present);
-            Args args = call.args();
-            call.db().setRawString(args.array(arg), args.offset(arg), args.length(arg), sketch.toBytes(), expireAt);
-        }
+        long expireAt = present == null ? -1 : Entries.expireAt(present);
+        Args args = call.args();
+        call.db().setRawString(args.array(arg), args.offset(arg), args.length(arg), sketch.toBytes(), expireAt);
     }
 
     private static int sparseBytesMax(Call call) {
@@ -115,10 +105,15 @@ final class HyperLogLogCommands {
 
     private static void pfadd(Call call) {
         Object entry = call.writeString(1);
-        if (call.failed() || entry != null && sketch(call, entry) == null) {
+        HyperLogLog header = entry == null ? null : header(call, entry);
+        if (call.failed()) {
             return;
         }
-        HyperLogLog sketch = entry == null ? HyperLogLog.empty() : writable(call, 1, entry);
+        if (header != null && header.isDense()) {
+            addDense(call, header);
+            return;
+        }
+        HyperLogLog sketch = entry == null ? HyperLogLog.empty() : StoredSketch.read(call.stringForChange(1, 0));
         int updates = entry == null ? 1 : 0;
         Args args = call.args();
         int sparseBytesMax = sparseBytesMax(call);
@@ -129,24 +124,38 @@ final class HyperLogLogCommands {
                 }
             }
         } catch (CorruptException corrupt) {
-            failHalfway(call);
+            call.fail(CORRUPT);
             return;
         }
         if (updates > 0) {
             sketch.invalidateCache();
             store(call, 1, sketch);
+        }
+        replyAdded(call, updates);
+    }
+
+    private static void addDense(Call call, HyperLogLog header) {
+        Object entry = call.stringForChange(1, 0);
+        Args args = call.args();
+        int updates = 0;
+        for (int i = 2; i < args.count(); i++) {
+            if (StoredSketch.addDense(entry, args.array(i), args.offset(i), args.length(i))) {
+                updates++;
+            }
+        }
+        if (updates > 0) {
+            header.invalidateCache();
+            StoredSketch.writeHeader(entry, header);
+        }
+        replyAdded(call, updates);
+    }
+
+    private static void replyAdded(Call call, int updates) {
+        if (updates > 0) {
             call.modified(1, NotifyClass.STRING, "pfadd");
             call.addChanges(updates - 1L);
         }
         call.out().integer(updates > 0 ? 1 : 0);
-    }
-
-    /** Fails after registers may have been raised in place. Replicas get the value, because they reject a failing command. */
-    private static void failHalfway(Call call) {
-        call.fail(CORRUPT);
-        byte[] value = Entries.stringBytes(Objects.requireNonNull(call.peek(1)));
-        call.modifiedSilently(1);
-        call.propagation().command(ByteText.bytes("SET"), call.bytes(1), value, ByteText.bytes("KEEPTTL"));
     }
 
     private static void pfcount(Call call) {
@@ -158,28 +167,27 @@ final class HyperLogLogCommands {
             return;
         }
         Object entry = call.readString(1);
-        HyperLogLog sketch = entry == null ? null : sketch(call, entry);
+        HyperLogLog header = entry == null ? null : header(call, entry);
         if (call.failed()) {
             return;
         }
-        if (entry == null || sketch == null) {
+        if (entry == null || header == null) {
             call.out().integer(0);
-        } else if (sketch.isCacheValid()) {
-            call.out().integer(sketch.cachedCardinality());
+        } else if (header.isCacheValid()) {
+            call.out().integer(header.cachedCardinality());
         } else {
-            count(call, entry, sketch);
+            count(call, entry, header);
         }
     }
 
     /** Computes, caches and replies with the estimate. Caching modifies the string, so the command is propagated. */
-    private static void count(Call call, Object entry, HyperLogLog sketch) {
+    private static void count(Call call, Object entry, HyperLogLog header) {
         try {
-            long cardinality = sketch.cardinality();
+            long cardinality = StoredSketch.read(entry).cardinality();
             // A replica keeps its master's bytes.
             if (!call.onReplica() || call.fromMaster()) {
-                HyperLogLog own = writable(call, 1, entry);
-                own.cacheCardinality(cardinality);
-                store(call, 1, own);
+                header.cacheCardinality(cardinality);
+                StoredSketch.writeHeader(call.stringForChange(1, 0), header);
                 call.modifiedSilently(1);
             }
             call.out().integer(cardinality);
@@ -220,11 +228,11 @@ final class HyperLogLogCommands {
         boolean dense = false;
         for (int i = 1; i < call.argc(); i++) {
             Object source = call.peek(i);
-            HyperLogLog sketch = source == null ? null : sketch(call, source);
-            dense |= sketch != null && sketch.isDense();
+            HyperLogLog header = source == null ? null : header(call, source);
+            dense |= header != null && header.isDense();
         }
         Object entry = call.lookupForWrite(1);
-        HyperLogLog target = entry == null ? HyperLogLog.empty() : writable(call, 1, entry);
+        HyperLogLog target = entry == null ? HyperLogLog.empty() : StoredSketch.read(entry);
         int sparseBytesMax = sparseBytesMax(call);
         try {
             if (dense) {
@@ -236,7 +244,7 @@ final class HyperLogLogCommands {
                 }
             }
         } catch (CorruptException corrupt) {
-            failHalfway(call);
+            call.fail(CORRUPT);
             return;
         }
         target.invalidateCache();

@@ -71,9 +71,7 @@ final class LongestCommonSubsequence {
             call.fail("ERR If you want both the length and indexes, please just use IDX.");
             return;
         }
-        byte[] a = first == null ? new byte[0] : Entries.stringBytes(first);
-        byte[] b = second == null ? new byte[0] : Entries.stringBytes(second);
-        long cells = (a.length + 1L) * (b.length + 1L);
+        long cells = (length(first) + 1L) * (length(second) + 1L);
         if (cells > call.settings().protoMaxBulkLen / Integer.BYTES) {
             call.fail("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
             return;
@@ -82,7 +80,13 @@ final class LongestCommonSubsequence {
             call.fail("ERR Insufficient memory, failed allocating transient memory for LCS");
             return;
         }
+        byte[] a = first == null ? new byte[0] : Entries.stringBytes(first);
+        byte[] b = second == null ? new byte[0] : Entries.stringBytes(second);
         new LongestCommonSubsequence(a, b).reply(call.out(), options);
+    }
+
+    private static int length(@Nullable Object entry) {
+        return entry == null ? 0 : Entries.stringLength(entry);
     }
 
     private static boolean isString(@Nullable Object entry) {

@@ -263,8 +263,7 @@ final class StringCommands {
         long to = Math.min(length - 1L, Math.max(0, end < 0 ? length + end : end));
         if (entry == null || backwards || from > to) {
             call.out().bulk(EMPTY);
-        } else if (Entries.isInteger(entry)) {
-            call.out().bulk(Decimals.bytes(Entries.integer(entry)), (int) from, (int) (to - from + 1));
+
         } else {
             call.out().bulkOf(entry, (int) from, (int) (to - from + 1));
         }
@@ -356,10 +355,10 @@ final class StringCommands {
             call.notifyOnly(1, NotifyClass.GENERIC, "expire");
             // A plain SET with PXAT is already in its propagated form.
             if (call.argc() != 5 || !SetOptions.has(options, SetOptions.PXAT)) {
-                propagateSetUntil(call, valueArg, expireAt);
+                propagateSet(call, 1, valueArg, expireAt, false);
             }
         } else if (SetOptions.has(options, SetOptions.COMPARISON)) {
-            propagateSet(call, 1, call.bytes(valueArg), -1, SetOptions.has(options, SetOptions.KEEPTTL));
+            propagateSet(call, 1, valueArg, -1, SetOptions.has(options, SetOptions.KEEPTTL));
         } else if (SetOptions.has(options, SetOptions.GET)) {
             propagateWithoutGet(call);
         }
@@ -376,19 +375,22 @@ final class StringCommands {
     static void propagateSet(Call call, int keyArg, byte[] value, long expireAt, boolean keepsTtl) {
         call.propagation().begin(expireAt != -1 ? 5 : keepsTtl ? 4 : 3, SET, keyArg);
         call.propagation().arg(value);
+        propagateTtl(call, expireAt, keepsTtl);
+    }
+
+    private static void propagateSet(Call call, int keyArg, int valueArg, long expireAt, boolean keepsTtl) {
+        call.propagation().begin(expireAt != -1 ? 5 : keepsTtl ? 4 : 3, SET, keyArg);
+        call.propagation().copyArg(valueArg);
+        propagateTtl(call, expireAt, keepsTtl);
+    }
+
+    private static void propagateTtl(Call call, long expireAt, boolean keepsTtl) {
         if (expireAt != -1) {
             call.propagation().arg(PXAT);
             call.propagation().integer(expireAt);
         } else if (keepsTtl) {
             call.propagation().arg(KEEPTTL);
         }
-    }
-
-    private static void propagateSetUntil(Call call, int valueArg, long expireAt) {
-        call.propagation().begin(5, SET, 1);
-        call.propagation().copyArg(valueArg);
-        call.propagation().arg(PXAT);
-        call.propagation().integer(expireAt);
     }
 
     /** Propagates SET without its GET option, because replicas do not need the old value. */
@@ -481,7 +483,7 @@ final class StringCommands {
                 call.notifyOnly(i, NotifyClass.GENERIC, "expire");
             }
             if (!plain) {
-                propagateSet(call, i, call.bytes(i + 1), expireAt, keepsTtl);
+                propagateSet(call, i, i + 1, expireAt, keepsTtl);
             }
         }
         if (plain) {
@@ -560,7 +562,7 @@ final class StringCommands {
 
     // ------------------------------------------------------------------ changing a string in place
 
-    /** From this length on, free memory is checked before a string grows. */
+    /** Free memory is checked before a string grows by at least this much. */
     private static final int MEMORY_CHECK_BYTES = 1 << 20;
 
     /** Returns true if the length is within the limit. Commands from the master are exempt from proto-max-bulk-len. */
@@ -568,17 +570,18 @@ final class StringCommands {
         return length <= (call.fromMaster() ? LENGTH_MAX : Math.min(LENGTH_MAX, call.settings().protoMaxBulkLen));
     }
 
-    private static boolean fits(Call call, long length, int more) {
-        if (length > LENGTH_MAX || !holds(call, length + more)) {
+    /** Checks the limits for writing {@code count} bytes at an offset of a string that has {@code length} bytes. */
+    private static boolean fits(Call call, int length, long at, int count) {
+        if (at > LENGTH_MAX || !holds(call, at + count)) {
             call.fail(Errors.STRING_TOO_LONG);
             return false;
         }
-        return hasMemory(call, length + more);
+        return hasMemory(call, at + count - length);
     }
 
-    /** Returns true if there is memory for a string of this length. Otherwise replies with an OOM error. */
-    static boolean hasMemory(Call call, long length) {
-        boolean has = length < MEMORY_CHECK_BYTES || call.fromMaster() || call.hasRoomFor(length);
+    /** Returns true if there is memory for a string to grow by this many bytes. Otherwise replies with an OOM error. */
+    static boolean hasMemory(Call call, long growth) {
+        boolean has = growth < MEMORY_CHECK_BYTES || call.fromMaster() || call.hasRoomForValue(growth);
         if (!has) {
             call.fail(Errors.OOM);
         }
@@ -599,7 +602,7 @@ final class StringCommands {
             return;
         }
         int length = Entries.stringLength(present);
-        if (fits(call, length, more)) {
+        if (fits(call, length, length, more)) {
             writeAt(call, length, 2);
             call.modified(1, NotifyClass.STRING, "append");
             call.out().integer(length + more);
@@ -610,13 +613,7 @@ final class StringCommands {
         Args args = call.args();
         int count = args.length(valueArg);
         Object entry = call.stringForChange(1, at + count);
-        System.arraycopy(
-                args.array(valueArg),
-                args.offset(valueArg),
-                Entries.stringArray(entry),
-                Entries.stringOffset(entry) + at,
-                count);
-        Entries.changed(entry);
+        Entries.writeString(entry, at, args.array(valueArg), args.offset(valueArg), count);
     }
 
     private static void setrange(Call call) {
@@ -638,7 +635,7 @@ final class StringCommands {
             call.out().integer(length);
             return;
         }
-        if (fits(call, at, count)) {
+        if (fits(call, length, at, count)) {
             writeAt(call, (int) at, 3);
             call.modified(1, NotifyClass.STRING, "setrange");
             call.out().integer(Math.max(length, at + count));
@@ -692,20 +689,28 @@ final class StringCommands {
 
     /** Returns true if the string parses as an integer. After APPEND it may do so without being integer-encoded. */
     private static boolean isInteger(Object entry) {
-        return Entries.isInteger(entry)
-                || Decimals.isInteger(
-                        Entries.stringArray(entry), Entries.stringOffset(entry), Entries.stringLength(entry));
+        if (Entries.isInteger(entry)) {
+            return true;
+        }
+        StringPieces text = StringPieces.first(entry);
+        return Decimals.isInteger(text.array(), 0, text.length());
     }
 
     private static long integer(Object entry) {
-        return Entries.isInteger(entry)
-                ? Entries.integer(entry)
-                : Decimals.parse(Entries.stringArray(entry), Entries.stringOffset(entry), Entries.stringLength(entry));
+        if (Entries.isInteger(entry)) {
+            return Entries.integer(entry);
+        }
+        StringPieces text = StringPieces.first(entry);
+        return Decimals.parse(text.array(), 0, text.length());
     }
 
     private static void incrbyfloat(Call call) {
         Object entry = call.writeString(1);
         if (call.failed()) {
+            return;
+        }
+        if (entry != null && Entries.stringLength(entry) > StringPieces.PIECE_BYTES) {
+            call.fail(Errors.NOT_A_FLOAT);
             return;
         }
         byte[] present = entry == null ? new byte[] {'0'} : Entries.stringBytes(entry);

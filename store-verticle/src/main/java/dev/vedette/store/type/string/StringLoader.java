@@ -12,8 +12,10 @@ public final class StringLoader {
 
     /** Reads the string into a new value. {@code attach} moves that value off-heap. */
     public static StringValue read(RdbString in, Consumer<Value> attach) throws IOException {
-        StringValue string = new StringValue(in.toArray());
+        StringValue string = new StringValue();
         attach.accept(string);
+        int length = Math.toIntExact(in.length());
+        in.copyTo((array, offset, count) -> string.append(array, offset, count, length));
         return string;
     }
 }

@@ -5,6 +5,7 @@ import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.spi.DataType;
+import dev.vedette.wire.rdb.RdbPieces;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.List;
@@ -25,13 +26,17 @@ public final class StringType implements DataType<StringValue> {
 
     @Override
     public void write(StringValue string, RdbWriter out) throws IOException {
-        out.string(string.array(), 0, string.length());
+        out.string(string.length(), pieces(string));
     }
 
     @Override
     public boolean rewrite(byte[] key, StringValue string, CommandWriter out) throws IOException {
         out.beginElements("SET", key, 1, 1);
-        out.element(string.array(), 0, string.length());
+        out.element(string.length(), pieces(string));
         return true;
+    }
+
+    private static RdbPieces pieces(StringValue string) {
+        return RdbPieces.of(string.views(0, string.length()));
     }
 }

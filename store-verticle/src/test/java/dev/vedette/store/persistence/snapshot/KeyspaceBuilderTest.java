@@ -53,9 +53,7 @@ class KeyspaceBuilderTest {
 
     private static byte[] value(Keyspace keyspace, byte[] key) {
         Object entry = Objects.requireNonNull(keyspace.database(0).peek(key, 0, key.length));
-        byte[] array = Entries.stringArray(entry);
-        int offset = Entries.stringOffset(entry);
-        return Arrays.copyOfRange(array, offset, offset + Entries.stringLength(entry));
+        return Entries.stringBytes(entry);
     }
 
     /** Half of the values are compressed in the dump. */

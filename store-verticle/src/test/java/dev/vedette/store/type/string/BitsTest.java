@@ -33,7 +33,7 @@ class BitsTest {
             int firstOne = -1;
             int firstZero = -1;
             for (int bit = end - 1; bit >= first; bit--) {
-                if (Bits.get(bytes, OFFSET, BYTES, bit)) {
+                if (isSet(bytes, bit)) {
                     ones++;
                     firstOne = bit;
                 } else {
@@ -60,7 +60,7 @@ class BitsTest {
             assertEquals(value << 64 - width >> 64 - width, Bits.signedField(bytes, OFFSET, BYTES, bit, width));
             for (int other = 0; other < 8 * BYTES; other++) {
                 if (other < bit || other >= bit + width) {
-                    assertEquals(Bits.get(before, OFFSET, BYTES, other), Bits.get(bytes, OFFSET, BYTES, other));
+                    assertEquals(isSet(before, other), isSet(bytes, other));
                 }
             }
         }
@@ -71,6 +71,10 @@ class BitsTest {
         byte[] bytes = {-1, -1};
         assertEquals(0xf000, Bits.field(bytes, 0, 2, 12, 16));
         assertEquals(0, Bits.field(bytes, 0, 2, 1L << 40, 64));
-        assertEquals(false, Bits.get(bytes, 0, 1, 8));
+        assertEquals(0, Bits.field(bytes, 0, 1, 8, 1));
+    }
+
+    private static boolean isSet(byte[] bytes, int bit) {
+        return (bytes[OFFSET + bit / 8] & Bits.mask(bit)) != 0;
     }
 }

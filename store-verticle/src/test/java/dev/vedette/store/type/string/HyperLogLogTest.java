@@ -52,9 +52,9 @@ class HyperLogLogTest {
         byte[] kept = given.clone();
         HyperLogLog sketch = new HyperLogLog(given, 5, before.length);
         assertFalse(sketch.add(element(7), 0, element(7).length, SPARSE_MAX));
-        assertFalse(sketch.isOwn());
+
         assertTrue(sketch.add(element(1000), 0, element(1000).length, SPARSE_MAX));
-        assertTrue(sketch.isOwn());
+
         assertArrayEquals(kept, given);
     }
 
