@@ -151,8 +151,9 @@ final class Compatibility {
                 INFO,
                 "Could not query the version of replica " + replica.name + " (" + NodeServices.reason(probeFailure)
                         + "); assuming " + version);
-        return new Abilities(
-                version, version.isAtLeast(BundledModule.INCLUDED_SINCE) ? Set.of(BundledModule.values()) : Set.of());
+        // A wrong guess about a Vedette loses no data: it stops at an unknown command, and does not acknowledge it.
+        boolean hasModules = version.equals(ServerVersion.VEDETTE) || version.isAtLeast(BundledModule.INCLUDED_SINCE);
+        return new Abilities(version, hasModules ? BundledModule.ALL : Set.of());
     }
 
     private static String describe(ServedReplica replica) {

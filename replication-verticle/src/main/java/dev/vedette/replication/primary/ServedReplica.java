@@ -104,7 +104,7 @@ final class ServedReplica {
     /** The replica's modules; null until it has been probed. */
     @Nullable
     Set<BundledModule> modules;
-    /** Limits the stream to commands that the replica can apply. Created on first use; never for a Vedette replica. */
+    /** Limits the stream to commands that the replica can apply. Created on first use. */
     @Nullable
     StreamGate gate;
     /** True while the stream is stopped at a command that the replica may not support. */
@@ -144,6 +144,9 @@ final class ServedReplica {
         boolean tool = link.listeningPort() == 0 || link.rdbOnly();
         ServerVersion announced = link.profile().announced();
         this.version = announced == null && tool ? ServerVersion.VEDETTE : announced;
+        if (ServerVersion.VEDETTE.equals(version) && (tool || link.profile().allModules())) {
+            this.modules = BundledModule.ALL;
+        }
         this.sinceMillis = nowMillis;
         this.lastSentMillis = nowMillis;
         this.name = link.host() + ":" + (link.listeningPort() == 0 ? "<unknown-replica-port>" : link.listeningPort());
@@ -151,7 +154,7 @@ final class ServedReplica {
 
     /** Returns true if the replica is known to have the feature. */
     boolean meets(Requirement requirement) {
-        if (dependsOnModules(requirement)) {
+        if (requirement.module() != null) {
             return modules != null && modules.contains(requirement.module());
         }
         return version != null && version.meets(requirement);
@@ -159,11 +162,12 @@ final class ServedReplica {
 
     /** Returns true if {@link #meets} is false only because the replica has not been probed. */
     boolean needsProbeFor(Requirement requirement) {
-        return dependsOnModules(requirement) ? modules == null : version == null;
+        return requirement.module() != null ? modules == null : version == null;
     }
 
-    private boolean dependsOnModules(Requirement requirement) {
-        return requirement.module() != null && !ServerVersion.VEDETTE.equals(version);
+    /** Returns true if the replica is known to meet every requirement, so that its stream needs no gate. */
+    boolean meetsAll() {
+        return ServerVersion.VEDETTE.equals(version) && BundledModule.ALL.equals(modules);
     }
 
     State state() {

@@ -6,7 +6,6 @@ import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.rdb.Requirement;
-import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +81,7 @@ final class StreamSender {
     /** Returns the number of unsent bytes that the replica can apply. */
     private long sendable(ServedReplica replica, Backlog.Cursor cursor) {
         Backlog backlog = node.history().backlog();
-        if (replica.version != null && replica.version.product() == ServerVersion.Product.VEDETTE
-                || cursor.remaining() == 0
-                || backlog == null) {
+        if (replica.meetsAll() || cursor.remaining() == 0 || backlog == null) {
             return cursor.remaining();
         }
         StreamGate gate = replica.gate;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * step.
  *
  * <pre>
- *   PING, (AUTH), REPLCONF listening-port, (REPLCONF ip-address), REPLCONF capa eof capa psync2 capa vedette,
+ *   PING, (AUTH), REPLCONF listening-port, (REPLCONF ip-address), REPLCONF capa (eof, psync2 and our own),
  *   REPLCONF version, (REPLCONF quorum), PSYNC replid offset
  * </pre>
  */
@@ -170,7 +170,16 @@ final class Handshake {
         if (ip != null) {
             words.appendBuffer(command("REPLCONF", "ip-address", ip));
         }
-        words.appendBuffer(command("REPLCONF", "capa", "eof", "capa", "psync2", "capa", ReplicaProfile.CAPABILITY));
+        words.appendBuffer(command(
+                "REPLCONF",
+                "capa",
+                "eof",
+                "capa",
+                "psync2",
+                "capa",
+                ReplicaProfile.CAPABILITY,
+                "capa",
+                ReplicaProfile.MODULES_CAPABILITY));
         words.appendBuffer(command("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION));
         expecting = password == null ? Expecting.PORT : Expecting.AUTH;
         return new Step.Send(words);

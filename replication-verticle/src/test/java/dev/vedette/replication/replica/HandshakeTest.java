@@ -30,7 +30,7 @@ class HandshakeTest {
     }
 
     private static String capabilities() {
-        return resp("REPLCONF", "capa", "eof", "capa", "psync2", "capa", "vedette")
+        return resp("REPLCONF", "capa", "eof", "capa", "psync2", "capa", "vedette", "capa", "vedette-modules")
                 + resp("REPLCONF", "version", "9.1.0");
     }
 

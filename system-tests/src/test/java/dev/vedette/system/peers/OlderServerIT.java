@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
@@ -100,11 +101,49 @@ class OlderServerIT {
         }
     }
 
+    /** Vedette 44afb3a has no JSON and no probabilistic types, and ece5beb has both. Their handshakes are the same. */
+    @Test
+    void anOlderVedetteGetsOnlyTheTypesThatItHas() throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node master = servers.start(Maker.VEDETTE);
+            int withoutTypes = servers.start(Maker.REDIS).port();
+            int withTypes = master.port();
+            assertTrue(psync(master, withoutTypes, "vedette").startsWith("FULLRESYNC"));
+            for (String write : List.of("JSON.SET k $ 1", "CMS.INITBYDIM k 10 2")) {
+                String name = write.substring(0, write.indexOf(' '));
+                try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes);
+                        TestClient capable = resumeAsOlderVedette(master, withTypes)) {
+                    run(master, write);
+                    master.awaitLog(withoutTypes + " (Vedette) cannot apply " + name);
+                    assertFalse(lacking.readToEnd().contains(name));
+                    Eventually.match(name, () -> capable.read().toString(), command -> command.contains(name));
+                }
+                assertTrue(psync(master, withoutTypes, "vedette").contains("(Vedette) cannot load the dataset"));
+                assertTrue(psync(master, withTypes, "vedette").startsWith("FULLRESYNC"));
+                assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules")
+                        .startsWith("FULLRESYNC"));
+                run(master, "DEL k");
+            }
+        }
+    }
+
+    /** Returns a connection that receives the master's further writes. The master probes the given port. */
+    private static TestClient resumeAsOlderVedette(Node master, int port) throws IOException {
+        long next = Long.parseLong(master.info("replication", "master_repl_offset")) + 1;
+        TestClient replica = master.connect();
+        replica.text("REPLCONF", "listening-port", "" + port, "capa", "vedette", "version", "9.1.0");
+        assertEquals("CONTINUE", replica.text("PSYNC", master.info("replication", "master_replid"), "" + next));
+        return replica;
+    }
+
     /** Returns the first line of the reply to a replica that announces the given port. */
-    private static String psync(Node master, int port) throws IOException {
+    private static String psync(Node master, int port, String... capabilities) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), master.port());
                 TestClient replica = new TestClient(socket)) {
             replica.text("REPLCONF", "listening-port", Integer.toString(port));
+            for (String capability : capabilities) {
+                replica.text("REPLCONF", "capa", capability);
+            }
             replica.send("PSYNC", "?", "-1");
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));

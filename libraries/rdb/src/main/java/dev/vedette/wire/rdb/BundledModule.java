@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ public enum BundledModule {
 
     /** The oldest server whose official builds include these modules. */
     public static final ServerVersion INCLUDED_SINCE = ServerVersion.redis(8, 0);
+
+    public static final Set<BundledModule> ALL = Set.of(values());
 
     private final String description;
     private final String probe;

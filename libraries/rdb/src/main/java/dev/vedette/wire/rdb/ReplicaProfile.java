@@ -8,16 +8,23 @@ import org.jspecify.annotations.Nullable;
  * The facts that decide whether a replica can be served.
  *
  * @param announced the version from REPLCONF, or null if the replica announced none, as Redis does
+ * @param allModules whether the replica announced {@link #MODULES_CAPABILITY}
  * @param assumed repl-assumed-replica-version, which applies if the version cannot be queried either
  * @param features the features of the requested data at the time of PSYNC, each with a description of one key or library
  *     that uses it
  */
 @ApiStatus.Internal
 public record ReplicaProfile(
-        @Nullable ServerVersion announced, ServerVersion assumed, Map<DataFeature, String> features) {
+        @Nullable ServerVersion announced,
+        boolean allModules,
+        ServerVersion assumed,
+        Map<DataFeature, String> features) {
 
     /** The REPLCONF capa value by which Vedette identifies itself. It takes precedence over REPLCONF version. */
     public static final String CAPABILITY = "vedette";
+
+    /** The REPLCONF capa value for having every {@link BundledModule}. A Vedette without it may predate them. */
+    public static final String MODULES_CAPABILITY = "vedette-modules";
 
     /** The REPLCONF version that Vedette announces, so that a Valkey master sends its current format. */
     public static final String VALKEY_VERSION = "9.1.0";

@@ -378,6 +378,7 @@ public final class ReplicationCommands {
         SnapshotContents contents = details.contents();
         ReplicaProfile profile = new ReplicaProfile(
                 details.version(),
+                details.allModules(),
                 Objects.requireNonNull(ServerVersion.parse(config.getString("repl-assumed-replica-version"))),
                 DatasetFeatures.of(
                         contents, dataset.keyspace, dataset.persistence.functionLibraries, call.nowMillis()));

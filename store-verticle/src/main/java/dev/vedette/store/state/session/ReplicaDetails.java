@@ -30,6 +30,8 @@ public final class ReplicaDetails {
 
     /** True after REPLCONF capa vedette. */
     private boolean vedette;
+
+    private boolean allModules;
     /** The value of REPLCONF version, which only Valkey and Vedette send. */
     private @Nullable ServerVersion valkeyVersion;
 
@@ -54,6 +56,7 @@ public final class ReplicaDetails {
                 eof |= args.is(i + 1, "eof");
                 psync2 |= args.is(i + 1, "psync2");
                 vedette |= args.is(i + 1, ReplicaProfile.CAPABILITY);
+                allModules |= args.is(i + 1, ReplicaProfile.MODULES_CAPABILITY);
             }
             case "version" -> {
                 Matcher parts = VERSION.matcher(value);
@@ -110,6 +113,11 @@ public final class ReplicaDetails {
     /** Returns the server version that the client announced, or null. */
     public @Nullable ServerVersion version() {
         return vedette ? ServerVersion.VEDETTE : valkeyVersion;
+    }
+
+    /** Returns whether the client announced {@link ReplicaProfile#MODULES_CAPABILITY}. */
+    public boolean allModules() {
+        return allModules;
     }
 
     public int listeningPort() {
