@@ -82,11 +82,12 @@ public final class EvictionPool {
         boolean any = false;
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             Database database = keyspace.database(i);
-            any |= database.sample(
-                    ThreadLocalRandom.current(),
-                    samples,
-                    policy.isOnlyWithTtl(),
-                    entry -> addCandidate(policy.score(entry, keyspace), database, entry));
+            any |= database.size() > 0
+                    && database.sample(
+                            ThreadLocalRandom.current(),
+                            samples,
+                            policy.isOnlyWithTtl(),
+                            entry -> addCandidate(policy.score(entry, keyspace), database, entry));
         }
         return any;
     }

@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to compact the heap ({@link HeapCompaction}). Under load it compacts when there is much garbage, or when
- * a little garbage lingers. On an idle server it compacts whenever memory can be returned to the OS.
+ * Decides when to compact the heap ({@link HeapCompaction}). Under load it compacts when there is much garbage.
+ * On an idle server it compacts whenever memory can be returned to the OS.
  *
- * <p>The GC only considers heap occupancy, so under constant overwrites it would let the heap grow to several times the
- * dataset. This class estimates the garbage as the heap usage, minus the dataset ({@code used_memory}), minus the other
+ * <p>The GC only considers heap occupancy, so under constant eviction it would let the handles of dead values grow to
+ * several times the live ones. This class estimates the garbage as the heap usage, minus the dataset's share, minus the other
  * live objects found by the last compaction.
  *
  * <p>Runs on the event loop.
@@ -21,17 +21,6 @@ public final class CompactionPolicy {
     private static final long BUSY_BYTES_MIN = 48L << 20;
 
     private static final int BUSY_SHARE = 5;
-
-    /** Garbage above this amount is tolerated only for a limited time. */
-    private static final long LINGERING_BYTES_MIN = 8L << 20;
-
-    private static final int LINGERING_SHARE = 32;
-    private static final int LINGERING_LOOKS_MIN = 15;
-    /**
-     * Lingering garbage is tolerated one check longer per this many bytes of data. Compaction then takes the same share
-     * of time at any heap size.
-     */
-    private static final long LINGERING_LOOK_BYTES = 20L << 20;
 
     private static final long REST_BYTES_MIN = 3L << 20;
     private static final int REST_SHARE = 16;
@@ -49,18 +38,12 @@ public final class CompactionPolicy {
 
     private final Executor threads;
     private final Supplier<Result> collector;
-    private final Runnable expander;
     private volatile boolean collecting;
     /** The result of the last compaction, until the next check consumes it. */
     private volatile @Nullable Result result;
 
-    /** Live bytes other than the dataset after the last compaction; the next field holds the decayed value. */
-    private long aliveBytes;
-
+    /** Live bytes other than the dataset after the last compaction, decaying. */
     private long runtimeBytes;
-    private int lingeringLooks;
-    /** True if the lingering garbage has survived a collection, and so is in the old generation. */
-    private boolean lingeringIsOld;
 
     private long restUsedBytes;
     private long restCommittedBytes;
@@ -70,16 +53,12 @@ public final class CompactionPolicy {
     private boolean busy = true;
     private int quietLooks;
     private boolean collectedAtRest;
-    /** When load arrives, a heap smaller than this is expanded, at most once per compaction. */
-    private long roomyBytes;
 
     /**
      * @param threads runs a task off the event loop
      * @param collector compacts the heap and blocks until done
-     * @param expander grows the heap for the young generation
      */
-    CompactionPolicy(Executor threads, Supplier<Result> collector, Runnable expander) {
-        this.expander = expander;
+    CompactionPolicy(Executor threads, Supplier<Result> collector) {
         this.threads = threads;
         this.collector = collector;
     }
@@ -88,8 +67,7 @@ public final class CompactionPolicy {
     public static CompactionPolicy ofProcess() {
         Executor threads =
                 task -> Thread.ofPlatform().daemon().name("vedette-garbage").start(task);
-        return new CompactionPolicy(
-                HeapCompaction.CONCURRENT ? threads : task -> {}, HeapCompaction::run, HeapCompaction::expand);
+        return new CompactionPolicy(HeapCompaction.CONCURRENT ? threads : task -> {}, HeapCompaction::run);
     }
 
     /**
@@ -104,7 +82,7 @@ public final class CompactionPolicy {
         busy = Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
         boolean quiet = !busy && Math.abs(usedBytes - lastUsedBytes) <= QUIET_BYTES_MAX;
         quietLooks = quiet ? Math.min(QUIET_LOOKS, quietLooks + 1) : 0;
-        noteLingering(usedBytes, dataBytes);
+
         lastCommands = commands;
         lastUsedBytes = usedBytes;
         runtimeBytes -= runtimeBytes / FADING_SHARE;
@@ -114,21 +92,15 @@ public final class CompactionPolicy {
         Result left = result;
         if (left != null) {
             result = null;
-            aliveBytes = Math.max(0, left.usedBytes() - dataBytes);
-            runtimeBytes = aliveBytes;
-            lingeringLooks = 0;
+            runtimeBytes = Math.max(0, left.usedBytes() - dataBytes);
             restUsedBytes = collectedAtRest ? left.usedBytes() : 0;
             restCommittedBytes = left.committedBytes();
-            roomyBytes = left.usedBytes() + HeapCompaction.YOUNG_BYTES;
             restDataBytes = Math.max(restDataBytes, dataBytes);
         } else if (quietLooks == QUIET_LOOKS
                 ? isWorthItAtRest(usedBytes, committedBytes, dataBytes)
                 : isWorthItUnderLoad(usedBytes, dataBytes)) {
             begin(quietLooks == QUIET_LOOKS);
             restDataBytes = dataBytes;
-        } else if (busy && committedBytes < roomyBytes) {
-            roomyBytes = 0;
-            threads.execute(expander);
         }
     }
 
@@ -146,15 +118,8 @@ public final class CompactionPolicy {
         quietLooks = 0;
     }
 
-    private void noteLingering(long usedBytes, long dataBytes) {
-        boolean lingers = usedBytes - dataBytes - aliveBytes > LINGERING_BYTES_MIN + dataBytes / LINGERING_SHARE;
-        lingeringIsOld = lingers && lingeringLooks > 0 && (lingeringIsOld || usedBytes < lastUsedBytes);
-        lingeringLooks = lingers ? lingeringLooks + 1 : 0;
-    }
-
     private boolean isWorthItUnderLoad(long usedBytes, long dataBytes) {
-        return usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE
-                || lingeringIsOld && lingeringLooks >= Math.max(LINGERING_LOOKS_MIN, dataBytes / LINGERING_LOOK_BYTES);
+        return usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE;
     }
 
     /**

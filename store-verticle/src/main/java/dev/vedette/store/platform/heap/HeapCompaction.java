@@ -19,9 +19,6 @@ public final class HeapCompaction {
     /** Whether the launcher has configured {@link System#gc} to run concurrently. */
     public static final boolean CONCURRENT = Boolean.getBoolean("vedette.concurrent.gc");
 
-    /** The free heap that a busy server needs for its young generation. */
-    public static final int YOUNG_BYTES = 16 << 20;
-
     private static final long SMALL_HEAP_BYTES = 32 << 20;
 
     private static final int COLLECTIONS_MAX = 200;
@@ -63,18 +60,6 @@ public final class HeapCompaction {
             System.gc();
         }
         return new Result(usedBytes(), Runtime.getRuntime().totalMemory());
-    }
-
-    /**
-     * Grows a shrunken heap to make space for a young generation. G1 alone would not grow it until GC pauses reached 1%
-     * of run time, but it grows immediately for a large array, which the next collection frees.
-     */
-    public static void expand() {
-        Runtime heap = Runtime.getRuntime();
-        if (heap.maxMemory() - heap.totalMemory() > 2L * YOUNG_BYTES) {
-            unusedFiller = new byte[YOUNG_BYTES];
-            unusedFiller = null;
-        }
     }
 
     private static void compact() {

@@ -116,8 +116,8 @@ public final class MemoryHeadroom {
                     "Memory is nearly full, so writes are rejected. Data and clients use "
                             + (memory.onHeapBytes() >> 20)
                             + " MB on the heap and " + (memory.offHeapBytes() >> 20) + " MB off-heap; the limits are "
-                            + memory.bounds + ". Set maxmemory with an eviction policy, or give the server more memory"
-                            + " (for the heap: -Xmx in VEDETTE_JAVA_OPTS).");
+                            + memory.bounds + ". Set maxmemory with an eviction policy, or give the server more memory."
+                            + " Without maxmemory, the heap's limit (-Xmx) also applies to large off-heap values.");
         }
     }
 }

@@ -48,14 +48,16 @@ public final class MemoryUse {
      * loop.
      */
     public long excessBytes(long limit) {
-        if (usedBytes() <= limit) {
+        long used = usedBytes();
+        if (used <= limit) {
             return 0;
         }
-        if (usedBytes() - clientBytes() <= limit && clients.measuredMillis() != dataset.keyspace.wallMillis()) {
+        if (used - clientBytes() <= limit && clients.measuredMillis() != dataset.keyspace.wallMillis()) {
             // Remeasure first, so that no key is evicted because of client buffers that have since drained.
             clients.measure();
+            used = usedBytes();
         }
-        return Math.max(0, usedBytes() - notCountedBytes() - clients.trackedOutput() - limit);
+        return Math.max(0, used - notCountedBytes() - clients.trackedOutput() - limit);
     }
 
     /** Returns mem_not_counted_for_evict: used memory that does not count towards maxmemory. */

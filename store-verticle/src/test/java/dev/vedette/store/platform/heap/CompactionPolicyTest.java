@@ -15,8 +15,8 @@ class CompactionPolicyTest {
     private final Deque<Runnable> asked = new ArrayDeque<>();
     private Result result = new Result(0, 0);
     private long commands;
-    private int expansions;
-    private final CompactionPolicy watch = new CompactionPolicy(asked::add, () -> result, () -> expansions++);
+
+    private final CompactionPolicy watch = new CompactionPolicy(asked::add, () -> result);
 
     private void busy(long used, long data) {
         commands += 10_000;
@@ -55,29 +55,8 @@ class CompactionPolicyTest {
         assertEquals(1, asked.size());
     }
 
-    /** Returns the seconds of load until a compaction is requested, with a young collection every third second. */
-    private int secondsToCompaction(long used, long data) {
-        int seconds = 0;
-        for (; asked.isEmpty() && seconds < 1000; seconds++) {
-            commands += 10_000;
-            watch.look((used + seconds % 3) << 20, (used + 30) << 20, data << 20, commands);
-        }
-        return seconds;
-    }
-
     @Test
-    void compactsALittleGarbageWhenItLingersAndALargeHeapLater() {
-        assertEquals(15, secondsToCompaction(330, 300));
-        finishOne(315, 340);
-        assertEquals(1000, secondsToCompaction(320, 300), "what the compaction left is no garbage");
-        assertEquals(15, secondsToCompaction(340, 300));
-        finishOne(315, 340);
-        busy(340, 300);
-        assertEquals(300, secondsToCompaction(6400, 6000));
-    }
-
-    @Test
-    void aYoungGenerationThatFillsSlowlyIsNoLingeringGarbage() {
+    void aYoungGenerationThatFillsSlowlyIsLeftAlone() {
         for (int second = 0; second < 1000; second++) {
             busy(30 + second / 4 % 24, 30);
         }
@@ -126,17 +105,5 @@ class CompactionPolicyTest {
         finishOne(10, 14);
         rest(10, 14, 0);
         assertEquals(0, asked.size());
-    }
-
-    @Test
-    void expandsASmallHeapOnceWhenLoadReturns() {
-        rest(20, 32, 0);
-        finishOne(10, 12);
-        rest(10, 12, 0);
-        assertEquals(0, asked.size());
-        busy(11, 0);
-        busy(11, 0);
-        asked.forEach(Runnable::run);
-        assertEquals(1, expansions);
     }
 }

@@ -93,4 +93,15 @@ class MemoryHeadroomTest {
         assertEquals(new Reply.Int(0), client.command("EXISTS", "a"));
         assertEquals(new Reply.Int(10_000_001), client.command("SETRANGE", "a", "10000000", "x"));
     }
+
+    @Test
+    void withMaxmemoryOnlyTheMachineLimitsLargeValues() {
+        server.store.memory.headroom.setBounds(new MemoryBounds(32 << 20, 256 << 20));
+        client.command("CONFIG", "SET", "maxmemory", "10gb");
+        double announced = info("maxmemory_effective");
+        int sets = setsUntilRefused(500_000, 512);
+        assertTrue(sets > 200, () -> sets + " values of 500 KB on a machine of 256 MB");
+        assertEquals(announced, info("used_memory"), announced / 8);
+        assertEquals(info("used_memory"), info("maxmemory_effective"), announced / 100);
+    }
 }
