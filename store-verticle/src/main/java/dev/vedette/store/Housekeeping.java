@@ -26,6 +26,9 @@ final class Housekeeping {
     /** The pause on an idle server, or while much memory is wasted. */
     private static final long SHORT_PAUSE_MILLIS = 1;
 
+    /** Even a full replica can save while the snapshot retains no more than this. */
+    private static final long TOLERATED_COPY_BYTES = 16 << 20;
+
     /** Commands executed by all servers in this process, including the warm-up's, because they share the heap. */
     private static final AtomicLong PROCESS_COMMANDS = new AtomicLong();
 
@@ -49,6 +52,7 @@ final class Housekeeping {
         server.memory.clients.evict();
         server.clients.tracking.forgetKeysBeyondLimit();
         server.memory.headroom.measure();
+        abortSnapshotsIfFull();
         server.memory.usage.usedBytes(); // updates the peak
         expire();
         if (!server.scripting.isBusy()) {
@@ -67,6 +71,16 @@ final class Housekeeping {
                     - server.dataset.keyspace.cellBytes()
                     - server.memory.usage.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
+        }
+    }
+
+    /** A master rejects writes when a snapshot retains too many old values. A replica cannot, so it gives up the snapshot. */
+    private void abortSnapshotsIfFull() {
+        if (server.dataset.replication.isReplica()
+                && server.dataset.keyspace.isSnapshotActive()
+                && server.dataset.keyspace.copyOnWriteBytes() > TOLERATED_COPY_BYTES
+                && !server.memory.headroom.hasRoomForCopy(0)) {
+            server.dataset.keyspace.abortSnapshots();
         }
     }
 

@@ -4,7 +4,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import dev.vedette.keyspace.ContentDigest;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.store.type.ValueInspector;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.host.KeyState;
 import dev.vedette.tools.host.ServerEngine;
@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /** Hashes the content of DUMP payloads, which different servers encode differently. Not thread-safe. */
-final class PayloadDigest extends ValueBuilder implements ServerEngine.PayloadHasher {
+final class PayloadDigest extends ValueInspector implements ServerEngine.PayloadHasher {
 
     private static final byte[] HYPERLOGLOG = ByteText.bytes("HYLL");
     private static final int CACHED_COUNT_FROM = 8;
@@ -45,7 +45,7 @@ final class PayloadDigest extends ValueBuilder implements ServerEngine.PayloadHa
     }
 
     @Override
-    protected void built(byte[] key, RdbMeta meta, Value value) {
+    protected void inspect(byte[] key, RdbMeta meta, Value value) {
         // A payload includes expired fields that its server has not deleted yet.
         boolean emptied = !value.expireFields(System.currentTimeMillis(), Integer.MAX_VALUE)
                         .isEmpty()

@@ -4,13 +4,14 @@ import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.ModuleRecords;
-import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.store.type.ValueInspector;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.tools.host.SourceFindings;
 import dev.vedette.tools.host.TemporaryServer;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
+import dev.vedette.wire.rdb.RdbString;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Loads a migration source's snapshot one value at a time, and reports the parts that Vedette cannot serve. */
-final class SourceData extends ValueBuilder {
+final class SourceData extends ValueInspector {
 
     private static final int KEYS_NAMED_PER_PROBLEM = 20;
 
@@ -88,7 +89,12 @@ final class SourceData extends ValueBuilder {
     }
 
     @Override
-    protected void built(byte[] key, RdbMeta meta, Value value) {
+    public void largeString(byte[] key, RdbString value, RdbMeta meta) {
+        keys++;
+    }
+
+    @Override
+    protected void inspect(byte[] key, RdbMeta meta, Value value) {
         keys++;
         if (value instanceof OpaqueValue opaque) {
             keyProblem(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,7 @@ public final class HeldEntries {
 
         /** Releases the pool's memory. No snapshot may be active, and all readers must have finished. */
         void close() {
-            // A cancelled snapshot does not release its entries.
+            // A visitor that ended early may not have released its entries.
             all.forEach(HeldEntries::unpin);
             if (memory != null) {
                 memory.close(usedBytes);
@@ -82,9 +83,44 @@ public final class HeldEntries {
     private int[] cellIds = new int[0];
 
     private int cellCount;
-    private @Nullable Entry[] objects = new @Nullable Entry[0];
-    private int objectCount;
-    private final List<ValueVersion> pinned = new ArrayList<>();
+    private final List<HeldValue> objects = new ArrayList<>();
+    /** True if there is one recipient, which may then finish single entries. */
+    private boolean exclusive;
+    /** Owned by the keyspace's thread. */
+    private @Nullable Consumer<HeldValue> orphanListener;
+
+    /** A copy of a heap entry, with the pin on its value. */
+    public final class HeldValue {
+        private volatile @Nullable Entry entry;
+        private final @Nullable ValueVersion pin;
+
+        private HeldValue(Entry entry) {
+            this.entry = entry;
+            ValueMemory blobs = entry.value.blobs;
+            this.pin = blobs == null ? null : blobs.pin();
+        }
+
+        /** Returns the entry, or null after {@link #finish}. */
+        public @Nullable Object entry() {
+            return entry;
+        }
+
+        /** Unpins the value, and makes the {@link Reader} skip it. Call on the reader's thread. Idempotent. */
+        public void finish() {
+            if (entry != null) {
+                entry = null;
+                if (pin != null) {
+                    pin.unpin();
+                }
+            }
+        }
+
+        void orphaned() {
+            if (entry != null && orphanListener != null) {
+                orphanListener.accept(this);
+            }
+        }
+    }
 
     private HeldEntries(Pool pool) {
         this.pool = pool;
@@ -120,25 +156,24 @@ public final class HeldEntries {
         return room != 0 ? ALL.get(JAVA_INT, room + (long) Integer.BYTES * number) : cellIds[number];
     }
 
-    void addObject(Entry held) {
-        if (objectCount == objects.length) {
-            objects = Arrays.copyOf(objects, Math.max(64, objectCount * 2));
-        }
-        objects[objectCount++] = held;
-        ValueMemory blobs = held.value.blobs;
-        if (blobs != null) {
-            pinned.add(blobs.pin());
+    void addObject(Entry entry) {
+        HeldValue held = new HeldValue(entry);
+        objects.add(held);
+        if (held.pin != null && entry.value.blobBytes() > Entries.PACKED_VALUE_BYTES_MAX) {
+            held.pin.capturedBy(held);
         }
     }
 
     private void unpin() {
-        pinned.forEach(ValueVersion::unpin);
-        pinned.clear();
+        objects.forEach(HeldValue::finish);
+        objects.clear();
     }
 
     /** Sets the reference count: the number of {@link #release} calls to expect. */
     void share(int count) {
         readers.set(count);
+        exclusive = count == 1;
+        orphanListener = null;
         if (count == 0) {
             empty();
         }
@@ -148,8 +183,7 @@ public final class HeldEntries {
         unpin();
         cells = null;
         cellCount = 0;
-        Arrays.fill(objects, 0, objectCount, null);
-        objectCount = 0;
+
         pool.idle.add(this);
     }
 
@@ -157,7 +191,15 @@ public final class HeldEntries {
 
     /** Returns the number of entries. */
     public int count() {
-        return cellCount + objectCount;
+        return cellCount + objects.size();
+    }
+
+    /**
+     * Reports each large, unfinished value that loses its key, so that the recipient can finish it early. Has no effect if several
+     * snapshots share these entries. Thread, also of the listener: the keyspace's.
+     */
+    public void onOrphaned(Consumer<HeldValue> listener) {
+        orphanListener = exclusive ? listener : null;
     }
 
     /** Drops one reference. Each recipient must call this exactly once when it has finished reading. Thread-safe. */
@@ -199,14 +241,25 @@ public final class HeldEntries {
          * Returns the next entry, or null at the end. Read it through {@link Entries}; it is valid until the next call.
          */
         public @Nullable Object next() {
-            int number = nextIndex++;
+
             Cells memory = cells;
-            if (memory != null && number < cellCount) {
-                int cellId = cellId(number);
+            if (memory != null && nextIndex < cellCount) {
+                int cellId = cellId(nextIndex++);
                 view.pointAt(memory.address(cellId), cellId);
                 return view;
             }
-            return number < count() ? objects[number - cellCount] : null;
+            Object entry = null;
+            while (entry == null && nextIndex < count()) {
+                entry = objects.get(nextIndex++ - cellCount).entry();
+            }
+            return entry;
+        }
+
+        /** Unpins the last entry's value now, unless another snapshot shares it. */
+        public void finishEntry() {
+            if (exclusive && nextIndex > cellCount) {
+                objects.get(nextIndex - cellCount - 1).finish();
+            }
         }
     }
 }

@@ -127,6 +127,26 @@ public final class Keyspace {
         blobs.attach(value);
     }
 
+    /** Moves all keys of a freshly loaded keyspace into this one, replacing keys of the same name, and releases it. */
+    public void merge(Keyspace loaded) {
+        for (Database from : loaded.databases) {
+            Database into = databases[from.number()];
+            List<byte[]> moved = new ArrayList<>();
+            from.forEach(entry -> {
+                byte[] key = Entries.key(entry);
+                if (entry instanceof Entry object) {
+                    moved.add(key);
+                    if (object.value.blobs != null) {
+                        object.value.blobs.moveTo(blobs);
+                    }
+                }
+                into.putEntry(key, 0, key.length, entry, Entries.expireAt(entry));
+            });
+            moved.forEach(key -> from.remove(key, 0, key.length));
+        }
+        loaded.release();
+    }
+
     BlobHeap blobs() {
         return blobs;
     }
@@ -438,6 +458,11 @@ public final class Keyspace {
     private void snapshotsChanged() {
         oldestSnapshot = snapshots.isEmpty() ? Long.MAX_VALUE : snapshots.getFirst().number;
         newestSnapshot = snapshots.isEmpty() ? 0 : snapshots.getLast().number;
+    }
+
+    /** Requests that all active snapshots give up, because the old values that they retain no longer fit in memory. */
+    public void abortSnapshots() {
+        snapshots.forEach(KeyspaceSnapshot::abort);
     }
 
     public boolean isSnapshotActive() {

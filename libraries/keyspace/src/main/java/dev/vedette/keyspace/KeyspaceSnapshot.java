@@ -144,6 +144,10 @@ public final class KeyspaceSnapshot {
         return ++visits;
     }
 
+    void abort() {
+        visitor.abort();
+    }
+
     long finishedVisits() {
         return visitor.finishedVisits();
     }

@@ -134,8 +134,10 @@ public final class OpaqueValue extends Value {
 
     @Override
     public void digest(ValueDigest digest) {
+        digest.beginOrdered(length);
         for (int page = 0; page < pages.size(); page++) {
-            digest.ordered(pages.get(page), 0, usedBytes(page));
+            digest.part(pages.get(page), 0, usedBytes(page));
         }
+        digest.endOrdered();
     }
 }

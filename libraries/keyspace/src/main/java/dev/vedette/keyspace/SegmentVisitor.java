@@ -21,4 +21,7 @@ public interface SegmentVisitor {
     default long finishedVisits() {
         return 0;
     }
+
+    /** See {@link Keyspace#abortSnapshots}. The visitor ends its snapshot later, not during this call. */
+    default void abort() {}
 }

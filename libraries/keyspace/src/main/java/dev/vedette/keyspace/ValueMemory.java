@@ -255,6 +255,25 @@ public final class ValueMemory {
         }
     }
 
+    /** Moves the blobs to another keyspace's memory, one at a time. The value must never have been pinned. */
+    void moveTo(BlobHeap to) {
+        BlobHeap from = heap;
+        if (from == null) {
+            return;
+        }
+        countOffHeap(-offHeapBytes);
+        countReserved(-reservedBytes);
+        heap = to;
+        countReserved(reservedBytes);
+        for (Blob blob = live; blob != null; blob = blob.next) {
+            byte[] content = blob.toArray(0, blob.length);
+            from.allocator.free(blob);
+            blob.array = content;
+            blob.length = content.length;
+            place(blob, content.length, content.length);
+        }
+    }
+
     Pin newPin() {
         return new Pin(pin());
     }
@@ -299,6 +318,7 @@ public final class ValueMemory {
         released = true;
         if (isPinned()) {
             countRetained(offHeapBytes);
+            ValueVersion.orphaned(newest);
         }
         countOffHeap(-offHeapBytes);
         countReserved(-reservedBytes);

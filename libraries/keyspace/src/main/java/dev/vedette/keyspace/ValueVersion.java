@@ -16,6 +16,8 @@ final class ValueVersion {
     private final long generation;
     private volatile int pins;
     private @Nullable Blob retired;
+    /** The newest snapshot capture that has pinned this version. */
+    private HeldEntries.@Nullable HeldValue capture;
 
     @Nullable
     ValueVersion older;
@@ -55,6 +57,19 @@ final class ValueVersion {
     void unpin() {
         if (PINS.decrementAndGet(this) == 0) {
             owner.scheduleSweep();
+        }
+    }
+
+    void capturedBy(HeldEntries.HeldValue held) {
+        capture = held;
+    }
+
+    /** Notifies the snapshots of the versions from {@code first} on that the value has lost its key. */
+    static void orphaned(@Nullable ValueVersion first) {
+        for (ValueVersion version = first; version != null; version = version.older) {
+            if (version.capture != null) {
+                version.capture.orphaned();
+            }
         }
     }
 

@@ -46,16 +46,66 @@ public final class DumpPayload {
     /** Serializes one value in the given format and appends the footer. */
     @ApiStatus.Internal
     public static byte[] write(boolean compression, RdbVersion version, Value value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        RdbWriter writer = new RdbWriter(bytes::write, compression, true, 1024);
-        writer.useVersion(version);
-        try {
+        return new Encoder(compression, version, value).toArray();
+    }
+
+    /** A payload that is serialized on demand. Only a short one is kept; a long one is serialized again for each use. */
+    @ApiStatus.Internal
+    public static final class Encoder {
+        private static final int KEPT_BYTES_MAX = 1 << 20;
+
+        private final boolean compression;
+        private final RdbVersion version;
+        private final Value value;
+        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        /** 0 until the payload has been measured. */
+        private long length;
+
+        public Encoder(boolean compression, RdbVersion version, Value value) {
+            this.compression = compression;
+            this.version = version;
+            this.value = value;
+        }
+
+        public long length() {
+            if (length == 0) {
+                writeToMemory((array, offset, count) -> {
+                    length += count;
+                    if (length <= KEPT_BYTES_MAX) {
+                        kept.write(array, offset, count);
+                    }
+                });
+            }
+            return length;
+        }
+
+        public byte[] toArray() {
+            if (length() == kept.size()) {
+                return kept.toByteArray();
+            }
+            byte[] whole = new byte[Math.toIntExact(length)];
+            writeToMemory(ByteBuffer.wrap(whole)::put);
+            return whole;
+        }
+
+        public void writeTo(RdbSink sink) throws IOException {
+            if (length > 0 && length == kept.size()) {
+                sink.write(kept.toByteArray(), 0, kept.size());
+                return;
+            }
+            RdbWriter writer = new RdbWriter(sink, compression, true, 1024);
+            writer.useVersion(version);
             value.writeTo(writer);
             writer.dumpFooter();
-        } catch (IOException impossible) {
-            throw new AssertionError("writing to a byte array cannot fail", impossible);
         }
-        return bytes.toByteArray();
+
+        private void writeToMemory(RdbSink sink) {
+            try {
+                writeTo(sink);
+            } catch (IOException impossible) {
+                throw new AssertionError("writing to memory cannot fail", impossible);
+            }
+        }
     }
 
     /**

@@ -23,4 +23,13 @@ class Crc64Test {
         long first = Crc64.update(0, bytes, 0, at);
         assertEquals(Crc64.update(0, bytes, 0, bytes.length), Crc64.update(first, bytes, at, bytes.length - at));
     }
+
+    @Property(tries = 200)
+    void longInputMatchesTheBytewiseChecksum(@ForAll @Size(min = 60, max = 400) byte[] bytes, @ForAll long initial) {
+        long expected = initial;
+        for (int i = 1; i < bytes.length; i++) {
+            expected = Crc64.update(expected, bytes, i, 1);
+        }
+        assertEquals(expected, Crc64.update(initial, bytes, 1, bytes.length - 1));
+    }
 }

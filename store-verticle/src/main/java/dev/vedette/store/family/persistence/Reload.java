@@ -105,18 +105,7 @@ public final class Reload {
             dump.keyspace().release();
             return false;
         }
-        for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
-            Database into = dataset.keyspace.database(i);
-            dump.keyspace()
-                    .database(i)
-                    .forEach(entry -> into.putEntry(
-                            Entries.keyArray(entry),
-                            Entries.keyOffset(entry),
-                            Entries.keyLength(entry),
-                            entry,
-                            Entries.expireAt(entry)));
-        }
-        dump.keyspace().release();
+        dataset.keyspace.merge(dump.keyspace());
         return true;
     }
 

@@ -1,17 +1,15 @@
 package dev.vedette.store.persistence.snapshot;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
+import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbPieces;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 
 /**
  * Writes a dataset as RESP commands, for an AOF base with {@code aof-use-rdb-preamble no}. A value that its type does not rewrite is
@@ -19,33 +17,33 @@ import java.lang.foreign.MemorySegment;
  */
 final class DataSetCommands implements DataSetWriter, CommandWriter {
 
-    private static final int BUFFER_BYTES = 64 * 1024;
-    /** Elements per command. */
-    private static final int TOGETHER = 64;
-
-    private static final byte[] LINE_END = {'\r', '\n'};
+    private static final int BATCH_ELEMENTS_MAX = 64;
+    private static final byte[] NO_TTL = {'0'};
 
     private final DumpStyle style;
-    private final RdbSink out;
-    private final byte[] buffer = new byte[BUFFER_BYTES];
-    private int length;
+    private final CommandBuffer output;
+    /** The elements of a command whose length is not known yet. */
+    private final CommandBuffer batch;
 
     // The collection being written.
     private byte[] command = {};
     private byte[] key = {};
     private int argumentsEach;
-    private long left;
-    private int inCommand;
+    private long argumentsLeft;
+    private int batchElements;
+    private boolean batchWritten;
 
     DataSetCommands(DumpStyle style, RdbSink out) {
         this.style = style;
-        this.out = out;
+        this.output = new CommandBuffer(out);
+        this.batch = new CommandBuffer(output);
     }
 
     @Override
     public void begin() throws IOException {
         if (style.stamped()) {
-            raw(ByteText.bytes("#TS:" + style.nowMillis() / 1000 + "\r\n"));
+            byte[] stamp = ByteText.bytes("#TS:" + style.nowMillis() / 1000 + "\r\n");
+            output.write(stamp, 0, stamp.length);
         }
         for (byte[] library : style.functions()) {
             command(ByteText.bytes("FUNCTION"), ByteText.bytes("LOAD"), library);
@@ -64,8 +62,7 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         if (value == null) {
             command(ByteText.bytes("SET"), name, Entries.stringBytes(entry));
         } else if (!DataTypes.of(value).rewrite(name, value, this)) {
-            byte[] payload = new EntryPayloads(style.compression(), style.nowMillis()).of(entry);
-            command(ByteText.bytes("RESTORE"), name, ByteText.bytes("0"), payload);
+            restore(name, entry);
         }
         long expireAt = Entries.expireAt(entry);
         if (expireAt >= 0) {
@@ -75,109 +72,85 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     @Override
     public void end() throws IOException {
-        flush();
+        output.flush();
     }
 
-    // ------------------------------------------------------------------ collections
+    // ------------------------------------------------------------------ commands
+
+    @Override
+    public void command(byte[]... words) throws IOException {
+        output.header('*', words.length);
+        for (byte[] word : words) {
+            output.argument(word, 0, word.length);
+        }
+    }
 
     @Override
     public void beginElements(String commandName, byte[] name, long count, int argumentsEach) {
         command = ByteText.bytes(commandName);
         key = name;
-        left = count;
+        argumentsLeft = count * argumentsEach;
         this.argumentsEach = argumentsEach;
-        inCommand = 0;
     }
 
     @Override
     public void element(byte[] array, int offset, int count) throws IOException {
-        beginElement();
+        batchElements++;
         argument(array, offset, count);
     }
 
     @Override
     public void element(long count, RdbPieces pieces) throws IOException {
-        beginElement();
+        batchElements++;
         argument(count, pieces);
-    }
-
-    private void beginElement() throws IOException {
-        if (inCommand == 0) {
-            inCommand = (int) Math.min(TOGETHER, left);
-            header('*', 2 + (long) inCommand * argumentsEach);
-            argument(command, 0, command.length);
-            argument(key, 0, key.length);
-        }
-        inCommand--;
-        left--;
-    }
-
-    // ------------------------------------------------------------------ bytes
-
-    @Override
-    public void command(byte[]... words) throws IOException {
-        header('*', words.length);
-        for (byte[] word : words) {
-            argument(word, 0, word.length);
-        }
-    }
-
-    private void header(char type, long number) throws IOException {
-        if (buffer.length - length < Decimals.LENGTH_MAX + 3) {
-            flush();
-        }
-        buffer[length++] = (byte) type;
-        length = Decimals.write(number, buffer, length);
-        raw(LINE_END);
     }
 
     @Override
     public void argument(byte[] array, int offset, int count) throws IOException {
-        header('$', count);
-        if (count > BUFFER_BYTES) {
-            flush();
-            out.write(array, offset, count);
-        } else {
-            raw(array, offset, count);
-        }
-        raw(LINE_END);
+        destination(count).argument(array, offset, count);
+        endArgument();
     }
 
     @Override
     public void argument(long count, RdbPieces pieces) throws IOException {
-        header('$', count);
-        pieces.writeTo(this::raw);
-        raw(LINE_END);
+        destination(count).argument(count, pieces);
+        endArgument();
     }
 
-    private void raw(MemorySegment piece) throws IOException {
-        for (long at = 0; at < piece.byteSize(); ) {
-            if (length == buffer.length) {
-                flush();
-            }
-            int step = (int) Math.min(piece.byteSize() - at, buffer.length - length);
-            MemorySegment.copy(piece, JAVA_BYTE, at, buffer, length, step);
-            length += step;
-            at += step;
+    /** An element that does not fit the batch is the last of its command, so the receiver buffers only one large element. */
+    private CommandBuffer destination(long argumentBytes) throws IOException {
+        if (!batchWritten && !batch.fits(argumentBytes)) {
+            writeBatch();
+        }
+        return batchWritten ? output : batch;
+    }
+
+    private void endArgument() throws IOException {
+        if (--argumentsLeft % argumentsEach != 0) {
+            return;
+        }
+        if (!batchWritten && (argumentsLeft == 0 || batchElements == BATCH_ELEMENTS_MAX)) {
+            writeBatch();
+        }
+        if (batchWritten) {
+            batchWritten = false;
+            batchElements = 0;
         }
     }
 
-    private void raw(byte[] bytes) throws IOException {
-        raw(bytes, 0, bytes.length);
+    private void writeBatch() throws IOException {
+        output.header('*', 2 + (long) batchElements * argumentsEach);
+        output.argument(command, 0, command.length);
+        output.argument(key, 0, key.length);
+        batch.flush();
+        batchWritten = true;
     }
 
-    private void raw(byte[] array, int offset, int count) throws IOException {
-        if (buffer.length - length < count) {
-            flush();
-        }
-        System.arraycopy(array, offset, buffer, length, count);
-        length += count;
-    }
-
-    private void flush() throws IOException {
-        if (length > 0) {
-            out.write(buffer, 0, length);
-            length = 0;
-        }
+    /** Serializes the value twice, because the payload's length comes first. */
+    private void restore(byte[] name, Object entry) throws IOException {
+        DumpPayload.Encoder payload = new EntryPayloads(style.compression(), style.nowMillis()).encoder(entry);
+        beginElements("RESTORE", name, 1, 2);
+        element(NO_TTL, 0, NO_TTL.length);
+        argument(payload.length(), payload::writeTo);
     }
 }

@@ -8,10 +8,11 @@ import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.store.type.ValueInspector;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
+import dev.vedette.wire.rdb.RdbString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * find duplicates. Fingerprints can collide, so a suspected duplicate needs a second pass ({@link #again}) that
  * compares the names.
  */
-final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
+final class DumpCheck extends ValueInspector implements DumpReading.Pass {
 
     /** Entries read per call. */
     private static final int SOME = 16;
@@ -41,10 +42,12 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     /** Minimum memory overhead per key. */
     private static final int ENTRY_BYTES_MIN = 16;
 
+    /** Minimum heap size of a key whose value is an object. */
+    private static final int OBJECT_BYTES_MIN = 96;
     // Minimum memory overhead per element.
     private static final int LIST_ELEMENT_BYTES = 2;
     private static final int TABLE_ENTRY_BYTES = 6;
-    private static final int SCORED_MEMBER_BYTES = 40;
+    private static final int SCORED_MEMBER_BYTES = 12;
 
     private final ServerConfig config;
     private final int databases;
@@ -120,6 +123,11 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
+    public void close() {
+        release();
+    }
+
+    @Override
     public void selectDb(int number) throws IOException {
         if (number >= databases) {
             throw FatalDumpException.tooManyDatabases(databases);
@@ -181,12 +189,19 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
                 + " MB of " + what + " that this server can have");
     }
 
-    private void takes(long bytes, boolean onHeap) throws IOException {
+    /** Accounts for one key. Its content is off-heap; a value that is too large for a cell also has objects on the heap. */
+    private void takes(long bytes, boolean isObject) throws IOException {
         allBytes += bytes;
-        if (onHeap) {
-            heapBytes += bytes;
+        if (isObject) {
+            heapBytes += OBJECT_BYTES_MIN;
             expectRoom();
         }
+    }
+
+    @Override
+    public void largeString(byte[] name, RdbString text, RdbMeta about) throws IOException {
+        key(name, 0, name.length);
+        takes((long) ENTRY_BYTES_MIN + name.length + text.length(), true);
     }
 
     @Override
@@ -241,7 +256,9 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     public void field(byte[] field, int fieldLength, byte[] text, int textLength, long expireAtMillis)
             throws IOException {
         if (!add(field, fieldLength, TABLE_ENTRY_BYTES + textLength)) {
-            super.field(field, fieldLength, text, textLength, expireAtMillis);
+            // Only the fields can make a hash invalid.
+            allBytes += textLength;
+            super.field(field, fieldLength, text, 0, expireAtMillis);
         }
     }
 
@@ -286,7 +303,7 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
-    protected void built(byte[] name, RdbMeta about, Value value) throws IOException {
+    protected void inspect(byte[] name, RdbMeta about, Value value) throws IOException {
         key(name, 0, name.length);
         int cell = Entries.cellBytes(name.length, value);
         takes(cell > 0 ? cell : ENTRY_BYTES_MIN + name.length + value.memoryBytes(), cell == 0);

@@ -4,13 +4,14 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.type.DataTypes;
-import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.store.type.ValueInspector;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbSink;
+import dev.vedette.wire.rdb.RdbString;
 import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.RdbWriter;
 import dev.vedette.wire.rdb.Requirement;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Rewrites an RDB file for another server, holding one value in memory at a time. Blocks. */
-public final class DumpConverter extends ValueBuilder {
+public final class DumpConverter extends ValueInspector {
 
     /** Receives a description of each part of the dump that needs attention. */
     public interface Findings {
@@ -129,7 +130,12 @@ public final class DumpConverter extends ValueBuilder {
     }
 
     @Override
-    protected void built(byte[] key, RdbMeta meta, Value value) throws IOException {
+    public void largeString(byte[] key, RdbString value, RdbMeta meta) throws IOException {
+        built(key, meta, readString(value));
+    }
+
+    @Override
+    protected void inspect(byte[] key, RdbMeta meta, Value value) throws IOException {
         Set<DataFeature> features = DatasetFeatures.of(value, nowMillis);
         if (beginKey(key, meta, features)) {
             DataTypes.of(value).write(value, out);

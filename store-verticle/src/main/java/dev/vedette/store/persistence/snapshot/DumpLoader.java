@@ -511,11 +511,16 @@ public final class DumpLoader {
         @Override
         public boolean next(RdbReader reader) throws IOException {
             boolean more = readEntries(reader);
-            bytesRead = reader.position();
-            if (published) {
-                state.load.advanced(reader.position(), builder.usedMemoryBytes(), builder.keysLoaded());
-            }
+            advanced(reader.position());
             return more;
+        }
+
+        @Override
+        public void advanced(long bytes) {
+            bytesRead = bytes;
+            if (published) {
+                state.load.advanced(bytes, builder.usedMemoryBytes(), builder.keysLoaded());
+            }
         }
 
         /** A separate, frequently called method, so that the JIT compiles it before the first large load. */

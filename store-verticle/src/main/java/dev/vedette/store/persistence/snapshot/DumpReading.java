@@ -11,6 +11,7 @@ import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,6 +28,12 @@ final class DumpReading {
 
         /** Called after the last entry. */
         void end() throws IOException;
+
+        /** Reports the number of bytes consumed so far, also inside a large value. */
+        default void advanced(long bytes) {}
+
+        /** Frees temporary memory. Called last, whatever the outcome. */
+        default void close() {}
     }
 
     private final Purpose purpose;
@@ -89,15 +96,14 @@ final class DumpReading {
     }
 
     private @Nullable Outcome read(RdbSource source, Pass pass, boolean isFile, boolean grows) {
-        RdbReader reader = new RdbReader(source, verifyChecksum);
+        Supervised input = new Supervised(source, pass);
+        RdbReader reader = new RdbReader(input, verifyChecksum);
         try {
             boolean more = true;
-            BackgroundPace pace = new BackgroundPace();
+
             while (more) {
                 more = pass.next(reader);
-                if (purpose.comesFromMaster()) {
-                    pace.step();
-                }
+                input.pace();
             }
             pass.end();
             if (grows) {
@@ -118,6 +124,39 @@ final class DumpReading {
         } catch (RuntimeException | Error bug) {
             log.log(ERROR, "Bug while loading a dump", bug);
             return new Outcome.Failed(String.valueOf(bug));
+        } finally {
+            pass.close();
+        }
+    }
+
+    /** Applies cancellation, pacing and progress reports to each read, because one value can be gigabytes long. */
+    private final class Supervised implements RdbSource {
+        private final RdbSource source;
+        private final Pass pass;
+        private final BackgroundPace pace = new BackgroundPace();
+        private long bytes;
+
+        Supervised(RdbSource source, Pass pass) {
+            this.source = source;
+            this.pass = pass;
+        }
+
+        void pace() {
+            if (purpose.comesFromMaster()) {
+                pace.step();
+            }
+        }
+
+        @Override
+        public int fill(byte[] array, int offset, int length) throws IOException {
+            if (cancelled) {
+                throw new InterruptedIOException("cancelled");
+            }
+            pace();
+            pass.advanced(bytes);
+            int count = source.fill(array, offset, length);
+            bytes += Math.max(0, count);
+            return count;
         }
     }
 

@@ -46,6 +46,8 @@ public final class DumpVerifier {
                     reader.position(),
                     refused.getMessage().replaceAll("^FATAL: |\\. Exiting$", ""),
                     refused.isDamage());
+        } finally {
+            check.release();
         }
     }
 

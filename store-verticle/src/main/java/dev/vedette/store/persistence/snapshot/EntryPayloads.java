@@ -35,12 +35,19 @@ public final class EntryPayloads {
 
     /** Returns the entry's payload for Redis and Vedette. Valkey accepts it unless the value has field TTLs. */
     public byte[] of(Object entry) {
-        return write(entry, RdbVersion.oldestFor(features(entry)));
+        return encoder(entry).toArray();
+    }
+
+    /** Like {@link #of}, without building the payload. The result is valid as long as the entry. */
+    public DumpPayload.Encoder encoder(Object entry) {
+        return encoder(entry, RdbVersion.oldestFor(features(entry)));
     }
 
     /** Like {@link #of}, but with Valkey's encoding of field TTLs. */
     public byte[] forValkey(Object entry) {
-        return features(entry).contains(DataFeature.FIELD_TTL) ? write(entry, RdbVersion.VALKEY_9) : of(entry);
+        return features(entry).contains(DataFeature.FIELD_TTL)
+                ? encoder(entry, RdbVersion.VALKEY_9).toArray()
+                : of(entry);
     }
 
     /** Returns the payload of a hash without its field TTLs, which every server accepts. */
@@ -60,7 +67,7 @@ public final class EntryPayloads {
         return counter.position() - 1;
     }
 
-    private byte[] write(Object entry, RdbVersion version) {
-        return DumpPayload.write(compression, version, out -> DataSetDump.writeValue(out, entry));
+    private DumpPayload.Encoder encoder(Object entry, RdbVersion version) {
+        return new DumpPayload.Encoder(compression, version, out -> DataSetDump.writeValue(out, entry));
     }
 }

@@ -42,6 +42,9 @@ public final class Saving {
     private @Nullable Snapshot running;
     private @Nullable Snapshot copying;
     private long lastTryMillis;
+    /** An aborted save is retried like a failed one, but does not make the server reject commands. */
+    private boolean aborted;
+
     private long dirtyAtCut;
     private long temporaryFiles;
     private final Deque<ForReplicas> waiting = new ArrayDeque<>();
@@ -235,11 +238,12 @@ public final class Saving {
 
     private void ended(@Nullable Throwable failure, Ended listener, Path file) {
         running = null;
+        aborted = failure instanceof Snapshot.AbortedException;
         state.bgsaveEnded(now(), keyspace.copyOnWriteBytes());
         if (failure == null) {
             log(INFO, "Background saving terminated with success");
             state.saved(dirtyAtCut, now());
-        } else if (failure instanceof InterruptedException) {
+        } else if (aborted || failure instanceof InterruptedException) {
             log(WARNING, "Background saving terminated by signal 10");
         } else {
             if (!(failure instanceof IOException)) {
@@ -294,7 +298,7 @@ public final class Saving {
             return;
         }
         long now = now();
-        boolean mayTry = !state.bgsave.hasFailed() || now - lastTryMillis > RETRY_MILLIS;
+        boolean mayTry = !(aborted || state.bgsave.hasFailed()) || now - lastTryMillis > RETRY_MILLIS;
         for (SavePoint savePoint : config.savePoints()) {
             if (mayTry
                     && state.dirty() >= savePoint.changes()

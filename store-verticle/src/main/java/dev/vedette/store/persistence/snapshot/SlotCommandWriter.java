@@ -1,7 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.keyspace.Entries;
-import dev.vedette.keyspace.StringValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.resp.HashSlot;
@@ -11,21 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the keys of a slot migration as RESP commands, each for one hash slot. Small strings share an MSET, and a large
- * string is split, so that the target and its replicas never buffer it whole.
+ * Writes the keys of a slot migration as RESP commands, each for one hash slot. Small strings share an MSET.
  */
 final class SlotCommandWriter implements DataSetWriter {
 
     private static final byte[] MSET = "MSET".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PXAT = "PXAT".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] SETRANGE = "SETRANGE".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] PEXPIREAT = "PEXPIREAT".getBytes(StandardCharsets.US_ASCII);
-
     private static final int BATCH_KEYS_MAX = 128;
     private static final int BATCH_BYTES_MAX = 32 * 1024;
-    /** Longer strings are written in pieces of this size. */
-    private static final int PIECE_BYTES = 256 * 1024;
 
     private final DataSetCommands out;
     /** The arguments of the unfinished MSET, or empty. */
@@ -50,25 +43,12 @@ final class SlotCommandWriter implements DataSetWriter {
     public void write(Object entry) throws IOException {
         Value value = Entries.value(entry);
         long expireAt = Entries.expireAt(entry);
-        if (value instanceof StringValue string && string.length() > PIECE_BYTES) {
-            inPieces(Entries.key(entry), string, expireAt);
-        } else if (!Entries.isString(entry)) {
+        if (value != null) {
             out.write(entry);
         } else if (expireAt >= 0) {
             out.command(SET, Entries.key(entry), Entries.stringBytes(entry), PXAT, Decimals.bytes(expireAt));
         } else {
             addToBatch(Entries.key(entry), Entries.stringBytes(entry));
-        }
-    }
-
-    /** Writes the last piece first, so that the target allocates the string once. */
-    private void inPieces(byte[] key, StringValue string, long expireAt) throws IOException {
-        for (int to = string.length(); to > 0; to -= PIECE_BYTES) {
-            int from = Math.max(0, to - PIECE_BYTES);
-            out.command(SETRANGE, key, Decimals.bytes(from), string.toArray(from, to - from));
-        }
-        if (expireAt >= 0) {
-            out.command(PEXPIREAT, key, Decimals.bytes(expireAt));
         }
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A scan slice takes at most {@link #SLICE_NANOS}, and slices are at least a millisecond apart. Encoding never runs
  * on the event loop, however large a value is. The scan pauses while {@link #PENDING_MAX} entries wait to be encoded. A
  * slow sink therefore costs one reference per waiting entry, plus the values overwritten or deleted since the snapshot
- * point.
+ * point. Large ones among them are written first, which frees their memory.
  */
 final class Snapshot implements SegmentVisitor, Runnable {
 
@@ -44,7 +44,19 @@ final class Snapshot implements SegmentVisitor, Runnable {
     /** Entries written per call. */
     private static final int SOME = 16;
 
+    /** The failure of a snapshot that gave way to writes; see {@link Keyspace#abortSnapshots}. */
+    static final class AbortedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        AbortedException() {
+            super("not enough memory for the values that changed during the snapshot");
+        }
+    }
+
     private record Batch(int database, HeldEntries entries) {}
+
+    /** A captured value that has lost its key. Only this snapshot keeps it in memory. */
+    private record Orphan(int database, HeldEntries.HeldValue value) {}
 
     private final SnapshotEnvironment environment;
     private final DumpStyle style;
@@ -56,9 +68,11 @@ final class Snapshot implements SegmentVisitor, Runnable {
     // Owned by the event loop.
     private @Nullable KeyspaceSnapshot cut;
     private boolean over;
+    private boolean aborted;
 
-    // Lock-free, because the low-priority worker could be descheduled while holding a lock that the event loop needs.
+    // Lock-free, because the worker could be descheduled while holding a lock that the event loop needs.
     private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
+    private final Queue<Orphan> orphans = new ConcurrentLinkedQueue<>();
     private final AtomicInteger pending = new AtomicInteger();
     /** True while the scan is paused. The thread that clears the flag resumes the scan. */
     private final AtomicBoolean resting = new AtomicBoolean();
@@ -70,8 +84,12 @@ final class Snapshot implements SegmentVisitor, Runnable {
     private volatile boolean cancelled;
     /** Written by the worker only. */
     private volatile long batchesWritten;
-    /** Owned by the worker. */
+
+    // Owned by the worker.
     private long keysWritten;
+    private int selected = -1;
+    private final BitSet sized = new BitSet();
+    private final BackgroundPace pace = new BackgroundPace();
 
     private Snapshot(
             DumpStyle style,
@@ -144,6 +162,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
 
     /** Cancels the snapshot as soon as possible; {@code ended} is still called. Call on the event loop. */
     synchronized void cancel() {
+        aborted = false;
         cancelled = true;
         Thread at = worker;
         if (at != null) {
@@ -180,6 +199,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
     @Override
     public void visit(int database, HeldEntries entries) {
         pending.addAndGet(entries.count());
+        entries.onOrphaned(value -> orphans.add(new Orphan(database, value)));
         batches.add(new Batch(database, entries));
         LockSupport.unpark(worker);
     }
@@ -189,10 +209,25 @@ final class Snapshot implements SegmentVisitor, Runnable {
         return batchesWritten;
     }
 
+    @Override
+    public void abort() {
+        if (!cancelled) {
+            environment.log().log(
+                    System.Logger.Level.WARNING,
+                    "Aborting a snapshot: the values that changed since its start do not fit in memory. Give this server more memory.");
+            cancel();
+            aborted = true;
+        }
+    }
+
     private void end(@Nullable Throwable failure) {
         over = true;
+        // Another snapshot may keep running, and must not inherit these pins.
+        batches.forEach(batch -> batch.entries.release());
+        batches.clear();
+        orphans.clear();
         cut().end();
-        ended.accept(failure);
+        ended.accept(aborted && failure != null ? new AbortedException() : failure);
     }
 
     // ------------------------------------------------------------------ on the worker
@@ -227,7 +262,6 @@ final class Snapshot implements SegmentVisitor, Runnable {
     /** Stops {@link #cancel} from interrupting this thread, which may be reused for other work. */
     private synchronized void finish() {
         worker = null;
-        batches.clear();
         Thread.interrupted();
     }
 
@@ -243,58 +277,79 @@ final class Snapshot implements SegmentVisitor, Runnable {
                 throw new IOException("cancelled");
             }
             sink.write(array, offset, length);
+            pace();
         });
         out.begin();
-        BitSet sized = new BitSet();
-        int selected = -1;
         long written = 0;
-        BackgroundPace pace = new BackgroundPace();
         for (Batch batch = next(); batch != null; batch = next()) {
-            if (batch.database != selected) {
-                selected = batch.database;
-                out.selectDb(selected);
-                if (!sized.get(selected)) {
-                    sized.set(selected);
-                    out.resizeDb(cut().size(selected), cut().ttlCount(selected));
-                }
-            }
             HeldEntries.Reader held = batch.entries.reader();
             boolean more = true;
             while (more) {
-                more = writeSome(held, out);
-                if (sink.canWait()) {
-                    pace.step();
-                }
+                more = writeSome(batch.database, held, out);
+                pace();
             }
             batchesWritten = ++written;
-            batch.entries.release();
+            batches.remove().entries.release();
         }
         progress.accept(keysWritten);
         out.end();
     }
 
+    private void pace() {
+        if (sink.canWait()) {
+            pace.step();
+        }
+    }
+
     /** A separate, frequently called method, so that the JIT compiles it before the first large snapshot. */
-    private boolean writeSome(HeldEntries.Reader held, DataSetWriter out) throws IOException, InterruptedException {
+    private boolean writeSome(int database, HeldEntries.Reader held, DataSetWriter out)
+            throws IOException, InterruptedException {
         for (int i = 0; i < SOME; i++) {
+            Orphan orphan = orphans.poll();
+            if (orphan != null) {
+                writeOrphan(orphan, out);
+                continue;
+            }
             Object entry = held.next();
             if (entry == null) {
                 return false;
             }
-            out.write(entry);
-            if (++keysWritten % PROGRESS_KEYS == 0 || style.keyDelayMicros() != 0) {
-                progress.accept(keysWritten);
-                checkCancelled();
-                style.delay(keysWritten);
-            }
+            write(database, entry, out);
+            held.finishEntry();
         }
         return true;
     }
 
-    /** Blocks until the next batch is available. Returns null after the last one. */
+    private void writeOrphan(Orphan orphan, DataSetWriter out) throws IOException, InterruptedException {
+        Object entry = orphan.value.entry();
+        if (entry != null) {
+            write(orphan.database, entry, out);
+            orphan.value.finish();
+        }
+    }
+
+    private void write(int database, Object entry, DataSetWriter out) throws IOException, InterruptedException {
+        if (database != selected) {
+            selected = database;
+            out.selectDb(selected);
+            if (!sized.get(selected)) {
+                sized.set(selected);
+                out.resizeDb(cut().size(selected), cut().ttlCount(selected));
+            }
+        }
+        out.write(entry);
+        if (++keysWritten % PROGRESS_KEYS == 0 || style.keyDelayMicros() != 0) {
+            progress.accept(keysWritten);
+            checkCancelled();
+            style.delay(keysWritten);
+        }
+    }
+
+    /** Blocks until the next batch is available, and leaves it in the queue. Returns null after the last one. */
     private @Nullable Batch next() throws InterruptedException {
         while (!Thread.interrupted()) {
             boolean last = walked;
-            Batch batch = batches.poll();
+            Batch batch = batches.peek();
             if (batch != null) {
                 pending.addAndGet(-batch.entries.count());
                 if (endsRest()) {

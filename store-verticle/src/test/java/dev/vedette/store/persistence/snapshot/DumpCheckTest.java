@@ -119,7 +119,7 @@ class DumpCheckTest {
 
     @Test
     void whatCannotFitIntoMemoryIsRefused() throws Exception {
-        assertNull(check(sample(5), new MemoryBounds(1000, Long.MAX_VALUE)), "small collections take no heap");
+        assertNull(check(sample(5), new MemoryBounds(50, Long.MAX_VALUE)), "small collections take no heap");
         Keyspace keyspace = Keyspace.of(1);
         ListValue large = new ListValue(-2);
         large.pushLast(new byte[5000], 0, 5000);
@@ -127,12 +127,12 @@ class DumpCheckTest {
         assertTrue(new Saving(keyspace, ServerConfig.of(folder), new PersistenceState(), test.environment, () -> null)
                 .save());
         byte[] whole = Files.readAllBytes(folder.resolve("dump.rdb"));
-        assertNull(check(whole, UNBOUNDED));
+        assertNull(check(whole, new MemoryBounds(1000, Long.MAX_VALUE)), "the content is off-heap");
         assertEquals(
                 new Outcome.Failed(
                         "Not enough memory for the data set: it needs more than the 0 MB of Java heap that this"
                                 + " server can have"),
-                check(whole, new MemoryBounds(1000, Long.MAX_VALUE)));
+                check(whole, new MemoryBounds(50, Long.MAX_VALUE)));
         assertInstanceOf(Outcome.Failed.class, check(whole, new MemoryBounds(Long.MAX_VALUE, 1000)));
     }
 }

@@ -43,6 +43,8 @@ class SnapshotTest {
 
     private static final String REPLID = "0123456789012345678901234567890123456789";
 
+    private static final int LARGE_BYTES = 100_000;
+
     @TempDir
     Path folder;
 
@@ -149,9 +151,90 @@ class SnapshotTest {
             LoadedDump loaded = load(dump);
             assertEquals(expected.get(id), Contents.of(loaded.keyspace()));
             assertEquals(new ReplicationPoint(REPLID, 1000 + id, 3, false), loaded.point());
+            assertNoLeak(loaded.keyspace());
         }
         assertFalse(keyspace.isSnapshotActive());
         assertFalse(snapshots.isActive());
+        assertNoLeak(keyspace);
+    }
+
+    private static void assertNoLeak(Keyspace released) {
+        released.release();
+        assertEquals(0, released.allocatedBlobBytes());
+    }
+
+    private long blobBytesAfterReclaiming() {
+        while (keyspace.defragment(System.nanoTime())) {}
+        return keyspace.allocatedBlobBytes();
+    }
+
+    /** Stores incompressible strings under one-byte keys. */
+    private void setLarge(int from, int to) {
+        byte[] bytes = new byte[LARGE_BYTES];
+        new Random(from).nextBytes(bytes);
+        for (int i = from; i < to; i++) {
+            keyspace.database(0).setString(new byte[] {(byte) i}, 0, 1, bytes, 0, bytes.length, -1);
+            keyspace.writeBack();
+        }
+    }
+
+    @Test
+    void replacedValuesAreWrittenAndFreedFirst() {
+        setLarge(0, 100);
+        Map<String, String> expected = Contents.of(keyspace);
+        request(1, SnapshotTarget.STREAM, 10);
+        setLarge(90, 100);
+        assertEquals(110L * LARGE_BYTES, blobBytesAfterReclaiming());
+
+        snapshots.credit(new SnapshotCredit(1, 12L * LARGE_BYTES));
+        test.until(() -> chunks(1).length >= 12 * LARGE_BYTES);
+        assertEquals(100L * LARGE_BYTES, blobBytesAfterReclaiming());
+
+        snapshots.credit(new SnapshotCredit(1, 1L << 40));
+        done(1);
+        assertEquals(expected, Contents.of(load(chunks(1)).keyspace()));
+    }
+
+    @Test
+    void aCancelledSnapshotUnpinsItsValuesWhileAnotherRuns() {
+        setLarge(0, 10);
+        request(1, SnapshotTarget.STREAM, 10);
+        setLarge(0, 10);
+        request(2, SnapshotTarget.STREAM, 10);
+        assertEquals(20L * LARGE_BYTES, blobBytesAfterReclaiming());
+        snapshots.cancel(new SnapshotCancel(1));
+        test.until(() -> blobBytesAfterReclaiming() == 10L * LARGE_BYTES);
+        snapshots.credit(new SnapshotCredit(2, 1L << 40));
+        done(2);
+        assertNoLeak(keyspace);
+    }
+
+    @Test
+    void anAbortFreesOldValuesAndNotifiesReplicasButIsNoDiskFailure() throws Exception {
+        config.set(List.of("rdb-key-save-delay", "60000000"), true, false);
+        setLarge(0, 10);
+        request(1, SnapshotTarget.STREAM, 10);
+        assertTrue(saving.saveInBackground());
+        setLarge(0, 10);
+        keyspace.abortSnapshots();
+        test.until(() -> !keyspace.isSnapshotActive());
+        assertEquals(10L * LARGE_BYTES, blobBytesAfterReclaiming());
+        assertTrue(sent.contains(new SnapshotDone(1, new Snapshot.AbortedException().getMessage(), null)));
+        assertFalse(state.bgsave.hasFailed());
+    }
+
+    @Test
+    void mergedValuesOutliveTheLoadedKeyspace() {
+        setLarge(0, 10);
+        Map<String, String> expected = Contents.of(keyspace);
+        assertTrue(saving.save());
+        setLarge(5, 10);
+        Keyspace loaded = loadFile().keyspace();
+        keyspace.merge(loaded);
+        assertEquals(0, loaded.allocatedBlobBytes());
+        assertEquals(10L * LARGE_BYTES, blobBytesAfterReclaiming());
+        assertEquals(expected, Contents.of(keyspace));
+        assertNoLeak(keyspace);
     }
 
     @Test
