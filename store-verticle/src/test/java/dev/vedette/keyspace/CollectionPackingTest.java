@@ -324,9 +324,8 @@ class CollectionPackingTest {
             }
             case SetValue set -> set.scan(0, Long.MAX_VALUE, (array, at, length) -> parts.add(text(array, at, length)));
             case HashValue hash ->
-                hash.forEach((fields, field, fieldLength, values, value, valueLength) ->
-                        parts.add(text(fields, field, fieldLength) + "=" + text(values, value, valueLength) + "@"
-                                + hash.expireAt(fields, field, fieldLength)));
+                hash.forEach((field, value, expireAt) -> parts.add(text(field.array(), field.offset(), field.length())
+                        + "=" + text(value.array(), value.offset(), value.length()) + "@" + expireAt));
             case SortedSetValue sorted ->
                 sorted.forEach((array, at, length, score) -> parts.add(text(array, at, length) + "=" + score));
             case null, default -> parts.add(Arrays.toString(Entries.stringBytes(entry)));

@@ -31,6 +31,8 @@ public final class Blob {
     /** The memory that a blob needs besides its content. */
     public static final int OVERHEAD_BYTES = 64;
 
+    private static final ValueMemory NO_OWNER = new ValueMemory();
+
     final ValueMemory owner;
     /** The number of versions that the owner had when this blob was allocated. */
     final long generation;
@@ -55,6 +57,28 @@ public final class Blob {
     Blob(ValueMemory owner, long generation) {
         this.owner = owner;
         this.generation = generation;
+    }
+
+    /**
+     * Returns a blob that is backed by the array and belongs to no value, so that the same code can access a small value's
+     * array and a large value's blobs. It is never frozen, and cannot be resized or freed.
+     */
+    public static Blob wrap(byte[] array) {
+        Blob blob = new Blob(NO_OWNER, 0);
+        blob.array = array;
+        blob.length = array.length;
+        blob.previous = blob;
+        return blob;
+    }
+
+    /** Returns whether this blob came from {@link #wrap}. */
+    public boolean isWrapper() {
+        return owner == NO_OWNER;
+    }
+
+    /** Returns the backing array, for reading only, or null if the content is off-heap. */
+    public byte @Nullable [] heapArray() {
+        return array;
     }
 
     public int length() {

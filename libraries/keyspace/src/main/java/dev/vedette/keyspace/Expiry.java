@@ -43,8 +43,7 @@ final class Expiry {
         if (db.keyspace().expiryMode() == ExpiryMode.DELETE) {
             return expireFields(db, segment, slot, Integer.MAX_VALUE) ? entry : null;
         }
-        Value rest = entry.value.copy();
-        rest.expireFields(db.keyspace().nowMillis(), Integer.MAX_VALUE);
+        Value rest = entry.value.unexpiredView(db.keyspace().nowMillis());
         return rest.size() == 0 ? null : new Entry(entry.key, rest, entry.expireAtMillis, entry.access);
     }
 

@@ -120,6 +120,8 @@ final class PackedCollection {
                 value.borrowed = true;
                 byType[code] = value;
             }
+            // The previous collection may have outgrown the buffer before it shrank or was removed.
+            value.releaseIfUnheld();
             readInto(value, address, buffer);
             return value;
         }

@@ -169,6 +169,19 @@ public abstract class Value {
         return Set.of();
     }
 
+    /** Returns a read-only view that omits the expired hash fields. It is valid until this value is modified. */
+    protected Value withoutExpiredFields(long nowMillis) {
+        return this;
+    }
+
+    /** Returns {@link #withoutExpiredFields}, such that a pin on the view also protects this value. */
+    final Value unexpiredView(long nowMillis) {
+        Value view = withoutExpiredFields(nowMillis);
+        view.blobs = memory();
+        lent = true;
+        return view;
+    }
+
     /** Removes up to {@code max} expired hash fields and returns their names. */
     public List<byte[]> expireFields(long nowMillis, int max) {
         return List.of();
@@ -185,6 +198,11 @@ public abstract class Value {
      */
     public @Nullable ElementGroup groupToPrefetch(long hash) {
         return null;
+    }
+
+    /** The step after {@link ElementGroup#prefetchElement}: prefetches content that the element only refers to. */
+    public int prefetchReferenced(ElementGroup group, int position) {
+        return 0;
     }
 
     /** Returns an independent copy with the same content and encoding. It must share no {@link Blob} with this value. */

@@ -188,6 +188,9 @@ public final class Lookahead {
         for (int i = 0; i < elements; i++) {
             sum += groups[i].prefetchElement(positions[i]);
         }
+        for (int i = 0; i < elements; i++) {
+            sum += Objects.requireNonNull(found[keys[i]]).prefetchReferenced(groups[i], positions[i]);
+        }
         unusedSum += sum;
     }
 

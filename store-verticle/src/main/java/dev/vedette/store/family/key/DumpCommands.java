@@ -34,7 +34,6 @@ import dev.vedette.wire.rdb.RdbString;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -256,14 +255,13 @@ public final class DumpCommands {
             return;
         }
         propagate(call, options, expireAt, payloads.withoutFieldTtls(hash));
-        hash.forEach((fields, offset, length, values, valueOffset, valueLength) -> {
-            long fieldExpireAt = hash.expireAt(fields, offset, length);
+        hash.forEach((field, _, fieldExpireAt) -> {
             if (fieldExpireAt >= 0) {
                 call.propagation().begin(6, HPEXPIREAT, 1);
                 call.propagation().integer(fieldExpireAt);
                 call.propagation().arg(FIELDS);
                 call.propagation().integer(1);
-                call.propagation().arg(Arrays.copyOfRange(fields, offset, offset + length));
+                call.propagation().arg(field.toArray());
             }
         });
     }

@@ -3,6 +3,7 @@ package dev.vedette.store.family.key;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.type.hash.HashValue;
+import dev.vedette.store.type.table.Slice;
 import dev.vedette.wire.resp.HashSlot;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ final class SortPattern {
     private final byte[] prefix;
     private final byte[] suffix;
     private final byte @Nullable [] field;
-    private final HashValue.Found found = new HashValue.Found();
+    private final Slice found = new Slice();
 
     SortPattern(byte[] pattern) {
         String text = new String(pattern, StandardCharsets.ISO_8859_1);
@@ -66,7 +67,7 @@ final class SortPattern {
             return Entries.isString(entry) ? Entries.stringBytes(entry) : null;
         }
         return Entries.value(entry) instanceof HashValue hash && hash.get(name, 0, name.length, found)
-                ? Arrays.copyOfRange(found.array(), found.offset(), found.offset() + found.length())
+                ? found.toArray()
                 : null;
     }
 }

@@ -17,6 +17,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.type.table.Slice;
 import dev.vedette.syntax.ByteText;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -283,10 +284,10 @@ final class FieldExpiryCommands {
         call.out().array(end - from);
         int[] present = new int[end - from];
         int count = 0;
-        HashValue.Found found = new HashValue.Found();
+        Slice found = new Slice();
         for (int i = from; i < end; i++) {
             if (hash != null && hash.get(args.array(i), args.offset(i), args.length(i), found)) {
-                call.out().bulk(found.array(), found.offset(), found.length());
+                found.writeTo(call.out());
                 present[count++] = i;
                 if (deletes) {
                     hash.remove(args.array(i), args.offset(i), args.length(i));
@@ -379,7 +380,8 @@ final class FieldExpiryCommands {
             call.out().integer(0);
             return;
         }
-        HashValue hash = HashCommands.setPairs(call, existing, options.from, end, options.keepTtl);
+        // A new TTL overwrites the old one below, which is cheaper than removing the old one first.
+        HashValue hash = HashCommands.setPairs(call, existing, options.from, end, options.keepTtl || options.timed());
         call.out().integer(1);
         call.addChanges(pairs - 1L);
         int[] fields = new int[pairs];

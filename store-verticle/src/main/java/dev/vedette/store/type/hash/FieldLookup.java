@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up the hash at argument 1 in constant time, however many of its fields have just expired. An ordinary lookup removes them
- * all first, or copies the hash on a replica. As in Redis, the fields that a command does not name are left to active expiry.
+ * all first, or counts them on a replica. As in Redis, the fields that a command does not name are left to active expiry.
  */
 final class FieldLookup {
 

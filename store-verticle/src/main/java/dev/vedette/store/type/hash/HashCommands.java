@@ -19,7 +19,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.state.session.LongDoubles;
 import dev.vedette.store.state.session.Replies;
-import dev.vedette.store.type.table.PairVisitor;
+import dev.vedette.store.type.table.Slice;
 import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class HashCommands {
 
     private static final byte[] HSET = "HSET".getBytes(StandardCharsets.US_ASCII);
+
+    /** An upper bound for the heap memory that {@link HashValue#successor} copies. */
+    private static final int SUCCESSOR_BYTES_PER_FIELD = 16;
 
     public static final List<Command> FAMILY = List.of(
             hash("hset", "Sets hash fields, creating the hash if needed.")
@@ -193,6 +196,7 @@ final class HashCommands {
     static HashValue setPairs(Call call, @Nullable HashValue existing, int from, int end, boolean keepTimes) {
         Args args = call.args();
         HashValue hash = existing == null ? new HashValue() : existing;
+        hash.expect(args, call.keyspace());
         admit(call, hash, from, end);
         for (int i = from; i < end; i += 2) {
             set(call, hash, i, args.array(i + 1), args.offset(i + 1), args.length(i + 1), keepTimes);
@@ -267,9 +271,10 @@ final class HashCommands {
             return;
         }
         long value = 0;
-        HashValue.Found found = find(call, hash, 2);
+        Slice found = find(call, hash, 2);
         if (found != null) {
-            if (!Decimals.isInteger(found.array(), found.offset(), found.length())) {
+            if (found.length() > Decimals.LENGTH_MAX
+                    || !Decimals.isInteger(found.array(), found.offset(), found.length())) {
                 call.fail("ERR hash value is not an integer");
                 return;
             }
@@ -298,7 +303,7 @@ final class HashCommands {
             return;
         }
         BigDecimal sum = increment;
-        HashValue.Found found = find(call, hash, 2);
+        Slice found = find(call, hash, 2);
         if (found != null) {
             BigDecimal value = LongDoubles.parse(found.array(), found.offset(), found.length());
             if (value == null && !LongDoubles.isInfinity(found.array(), found.offset(), found.length())) {
@@ -337,12 +342,12 @@ final class HashCommands {
     // ------------------------------------------------------------------ reading
 
     /** Returns the location of the field's value, or null if the field is missing. */
-    private static HashValue.@Nullable Found find(Call call, @Nullable HashValue hash, int fieldArg) {
-        HashValue.Found found = new HashValue.Found();
+    private static @Nullable Slice find(Call call, @Nullable HashValue hash, int fieldArg) {
+        Slice found = new Slice();
         return find(call, hash, fieldArg, found) ? found : null;
     }
 
-    private static boolean find(Call call, @Nullable HashValue hash, int fieldArg, HashValue.Found found) {
+    private static boolean find(Call call, @Nullable HashValue hash, int fieldArg, Slice found) {
         Args args = call.args();
         return hash != null && hash.get(args.array(fieldArg), args.offset(fieldArg), args.length(fieldArg), found);
     }
@@ -350,7 +355,7 @@ final class HashCommands {
     private static void hget(Call call) {
         HashValue hash = FieldLookup.forField(call);
         if (!call.failed()) {
-            reply(call, hash, 2, new HashValue.Found());
+            reply(call, hash, 2, new Slice());
         }
     }
 
@@ -361,17 +366,26 @@ final class HashCommands {
         }
         int end = call.argc();
         call.out().array(end - 2);
-        HashValue.Found found = new HashValue.Found();
+        Slice found = new Slice();
         for (int i = 2; i < end; i++) {
             reply(call, hash, i, found);
         }
     }
 
-    private static void reply(Call call, @Nullable HashValue hash, int fieldArg, HashValue.Found found) {
-        if (find(call, hash, fieldArg, found)) {
-            call.out().bulk(found.array(), found.offset(), found.length());
+    private static void reply(Call call, @Nullable HashValue hash, int fieldArg, Slice found) {
+        if (hash != null && find(call, hash, fieldArg, found)) {
+            replyValue(call.out(), hash, found);
         } else {
             call.out().nil();
+        }
+    }
+
+    /** Sends a value, without a copy if that would cost more than a successor for the pinned hash. For read-only commands. */
+    private static void replyValue(Replies out, HashValue hash, Slice value) {
+        if (!hash.isPacked() && !value.blob().isWrapper() && value.length() > SUCCESSOR_BYTES_PER_FIELD * hash.size()) {
+            out.bulk(hash, value.blob(), value.at(), value.length());
+        } else {
+            value.writeTo(out);
         }
     }
 
@@ -394,7 +408,7 @@ final class HashCommands {
     private static void hstrlen(Call call) {
         HashValue hash = FieldLookup.forField(call);
         if (!call.failed()) {
-            HashValue.Found found = find(call, hash, 2);
+            Slice found = find(call, hash, 2);
             call.out().integer(found == null ? 0 : found.length());
         }
     }
@@ -407,55 +421,47 @@ final class HashCommands {
         Replies out = call.out();
         out.map(hash == null ? 0 : (int) hash.size());
         if (hash != null) {
-            hash.forEach((fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
-                out.bulk(fields, fieldOffset, fieldLength);
-                out.bulk(values, valueOffset, valueLength);
+            hash.forEach((field, value, _) -> {
+                field.writeTo(out);
+                replyValue(out, hash, value);
             });
         }
     }
 
     private static void hkeys(Call call) {
-        Replies out = call.out();
-        replyEach(
-                call,
-                (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) ->
-                        out.bulk(fields, fieldOffset, fieldLength));
+        replyEach(call, false);
     }
 
     private static void hvals(Call call) {
-        Replies out = call.out();
-        replyEach(
-                call,
-                (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) ->
-                        out.bulk(values, valueOffset, valueLength));
+        replyEach(call, true);
     }
 
-    /** Replies with an array that has one element per field, written by {@code one}. */
-    private static void replyEach(Call call, PairVisitor one) {
+    /** Replies with an array of all values, or of all fields. */
+    private static void replyEach(Call call, boolean values) {
         HashValue hash = call.read(1, HashValue.class);
         if (call.failed()) {
             return;
         }
         call.out().array(hash == null ? 0 : (int) hash.size());
         if (hash != null) {
-            hash.forEach(one);
+            Replies out = call.out();
+            hash.forEach(values ? (_, value, _) -> replyValue(out, hash, value) : (field, _, _) -> field.writeTo(out));
         }
     }
 
     private static void hscan(Call call) {
         ScanOptions.scanValue(call, HashValue.class, ScanOptions.Target.HASH, (hash, cursor, options) -> {
             Replies out = call.out();
-            return hash.scan(
-                    cursor, options.count(), (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
-                        if (options.matches(fields, fieldOffset, fieldLength)) {
-                            out.bulk(fields, fieldOffset, fieldLength);
-                            options.addReply();
-                            if (options.withValues()) {
-                                out.bulk(values, valueOffset, valueLength);
-                                options.addReply();
-                            }
-                        }
-                    });
+            return hash.scan(cursor, options.count(), (field, value, _) -> {
+                if (options.matches(field.array(), field.offset(), field.length())) {
+                    field.writeTo(out);
+                    options.addReply();
+                    if (options.withValues()) {
+                        value.writeTo(out);
+                        options.addReply();
+                    }
+                }
+            });
         });
     }
 

@@ -6,6 +6,9 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.type.spi.DataType;
+import dev.vedette.store.type.table.Slice;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +16,18 @@ import java.util.List;
 
 /** Hashes, with their field TTLs. */
 public final class HashType implements DataType<HashValue> {
+
+    /** A hash with field TTLs is rewritten as one RESTORE up to this size. The receiver must buffer that command. */
+    private static final int RESTORED_BYTES_MAX = 1 << 20;
+
+    private static final byte[] HPEXPIREAT = ByteText.bytes("HPEXPIREAT");
+    private static final byte[] FIELDS = ByteText.bytes("FIELDS");
+    private static final byte[] ONE = ByteText.bytes("1");
+
+    @FunctionalInterface
+    private interface PairWriter {
+        void write(Slice field, Slice value, long expireAtMillis) throws IOException;
+    }
 
     @Override
     public String name() {
@@ -42,14 +57,20 @@ public final class HashType implements DataType<HashValue> {
     }
 
     private static void fields(HashValue hash, boolean expiring, RdbWriter out) throws IOException {
+        forEach(hash, (field, value, expireAt) -> {
+            if (expiring) {
+                out.fieldExpireAt(expireAt);
+            }
+            field.writeTo(out);
+            value.writeTo(out);
+        });
+    }
+
+    private static void forEach(HashValue hash, PairWriter writer) throws IOException {
         try {
-            hash.forEach((fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
+            hash.forEach((field, value, expireAt) -> {
                 try {
-                    if (expiring) {
-                        out.fieldExpireAt(hash.expireAt(fields, fieldOffset, fieldLength));
-                    }
-                    out.element(fields, fieldOffset, fieldLength);
-                    out.element(values, valueOffset, valueLength);
+                    writer.write(field, value, expireAt);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -61,21 +82,21 @@ public final class HashType implements DataType<HashValue> {
 
     @Override
     public boolean rewrite(byte[] key, HashValue hash, CommandWriter out) throws IOException {
-        if (hash.nextFieldExpiryMillis() != Long.MAX_VALUE) {
+        boolean expiring = hash.nextFieldExpiryMillis() != Long.MAX_VALUE;
+        if (expiring && (hash.blobBytes() <= RESTORED_BYTES_MAX || hash.hasFarFieldExpiry())) {
             return false;
         }
         out.beginElements("HMSET", key, hash.size(), 2);
-        try {
-            hash.forEach((fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
-                try {
-                    out.element(fields, fieldOffset, fieldLength);
-                    out.argument(values, valueOffset, valueLength);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
+        forEach(hash, (field, value, _) -> {
+            out.element(field.view());
+            out.argument(value.view());
+        });
+        if (expiring) {
+            forEach(hash, (field, _, expireAt) -> {
+                if (expireAt != -1) {
+                    out.command(HPEXPIREAT, key, Decimals.bytes(expireAt), FIELDS, ONE, field.toArray());
                 }
             });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
         return true;
     }
@@ -96,8 +117,8 @@ public final class HashType implements DataType<HashValue> {
             return false;
         }
         int[] longest = {0};
-        hash.forEach((fields, fieldAt, fieldLength, values, valueAt, valueLength) ->
-                longest[0] = Math.max(longest[0], Math.max(fieldLength, valueLength)));
+        hash.forEach((field, value, expireAt) ->
+                longest[0] = Math.max(longest[0], Math.max(field.length(), value.length())));
         return longest[0] <= settings.hashMaxListpackValue;
     }
 }

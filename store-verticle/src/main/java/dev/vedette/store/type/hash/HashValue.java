@@ -1,21 +1,19 @@
 package dev.vedette.store.type.hash;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.ElementGroup;
-import dev.vedette.keyspace.KeyHash;
-import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.keyspace.ValueType;
-import dev.vedette.store.type.table.Bucket;
+import dev.vedette.store.type.table.BlobCollection;
 import dev.vedette.store.type.table.PackedTable;
 import dev.vedette.store.type.table.PairVisitor;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
+import dev.vedette.store.type.table.Slice;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Redis hash.
  *
- * <p>A small hash is packed into one array in insertion order and searched linearly:
+ * <p>A small hash is packed into one blob in insertion order and searched linearly:
  *
  * <pre>
  *   field length   value length   field   value   | field length   value length ...     (spare)
@@ -33,32 +31,29 @@ import org.jspecify.annotations.Nullable;
  * <p>When it exceeds hash-max-listpack-entries or hash-max-listpack-value, it is converted permanently to a {@link
  * PackedTable}. {@link #encoding} reports the two forms under Redis's names.
  *
- * <p>Reads are zero-copy: {@link #get} returns the value's location. Field TTLs are kept in a {@link FieldTimes}
- * attached to the table.
+ * <p>Reads are zero-copy: {@link #get} returns the value's location. Only a table has field TTLs.
  */
-public final class HashValue extends PackableValue {
+public final class HashValue extends BlobCollection {
 
     /** The latest field expiry that Redis can hold: 46 bits of Unix time in milliseconds. */
     public static final long REDIS_FIELD_EXPIRY_MAX_MILLIS = (1L << 46) - 1;
 
-    private static final byte[] NONE = new byte[0];
     private static final int LONG = 0xff;
-    private static final int FIRST_BYTES = 32;
+    private static final int OBJECT_BYTES = 48;
     /** Hard size limit of the packed form, regardless of configuration. */
     private static final int LISTPACK_BYTES_MAX = 1 << 30;
 
     private static final int LISTPACK_FORMAT = 0;
     private static final int TABLE_FORMAT = 1;
 
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-
     /** The packed pairs, from 0 to {@link #used}. Empty once {@link #table} holds the data. */
-    private byte[] packed = NONE;
+    private Blob packed = EMPTY;
 
     private int used;
     private int count;
-    private boolean shared;
     private @Nullable PackedTable table;
+    /** The fields of the table that this object omits, if it is a view from {@link #withoutExpiredFields}. */
+    private PackedTable.@Nullable Expired hidden;
 
     /** Creates an empty hash in the packed form. */
     public HashValue() {}
@@ -86,13 +81,13 @@ public final class HashValue extends PackableValue {
     @Override
     public long size() {
         PackedTable t = table;
-        return t == null ? count : t.size();
+        return t == null ? count : t.size() - (hidden == null ? 0 : hidden.count());
     }
 
     @Override
     public long memoryBytes() {
         PackedTable t = table;
-        return 32 + (t == null ? (12L + packed.length + 7 & ~7L) : t.memoryBytes());
+        return OBJECT_BYTES + blobBytes() + (t == null ? wrapperBytes(packed) : t.heapBytes());
     }
 
     @Override
@@ -104,120 +99,85 @@ public final class HashValue extends PackableValue {
     @Override
     public @Nullable ElementGroup groupToPrefetch(long hash) {
         PackedTable large = table;
-        return large == null ? null : large.bucket(hash);
+        return large == null ? null : large.groupToPrefetch(hash);
     }
 
-    /**
-     * Returns a copy with the same encoding. Storage is shared copy-on-write, a few dozen pairs at a time. Another
-     * thread may read the copy while this hash is modified.
-     */
+    @Override
+    public int prefetchReferenced(ElementGroup group, int position) {
+        return table == null ? 0 : table.prefetchReferenced(group, position);
+    }
+
     @Override
     public HashValue copy() {
-        FieldTimes expiring = times();
-        return copyWith(expiring == null ? null : expiring.copy());
-    }
-
-    /** Like {@link #copy}, but this hash becomes read-only. */
-    @Override
-    public HashValue successor() {
-        FieldTimes expiring = times();
-        return copyWith(expiring == null ? null : expiring.successor());
-    }
-
-    private HashValue copyWith(@Nullable FieldTimes expiring) {
-        detach();
         HashValue copy = new HashValue();
-        PackedTable t = table;
-        if (t == null) {
-            shared = true;
-            copy.shared = true;
-            copy.packed = packed;
+        copy.allocateLike(this);
+        if (table == null) {
+            copy.packed = copy.copyOf(packed, used);
             copy.used = used;
             copy.count = count;
         } else {
-            PackedTable own = t.copy();
-            own.attachTimes(expiring);
-            copy.table = own;
+            copy.table = table.copyFor(copy);
+        }
+        if (hidden != null) {
+            copy.expireFields(hidden.nowMillis(), Integer.MAX_VALUE);
         }
         return copy;
     }
 
     @Override
-    public void compact() {
-        if (table != null) {
-            table.compact();
+    public HashValue successor() {
+        HashValue next = new HashValue();
+        next.inheritMemory(this);
+        if (table == null) {
+            next.packed = next.inherit(packed);
+            next.used = used;
+            next.count = count;
+        } else {
+            next.table = table.successorFor(next);
         }
-        if (packed.length > used) {
-            packed = Arrays.copyOf(packed, used);
-            shared = false;
+        return next;
+    }
+
+    @Override
+    public void compact() {
+        if (table == null) {
+            packed = trimmed(packed, used);
+        } else {
+            table.compact();
         }
     }
 
     // ------------------------------------------------------------------ reading
 
-    /** The location of a value. {@link #get} fills it in, so one instance can serve many lookups. */
-    public static final class Found {
-        private byte[] array = NONE;
-        private int offset;
-        private int length;
-
-        /** Returns the read-only array that holds the value at {@link #offset}, for {@link #length} bytes. */
-        public byte[] array() {
-            return array;
+    /** Looks up a field and returns whether it exists. If so, {@code value} points to its value until the next write. */
+    public boolean get(byte[] field, int offset, int length, Slice value) {
+        if (table != null) {
+            return table.get(field, offset, length, value) && !isHidden(field, offset, length);
         }
-
-        /** See {@link #array}. */
-        public int offset() {
-            return offset;
+        int at = offsetOf(field, offset, length);
+        if (at >= 0) {
+            value.pointAt(packed, dataAt(at) + length, valueLengthAt(at));
         }
-
-        /** See {@link #array}. */
-        public int length() {
-            return length;
-        }
-    }
-
-    /**
-     * Looks up a field and returns whether it exists. If so, {@code found} points to its value until the next write.
-     */
-    public boolean get(byte[] field, int fieldOffset, int fieldLength, Found found) {
-        PackedTable t = table;
-        if (t == null) {
-            int at = offsetOf(field, fieldOffset, fieldLength);
-            if (at < 0) {
-                return false;
-            }
-            found.array = packed;
-            found.offset = dataAt(at) + fieldLength;
-            found.length = valueLengthAt(at);
-            return true;
-        }
-        long hash = KeyHash.of(field, fieldOffset, fieldLength);
-        Bucket bucket = t.bucket(hash);
-        int index = bucket.find(hash, field, fieldOffset, fieldLength);
-        if (index < 0) {
-            return false;
-        }
-        found.array = bucket.array(index);
-        found.offset = bucket.keyOffset(index) + fieldLength;
-        found.length = bucket.valueEnd(index) - found.offset;
-        return true;
+        return at >= 0;
     }
 
     public boolean contains(byte[] field, int offset, int length) {
-        PackedTable t = table;
-        return t == null ? offsetOf(field, offset, length) >= 0 : t.contains(field, offset, length);
+        return table == null
+                ? offsetOf(field, offset, length) >= 0
+                : table.contains(field, offset, length) && !isHidden(field, offset, length);
     }
 
     /** Visits every pair: in insertion order for the packed form, otherwise in no particular order. */
     public void forEach(PairVisitor visitor) {
-        PackedTable t = table;
-        if (t == null) {
-            for (int at = 0; at < used; at = nextAt(at)) {
-                visitPacked(at, visitor);
-            }
-        } else {
-            t.forEach(visitor);
+        if (table != null) {
+            table.forEach(unlessHidden(visitor));
+            return;
+        }
+        Slice field = new Slice();
+        Slice value = new Slice();
+        for (int at = 0; at < used; at = value.at() + value.length()) {
+            locate(at, field, value);
+            visitor.pair(field, value, -1);
         }
     }
 
@@ -231,41 +191,70 @@ public final class HashValue extends PackableValue {
             forEach(visitor);
             return 0;
         }
-        return t.scan(cursor, count, visitor);
+        return t.scan(cursor, count, unlessHidden(visitor));
     }
 
     /** Visits one pair, chosen uniformly at random. The hash must not be empty. */
     public void random(PairVisitor visitor) {
-        PackedTable t = table;
-        if (t == null) {
+        Slice field = new Slice();
+        Slice value = new Slice();
+        long expireAt = -1;
+        if (table == null) {
             int at = 0;
             for (int left = ThreadLocalRandom.current().nextInt(count); left > 0; left--) {
                 at = nextAt(at);
             }
-            visitPacked(at, visitor);
+            locate(at, field, value);
         } else {
-            Bucket bucket = t.randomBucket();
-            bucket.visit(ThreadLocalRandom.current().nextInt(bucket.count()), visitor);
+            do {
+                expireAt = table.random(field, value);
+            } while (isHidden(expireAt));
         }
+        visitor.pair(field, value, expireAt);
     }
 
-    private void visitPacked(int at, PairVisitor visitor) {
-        int data = dataAt(at);
+    private void locate(int at, Slice field, Slice value) {
         int fieldLength = fieldLengthAt(at);
-        visitor.pair(packed, data, fieldLength, packed, data + fieldLength, valueLengthAt(at));
+        int valueLengthAt = at + lengthBytes(fieldLength);
+        int valueLength = lengthAt(valueLengthAt);
+        int data = valueLengthAt + lengthBytes(valueLength);
+        field.pointAt(packed, data, fieldLength);
+        value.pointAt(packed, data + fieldLength, valueLength);
     }
 
     // ------------------------------------------------------------------ field expiry
 
-    private @Nullable FieldTimes times() {
-        PackedTable t = table;
-        return t == null ? null : (FieldTimes) t.times();
+    @Override
+    protected HashValue withoutExpiredFields(long nowMillis) {
+        HashValue view = new HashValue();
+        view.table = table;
+        view.hidden = Objects.requireNonNull(table).expired(nowMillis);
+        return view;
+    }
+
+    private boolean isHidden(long expireAtMillis) {
+        return hidden != null && hidden.includes(expireAtMillis);
+    }
+
+    private boolean isHidden(byte[] field, int offset, int length) {
+        return hidden != null && table != null && isHidden(table.expireAt(field, offset, length));
+    }
+
+    private PairVisitor unlessHidden(PairVisitor visitor) {
+        if (hidden == null) {
+            return visitor;
+        }
+        return (field, value, expireAt) -> {
+            if (!isHidden(expireAt)) {
+                visitor.pair(field, value, expireAt);
+            }
+        };
     }
 
     /** Returns the field's expiry time in Unix milliseconds, or -1. */
     public long expireAt(byte[] field, int offset, int length) {
-        FieldTimes expiring = times();
-        return expiring == null ? -1 : expiring.get(field, offset, length);
+        long expireAt = table == null ? -1 : table.expireAt(field, offset, length);
+        return isHidden(expireAt) ? -1 : expireAt;
     }
 
     /**
@@ -273,30 +262,20 @@ public final class HashValue extends PackableValue {
      * table.
      */
     public void setExpireAt(byte[] field, int offset, int length, long expireAtMillis) {
-        if (expireAtMillis == -1) {
-            clearTtl(field, offset, length);
-            return;
+        if (table == null && expireAtMillis != -1) {
+            useTable();
         }
-        PackedTable t = table == null ? useTable() : table;
-        FieldTimes expiring = (FieldTimes) t.times();
-        if (expiring == null) {
-            expiring = new FieldTimes(length);
-            t.attachTimes(expiring);
-        }
-        expiring.set(field, offset, length, expireAtMillis);
-    }
-
-    private void clearTtl(byte[] field, int offset, int length) {
-        FieldTimes expiring = times();
-        if (expiring != null) {
-            expiring.remove(field, offset, length);
+        if (table != null) {
+            table.setExpireAt(field, offset, length, expireAtMillis);
         }
     }
 
     @Override
     public long nextFieldExpiryMillis() {
-        FieldTimes expiring = times();
-        return expiring == null ? Long.MAX_VALUE : expiring.earliestMillis();
+        if (hidden != null) {
+            return hidden.nextMillis();
+        }
+        return table == null ? Long.MAX_VALUE : table.earliestExpiryMillis();
     }
 
     @Override
@@ -309,21 +288,21 @@ public final class HashValue extends PackableValue {
 
     /** Returns whether a field expires too late for Redis to load it; see {@link ValueFeature#FAR_FIELD_TTL}. */
     public boolean hasFarFieldExpiry() {
-        FieldTimes expiring = times();
-        return expiring != null && expiring.hasFarTimes();
+        return table != null && table.hasFarExpiry();
     }
 
     @Override
     public List<byte[]> expireFields(long nowMillis, int max) {
-        FieldTimes expiring = times();
-        if (expiring == null) {
-            return List.of();
+        List<byte[]> expired = new ArrayList<>();
+        while (table != null && expired.size() < max) {
+            byte[] field = table.firstExpired(nowMillis);
+            if (field == null) {
+                break;
+            }
+            table.remove(field, 0, field.length);
+            expired.add(field);
         }
-        List<byte[]> due = expiring.due(nowMillis, max);
-        for (byte[] field : due) {
-            remove(field, 0, field.length);
-        }
-        return due;
+        return expired;
     }
 
     // ------------------------------------------------------------------ writing
@@ -354,7 +333,9 @@ public final class HashValue extends PackableValue {
             int valueOffset,
             int valueLength,
             int hashMaxListpackEntries) {
-        clearTtl(field, fieldOffset, fieldLength);
+        if (table != null) {
+            return table.set(field, fieldOffset, fieldLength, value, valueOffset, valueLength, false);
+        }
         return setKeepingTtl(field, fieldOffset, fieldLength, value, valueOffset, valueLength, hashMaxListpackEntries);
     }
 
@@ -372,7 +353,7 @@ public final class HashValue extends PackableValue {
             t = useTable();
         }
         if (t != null) {
-            return t.set(field, fieldOffset, fieldLength, value, valueOffset, valueLength);
+            return t.set(field, fieldOffset, fieldLength, value, valueOffset, valueLength, true);
         }
         int at = offsetOf(field, fieldOffset, fieldLength);
         if (at >= 0) {
@@ -385,8 +366,8 @@ public final class HashValue extends PackableValue {
         openGap(to, 0, header + fieldLength + valueLength);
         to = writeLength(to, fieldLength);
         to = writeLength(to, valueLength);
-        System.arraycopy(field, fieldOffset, packed, to, fieldLength);
-        System.arraycopy(value, valueOffset, packed, to + fieldLength, valueLength);
+        packed.write(to, field, fieldOffset, fieldLength);
+        packed.write(to + fieldLength, value, valueOffset, valueLength);
         count++;
         convertIfTooLarge(hashMaxListpackEntries);
         return true;
@@ -402,7 +383,6 @@ public final class HashValue extends PackableValue {
     public boolean remove(byte[] field, int offset, int length) {
         PackedTable t = table;
         if (t != null) {
-            clearTtl(field, offset, length);
             return t.remove(field, offset, length);
         }
         int at = offsetOf(field, offset, length);
@@ -411,9 +391,6 @@ public final class HashValue extends PackableValue {
         }
         openGap(at, nextAt(at) - at, 0);
         count--;
-        if (!isBorrowed() && packed.length > 4 * FIRST_BYTES && used < packed.length >>> 2) {
-            packed = Arrays.copyOf(packed, packed.length >>> 1);
-        }
         return true;
     }
 
@@ -427,41 +404,39 @@ public final class HashValue extends PackableValue {
         int valueAt = lengthAt + lengthBytes(length) + fieldLength;
         openGap(valueAt, oldLength, length);
         writeLength(lengthAt, length);
-        System.arraycopy(value, offset, packed, valueAt, length);
+        packed.write(valueAt, value, offset, length);
     }
 
-    /**
-     * Resizes the range of {@code oldSize} bytes at {@code at} to {@code size} bytes. Copies the array first if it is
-     * shared.
-     */
+    /** Makes the packed form writable, and resizes its range of {@code oldSize} bytes at {@code at} to {@code size} bytes. */
     private void openGap(int at, int oldSize, int size) {
         int newUsed = used - oldSize + size;
-        byte[] from = packed;
-        if (newUsed > from.length) {
-            packed = Arrays.copyOf(
-                    from,
-                    Math.max(
-                            Math.max(FIRST_BYTES, newUsed),
-                            newUsed + (used >>> (used < PACKED_BYTES_MAX / 2 ? 1 : 3))));
-            shared = false;
-        } else if (shared) {
-            packed = from.clone();
-            shared = false;
-        }
+        fit(Math.max(used, newUsed));
         if (oldSize != size) {
-            System.arraycopy(from, at + oldSize, packed, at + size, used - at - oldSize);
+            packed.write(at + size, packed, at + oldSize, used - at - oldSize);
             used = newUsed;
+        }
+        if (size < oldSize) {
+            fit(used);
+        }
+    }
+
+    private void fit(int bytes) {
+        Blob fitted = fitted(packed, bytes);
+        // Skipping the store avoids the GC write barrier.
+        if (fitted != packed) {
+            packed = fitted;
         }
     }
 
     private PackedTable useTable() {
-        PackedTable t = new PackedTable();
-        forEach(t::set);
+        PackedTable t = new PackedTable(this);
+        forEach((field, value, _) -> t.set(
+                field.array(), field.offset(), field.length(), value.array(), value.offset(), value.length(), true));
+        free(packed);
         table = t;
-        packed = NONE;
+        packed = EMPTY;
         used = 0;
         count = 0;
-        shared = false;
         return t;
     }
 
@@ -469,14 +444,14 @@ public final class HashValue extends PackableValue {
 
     /** Returns the offset of the field's pair, or -1. */
     private int offsetOf(byte[] field, int offset, int length) {
-        byte[] p = packed;
+        Blob p = packed;
         int end = used;
         // Fields often differ only in their last byte, so checking it first avoids most full comparisons.
         byte last = length == 0 ? 0 : field[offset + length - 1];
         int at = 0;
         while (at < end) {
-            int fieldLength = p[at] & 0xff;
-            int valueLength = p[at + 1] & 0xff;
+            int fieldLength = p.get(at) & 0xff;
+            int valueLength = p.get(at + 1) & 0xff;
             int data = at + 2;
             if (fieldLength == LONG || valueLength == LONG) {
                 fieldLength = fieldLengthAt(at);
@@ -485,8 +460,8 @@ public final class HashValue extends PackableValue {
             }
             if (fieldLength == length
                     && (length == 0
-                            || p[data + length - 1] == last
-                                    && Arrays.equals(p, data, data + length, field, offset, offset + length))) {
+                            || p.get(data + length - 1) == last
+                                    && p.compare(data, length, field, offset, length) == 0)) {
                 return at;
             }
             at = data + fieldLength + valueLength;
@@ -512,12 +487,12 @@ public final class HashValue extends PackableValue {
     }
 
     private int lengthAt(int at) {
-        int length = packed[at] & 0xff;
-        return length == LONG ? (int) INTS.get(packed, at + 1) : length;
+        int length = packed.get(at) & 0xff;
+        return length == LONG ? packed.getInt(at + 1) : length;
     }
 
     private int lengthBytesAt(int at) {
-        return packed[at] == (byte) LONG ? 5 : 1;
+        return packed.get(at) == (byte) LONG ? 5 : 1;
     }
 
     private static int lengthBytes(int length) {
@@ -526,11 +501,11 @@ public final class HashValue extends PackableValue {
 
     private int writeLength(int at, int length) {
         if (length < LONG) {
-            packed[at] = (byte) length;
+            packed.set(at, (byte) length);
             return at + 1;
         }
-        packed[at] = (byte) LONG;
-        INTS.set(packed, at + 1, length);
+        packed.set(at, (byte) LONG);
+        packed.setInt(at + 1, length);
         return at + 5;
     }
 
@@ -541,12 +516,12 @@ public final class HashValue extends PackableValue {
         if (table == null) {
             return used;
         }
-        return table.isContiguous() ? table.first().usedBytes() : NOT_PACKED;
+        return table.isContiguous() ? table.packedBytes() : NOT_PACKED;
     }
 
     @Override
     protected byte[] packedArray() {
-        return table == null ? packed : table.first().data();
+        return table == null ? arrayOf(packed, used) : table.packedArray();
     }
 
     @Override
@@ -557,11 +532,10 @@ public final class HashValue extends PackableValue {
     @Override
     protected int unpack(byte[] array, int format, int elements, int bytes) {
         boolean listpack = format == LISTPACK_FORMAT;
-        PackedTable over = listpack ? null : PackedTable.over(array, elements, isBorrowed(), table);
-        byte[] pairs = listpack ? array : NONE;
-        if (table != over || packed != pairs) {
+        PackedTable over = listpack ? null : PackedTable.over(this, array, elements, table);
+        if (table != over || listpack && packed.heapArray() != array) {
             table = over;
-            packed = pairs;
+            packed = listpack ? Blob.wrap(array) : EMPTY;
         }
         used = listpack ? bytes : 0;
         count = listpack ? elements : 0;
@@ -570,16 +544,12 @@ public final class HashValue extends PackableValue {
 
     @Override
     protected void leaveBuffer() {
-        if (table == null) {
-            packed = Arrays.copyOf(packed, used);
-        } else {
-            table.compact();
-        }
+        compact();
     }
 
     @Override
     public void digest(ValueDigest digest) {
-        forEach((fields, fieldAt, fieldLength, values, valueAt, valueLength) -> digest.field(
-                fields, fieldAt, fieldLength, values, valueAt, valueLength, expireAt(fields, fieldAt, fieldLength)));
+        forEach((field, value, expireAt) -> digest.field(
+                field.blob(), field.at(), field.length(), value.blob(), value.at(), value.length(), expireAt));
     }
 }

@@ -1,11 +1,12 @@
 package dev.vedette.store.type.hash;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Blob;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.type.table.PairVisitor;
-import java.util.Arrays;
+import dev.vedette.store.type.table.Slice;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -65,8 +66,7 @@ final class RandomFields {
             return;
         }
         Replies out = call.out();
-        hash.random((fields, fieldOffset, fieldLength, values, valueOffset, valueLength) ->
-                out.bulk(fields, fieldOffset, fieldLength));
+        hash.random((field, value, _) -> field.writeTo(out));
     }
 
     /**
@@ -89,14 +89,13 @@ final class RandomFields {
         }
 
         @Override
-        public void pair(
-                byte[] fields, int fieldOffset, int fieldLength, byte[] values, int valueOffset, int valueLength) {
+        public void pair(Slice field, Slice value, long expireAt) {
             if (withValues && out.protocol() == 3) {
                 out.array(2);
             }
-            out.bulk(fields, fieldOffset, fieldLength);
+            field.writeTo(out);
             if (withValues) {
-                out.bulk(values, valueOffset, valueLength);
+                value.writeTo(out);
             }
         }
     }
@@ -120,7 +119,9 @@ final class RandomFields {
     /** The offsets and lengths of a packed hash's pairs, for random access. */
     private static final class PairIndex implements PairVisitor {
         private final int[] at;
-        private byte[] array = new byte[0];
+        private final Slice drawnField = new Slice();
+        private final Slice drawnValue = new Slice();
+        private Blob packed = HashValue.EMPTY;
         private int count;
 
         PairIndex(int size) {
@@ -128,18 +129,19 @@ final class RandomFields {
         }
 
         @Override
-        public void pair(
-                byte[] fields, int fieldOffset, int fieldLength, byte[] values, int valueOffset, int valueLength) {
-            array = fields;
-            at[4 * count] = fieldOffset;
-            at[4 * count + 1] = fieldLength;
-            at[4 * count + 2] = valueOffset;
-            at[4 * count + 3] = valueLength;
+        public void pair(Slice field, Slice value, long expireAt) {
+            packed = field.blob();
+            at[4 * count] = field.at();
+            at[4 * count + 1] = field.length();
+            at[4 * count + 2] = value.at();
+            at[4 * count + 3] = value.length();
             count++;
         }
 
         void visit(int i, PairVisitor visitor) {
-            visitor.pair(array, at[4 * i], at[4 * i + 1], array, at[4 * i + 2], at[4 * i + 3]);
+            drawnField.pointAt(packed, at[4 * i], at[4 * i + 1]);
+            drawnValue.pointAt(packed, at[4 * i + 2], at[4 * i + 3]);
+            visitor.pair(drawnField, drawnValue, -1);
         }
     }
 
@@ -153,10 +155,9 @@ final class RandomFields {
             hash.forEach(new Selection(pairs, count, size));
         } else {
             Set<ByteKey> chosen = new HashSet<>();
-            PairVisitor unlessChosen = (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
-                byte[] field = Arrays.copyOfRange(fields, fieldOffset, fieldOffset + fieldLength);
-                if (chosen.add(new ByteKey(field))) {
-                    pairs.pair(fields, fieldOffset, fieldLength, values, valueOffset, valueLength);
+            PairVisitor unlessChosen = (field, value, expireAt) -> {
+                if (chosen.add(new ByteKey(field.toArray()))) {
+                    pairs.pair(field, value, expireAt);
                 }
             };
             while (chosen.size() < count) {
@@ -178,11 +179,10 @@ final class RandomFields {
         }
 
         @Override
-        public void pair(
-                byte[] fields, int fieldOffset, int fieldLength, byte[] values, int valueOffset, int valueLength) {
+        public void pair(Slice field, Slice value, long expireAt) {
             if (ThreadLocalRandom.current().nextLong(remaining) < wanted) {
                 wanted--;
-                next.pair(fields, fieldOffset, fieldLength, values, valueOffset, valueLength);
+                next.pair(field, value, expireAt);
             }
             remaining--;
         }

@@ -1,9 +1,7 @@
 package dev.vedette.store.type.set;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
+import dev.vedette.keyspace.Blob;
+import dev.vedette.store.type.table.BlobCollection;
 
 /**
  * A sorted array of integers, like Redis's intset. All elements have the same width: 2, 4 or 8 bytes, little-endian.
@@ -12,31 +10,38 @@ import java.util.Arrays;
  */
 final class IntegerSet {
 
-    private static final VarHandle SHORTS =
-            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final int OBJECT_BYTES = 24;
 
-    private static final int FIRST_COUNT = 4;
-
-    private byte[] bytes;
+    private final BlobCollection owner;
+    private Blob bytes;
     private int width;
     private int count;
-    /** Whether the array is a reused buffer, which is not worth shrinking. */
-    private boolean borrowed;
 
-    IntegerSet() {
-        this(2, new byte[2 * FIRST_COUNT], 0);
+    IntegerSet(BlobCollection owner) {
+        this(owner, BlobCollection.EMPTY, Short.BYTES, 0);
     }
 
-    private IntegerSet(int width, byte[] bytes, int count) {
-        this.width = width;
+    private IntegerSet(BlobCollection owner, Blob bytes, int width, int count) {
+        this.owner = owner;
         this.bytes = bytes;
+        this.width = width;
         this.count = count;
     }
 
-    IntegerSet copy() {
-        return new IntegerSet(width, Arrays.copyOf(bytes, count * width), count);
+    IntegerSet copyFor(BlobCollection copy) {
+        return new IntegerSet(copy, copy.copyOf(bytes, count * width), width, count);
+    }
+
+    IntegerSet successorFor(BlobCollection successor) {
+        return new IntegerSet(successor, successor.inherit(bytes), width, count);
+    }
+
+    void compact() {
+        bytes = owner.trimmed(bytes, count * width);
+    }
+
+    void free() {
+        BlobCollection.free(bytes);
     }
 
     int count() {
@@ -47,38 +52,38 @@ final class IntegerSet {
         return width;
     }
 
-    byte[] bytes() {
-        return bytes;
+    byte[] packedArray() {
+        return BlobCollection.arrayOf(bytes, count * width);
     }
 
     /** Adopts an array that holds, or is about to hold, {@code newCount} numbers of the given width. */
-    void adopt(byte[] array, int newWidth, int newCount, boolean isBorrowed) {
-        if (bytes != array) {
-            bytes = array;
+    void adopt(byte[] array, int newWidth, int newCount) {
+        if (bytes.heapArray() != array) {
+            bytes = Blob.wrap(array);
         }
         width = newWidth;
         count = newCount;
-        borrowed = isBorrowed;
     }
 
-    int capacityBytes() {
-        return bytes.length;
+    /** Returns the memory besides the owner's {@code blobBytes()}. */
+    long heapBytes() {
+        return OBJECT_BYTES + BlobCollection.wrapperBytes(bytes);
     }
 
     /** Returns the number at the index; the smallest has index 0. */
     long get(int index) {
         return switch (width) {
-            case 2 -> (short) SHORTS.get(bytes, index * 2);
-            case 4 -> (int) INTS.get(bytes, index * 4);
-            default -> (long) LONGS.get(bytes, index * 8);
+            case 2 -> (short) bytes.getChar(index * 2);
+            case 4 -> bytes.getInt(index * 4);
+            default -> bytes.getLong(index * 8);
         };
     }
 
-    private void set(int index, long value) {
-        switch (width) {
-            case 2 -> SHORTS.set(bytes, index * 2, (short) value);
-            case 4 -> INTS.set(bytes, index * 4, (int) value);
-            default -> LONGS.set(bytes, index * 8, value);
+    private void set(int index, long value, int valueWidth) {
+        switch (valueWidth) {
+            case 2 -> bytes.setChar(index * 2, (char) value);
+            case 4 -> bytes.setInt(index * 4, (int) value);
+            default -> bytes.setLong(index * 8, value);
         }
     }
 
@@ -122,36 +127,31 @@ final class IntegerSet {
             return false;
         }
         int at = -found - 1;
-        int needed = widthOf(value);
+        int needed = Math.max(width, widthOf(value));
+        fit((count + 1) * needed);
         if (needed > width) {
-            widen(needed);
-        } else if ((count + 1L) * width > bytes.length) {
-            bytes = Arrays.copyOf(bytes, capacity(count + 1) * width);
+            for (int i = count - 1; i >= 0; i--) {
+                set(i, get(i), needed);
+            }
+            width = needed;
         }
-        System.arraycopy(bytes, at * width, bytes, (at + 1) * width, (count - at) * width);
+        bytes.write((at + 1) * width, bytes, at * width, (count - at) * width);
         count++;
-        set(at, value);
+        set(at, value, width);
         return true;
     }
 
-    private static int capacity(int needed) {
-        return needed + Math.max(FIRST_COUNT, needed >> 2);
-    }
-
-    private void widen(int newWidth) {
-        IntegerSet wide = new IntegerSet(newWidth, new byte[capacity(count + 1) * newWidth], 0);
-        for (int i = 0; i < count; i++) {
-            wide.set(i, get(i));
-        }
-        width = newWidth;
-        bytes = wide.bytes;
-    }
-
     void removeAt(int index) {
-        System.arraycopy(bytes, (index + 1) * width, bytes, index * width, (count - index - 1) * width);
+        fit(count * width);
         count--;
-        if (!borrowed && count > 2 * FIRST_COUNT && count * width < bytes.length >> 2) {
-            bytes = Arrays.copyOf(bytes, capacity(count) * width);
+        bytes.write(index * width, bytes, (index + 1) * width, (count - index) * width);
+    }
+
+    private void fit(int length) {
+        Blob fitted = owner.fitted(bytes, length);
+        // Skipping the store avoids the GC write barrier.
+        if (fitted != bytes) {
+            bytes = fitted;
         }
     }
 }

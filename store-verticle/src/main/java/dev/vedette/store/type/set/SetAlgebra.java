@@ -58,7 +58,7 @@ final class SetAlgebra {
             return;
         }
         int intsetEntriesMax = call.settings().setMaxIntsetEntries;
-        SetValue result = new SetValue();
+        SetValue result = SetValue.resultOf(sets);
         intersect(sets, member -> result.add(member.array(), 0, member.length(), intsetEntriesMax));
         store(call, result, "sinterstore");
     }
@@ -155,7 +155,7 @@ final class SetAlgebra {
     }
 
     private static SetValue union(@Nullable SetValue[] sets, int intsetEntriesMax) {
-        SetValue result = new SetValue();
+        SetValue result = SetValue.resultOf(sets);
         for (SetValue set : sets) {
             addAll(result, set, intsetEntriesMax);
         }
@@ -173,7 +173,7 @@ final class SetAlgebra {
 
     private static SetValue difference(@Nullable SetValue[] sets, int intsetEntriesMax) {
         SetValue first = sets[0];
-        SetValue result = new SetValue();
+        SetValue result = SetValue.resultOf(sets);
         if (first == null) {
             return result;
         }

@@ -175,6 +175,7 @@ final class SetCommands {
             call.put(1, set);
         }
         int intsetEntriesMax = call.settings().setMaxIntsetEntries;
+        set.expect(args, call.keyspace());
         int added = 0;
         for (int i = 2; i < args.count(); i++) {
             if (set.add(args.array(i), args.offset(i), args.length(i), intsetEntriesMax)) {
@@ -254,7 +255,7 @@ final class SetCommands {
     private static void writeMembers(Replies out, SetValue set) {
         SetValue.Members members = set.members();
         while (members.next()) {
-            out.bulk(members.array(), 0, members.length());
+            members.member().writeTo(out);
         }
     }
 
@@ -427,7 +428,7 @@ final class SetCommands {
             writeInOnePass(out, set, count);
             return;
         }
-        SetValue drawn = SetValue.hashtable();
+        SetValue drawn = SetValue.resultOf(set);
         while (drawn.size() < count) {
             byte[] member = set.random();
             if (drawn.add(member, 0, member.length, 0)) {
@@ -443,7 +444,7 @@ final class SetCommands {
         for (int left = (int) set.size(); wanted > 0 && members.next(); left--) {
             // Selection sampling: pick this member with probability wanted / left.
             if (random.nextInt(left) < wanted) {
-                out.bulk(members.array(), 0, members.length());
+                members.member().writeTo(out);
                 wanted--;
             }
         }

@@ -27,7 +27,7 @@ public final class SetType implements DataType<SetValue> {
     public void write(SetValue set, RdbWriter out) throws IOException {
         out.beginSet(set.size());
         for (SetValue.Members at = set.members(); at.next(); ) {
-            out.element(at.array(), 0, at.length());
+            at.member().writeTo(out);
         }
     }
 
@@ -35,7 +35,7 @@ public final class SetType implements DataType<SetValue> {
     public boolean rewrite(byte[] key, SetValue set, CommandWriter out) throws IOException {
         out.beginElements("SADD", key, set.size(), 1);
         for (SetValue.Members at = set.members(); at.next(); ) {
-            out.element(at.array(), 0, at.length());
+            out.element(at.member().view());
         }
         return true;
     }

@@ -1,14 +1,14 @@
 package dev.vedette.store.type.set;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.ElementGroup;
-import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueType;
-import dev.vedette.store.type.table.Bucket;
+import dev.vedette.store.type.table.BlobCollection;
 import dev.vedette.store.type.table.PackedTable;
+import dev.vedette.store.type.table.Slice;
 import dev.vedette.syntax.Decimals;
-import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * A Redis set. A small set of canonical 64-bit integers is a sorted array ({@code intset}); any other set is a {@link
  * PackedTable} ({@code hashtable}). Only {@link #rebuild} converts a table back to an intset.
  */
-public final class SetValue extends PackableValue {
+public final class SetValue extends BlobCollection {
 
-    /** Hard limit on the size of an intset, regardless of configuration, as in Redis. */
-    private static final int INTSET_ENTRIES_MAX = 1 << 30;
+    /** Hard limit on the size of an intset, regardless of configuration, so that it fits in one blob. */
+    private static final int INTSET_ENTRIES_MAX = 1 << 27;
+
+    private static final int OBJECT_BYTES = 40;
 
     /** The packed format byte of a table. An intset uses its element width as the format. */
     private static final int TABLE_FORMAT = 0;
@@ -29,22 +31,23 @@ public final class SetValue extends PackableValue {
 
     /** Creates an empty intset. */
     public SetValue() {
-        integers = new IntegerSet();
+        integers = new IntegerSet(this);
     }
 
-    private SetValue(@Nullable IntegerSet integers, @Nullable PackedTable members) {
+    private SetValue(@Nullable IntegerSet integers) {
         this.integers = integers;
-        this.members = members;
     }
 
     /** Creates an empty set in the encoding that its first member needs. */
     public static SetValue forMember(byte[] array, int offset, int length) {
-        return Decimals.isInteger(array, offset, length) ? new SetValue() : new SetValue(null, new PackedTable());
+        return Decimals.isInteger(array, offset, length) ? new SetValue() : hashtable();
     }
 
     /** Creates an empty {@code hashtable} set. */
     public static SetValue hashtable() {
-        return new SetValue(null, new PackedTable());
+        SetValue set = new SetValue(null);
+        set.members = new PackedTable(set);
+        return set;
     }
 
     @Override
@@ -56,24 +59,47 @@ public final class SetValue extends PackableValue {
     @Override
     public @Nullable ElementGroup groupToPrefetch(long hash) {
         PackedTable large = members;
-        return large == null ? null : large.bucket(hash);
+        return large == null ? null : large.groupToPrefetch(hash);
     }
 
-    /**
-     * Returns a copy with the same encoding. A table is shared copy-on-write, a few dozen members at a time. Another
-     * thread may read the copy while this set is modified.
-     */
+    @Override
+    public int prefetchReferenced(ElementGroup group, int position) {
+        return members == null ? 0 : members.prefetchReferenced(group, position);
+    }
+
     @Override
     public SetValue copy() {
-        detach();
-        IntegerSet ints = integers;
-        return ints != null ? new SetValue(ints.copy(), null) : new SetValue(null, table().copy());
+        SetValue copy = new SetValue(null);
+        copy.allocateLike(this);
+        copy.integers = integers == null ? null : integers.copyFor(copy);
+        copy.members = members == null ? null : members.copyFor(copy);
+        return copy;
+    }
+
+    @Override
+    public SetValue successor() {
+        SetValue next = new SetValue(null);
+        next.inheritMemory(this);
+        next.integers = integers == null ? null : integers.successorFor(next);
+        next.members = members == null ? null : members.successorFor(next);
+        return next;
+    }
+
+    /** Returns an empty set for a result, which is off-heap from the start if one of the sources is. */
+    static SetValue resultOf(@Nullable SetValue... sources) {
+        SetValue result = new SetValue();
+        for (SetValue source : sources) {
+            if (source != null) {
+                result.allocateLike(source);
+            }
+        }
+        return result;
     }
 
     @Override
     public void compact() {
         if (integers != null) {
-            integers = integers.copy();
+            integers.compact();
         } else {
             table().compact();
         }
@@ -119,11 +145,12 @@ public final class SetValue extends PackableValue {
     }
 
     private void toTable(IntegerSet ints) {
-        PackedTable table = new PackedTable();
+        PackedTable table = new PackedTable(this);
         for (int i = 0; i < ints.count(); i++) {
             byte[] member = Decimals.bytes(ints.get(i));
             table.add(member, 0, member.length);
         }
+        ints.free();
         members = table;
         integers = null;
     }
@@ -152,9 +179,9 @@ public final class SetValue extends PackableValue {
         if (ints != null) {
             return Decimals.bytes(ints.get(random.nextInt(ints.count())));
         }
-        Bucket bucket = table().randomBucket();
-        int index = random.nextInt(bucket.count());
-        return Arrays.copyOfRange(bucket.array(index), bucket.keyOffset(index), bucket.valueEnd(index));
+        Slice member = new Slice();
+        table().random(member, new Slice());
+        return member.toArray();
     }
 
     /** Removes and returns a random member. */
@@ -176,21 +203,20 @@ public final class SetValue extends PackableValue {
      * members of a large set.
      */
     public void rebuild(int intsetEntriesMax) {
-        if (integers != null || members == null) {
+        if (integers != null || size() > Math.min(intsetEntriesMax, INTSET_ENTRIES_MAX)) {
             return;
         }
-        Members walk = members();
-        SetValue rebuilt = null;
-        while (walk.next()) {
-            if (rebuilt == null) {
-                rebuilt = forMember(walk.array, 0, walk.length);
+        IntegerSet ints = new IntegerSet(this);
+        for (Members at = members(); at.next(); ) {
+            if (at.length() > Decimals.LENGTH_MAX || !Decimals.isInteger(at.array(), 0, at.length())) {
+                ints.free();
+                return;
             }
-            rebuilt.add(walk.array, 0, walk.length, intsetEntriesMax);
+            ints.add(Decimals.parse(at.array(), 0, at.length()));
         }
-        if (rebuilt != null) {
-            integers = rebuilt.integers;
-            members = rebuilt.members;
-        }
+        table().free();
+        members = null;
+        integers = ints;
     }
 
     // ------------------------------------------------------------------ iteration
@@ -201,30 +227,33 @@ public final class SetValue extends PackableValue {
      */
     public final class Members {
         private final @Nullable IntegerSet ints = integers;
-        private final PackedTable.@Nullable Cursor walk = members == null ? null : members.cursor();
+        private final PackedTable.@Nullable Cursor cursor = members == null ? null : members.cursor();
+        private final Slice member = cursor == null ? new Slice() : cursor.key();
+        /** The current member at offset 0. For a table, null until {@link #array()} is called. */
+        private byte @Nullable [] array;
+
         private int index;
-        private byte[] array = new byte[Decimals.LENGTH_MAX];
-        private int length;
 
         /** Advances to the next member. Returns false at the end. */
         public boolean next() {
-            IntegerSet ofIntegers = ints;
-            if (ofIntegers != null) {
-                if (index == ofIntegers.count()) {
-                    return false;
-                }
-                length = Decimals.write(ofIntegers.get(index++), array, 0);
-                return true;
+            if (cursor != null) {
+                array = null;
+                return cursor.next();
             }
-            if (walk == null || !walk.next()) {
+            if (ints == null || index == ints.count()) {
                 return false;
             }
-            length = walk.keyLength();
-            if (length > array.length) {
-                array = new byte[Math.max(length, Bucket.INLINE_BYTES_MAX)];
+            if (array == null) {
+                array = new byte[Decimals.LENGTH_MAX];
+                member.pointAt(Blob.wrap(array), 0, 0);
             }
-            walk.copyKey(array);
+            member.pointAt(member.blob(), 0, Decimals.write(ints.get(index++), array, 0));
             return true;
+        }
+
+        /** Returns the current member without copying it. */
+        public Slice member() {
+            return member;
         }
 
         /**
@@ -232,12 +261,15 @@ public final class SetValue extends PackableValue {
          * called.
          */
         public byte[] array() {
+            if (array == null) {
+                array = member.toScratch();
+            }
             return array;
         }
 
         /** Returns the current member's length in bytes. */
         public int length() {
-            return length;
+            return member.length();
         }
     }
 
@@ -257,15 +289,14 @@ public final class SetValue extends PackableValue {
         if (integers != null) {
             Members walk = members();
             while (walk.next()) {
-                visitor.member(walk.array, 0, walk.length);
+                visitor.member(walk.array(), 0, walk.length());
             }
             return 0;
         }
         return table().scan(
                         cursor,
                         count,
-                        (array, offset, length, values, valueOffset, valueLength) ->
-                                visitor.member(array, offset, length));
+                        (member, _, _) -> visitor.member(member.array(), member.offset(), member.length()));
     }
 
     // ------------------------------------------------------------------ Value methods
@@ -294,7 +325,7 @@ public final class SetValue extends PackableValue {
     @Override
     public long memoryBytes() {
         IntegerSet ints = integers;
-        return 24 + (ints != null ? 24 + 16 + ints.capacityBytes() : table().memoryBytes());
+        return OBJECT_BYTES + blobBytes() + (ints != null ? ints.heapBytes() : table().heapBytes());
     }
 
     // ------------------------------------------------------------------ cell storage
@@ -304,12 +335,12 @@ public final class SetValue extends PackableValue {
         if (integers != null) {
             return integers.count() * integers.width();
         }
-        return table().isContiguous() ? table().first().usedBytes() : NOT_PACKED;
+        return table().isContiguous() ? table().packedBytes() : NOT_PACKED;
     }
 
     @Override
     protected byte[] packedArray() {
-        return integers != null ? integers.bytes() : table().first().data();
+        return integers != null ? integers.packedArray() : table().packedArray();
     }
 
     @Override
@@ -320,17 +351,17 @@ public final class SetValue extends PackableValue {
     @Override
     protected int unpack(byte[] array, int format, int elements, int bytes) {
         if (format == TABLE_FORMAT) {
-            PackedTable over = PackedTable.over(array, elements, isBorrowed(), members);
+            PackedTable over = PackedTable.over(this, array, elements, members);
             if (members != over) {
                 members = over;
                 integers = null;
             }
         } else {
             if (integers == null) {
-                integers = new IntegerSet();
+                integers = new IntegerSet(this);
                 members = null;
             }
-            integers.adopt(array, format, elements, isBorrowed());
+            integers.adopt(array, format, elements);
         }
         return 0;
     }
@@ -343,7 +374,7 @@ public final class SetValue extends PackableValue {
     @Override
     public void digest(ValueDigest digest) {
         for (Members at = members(); at.next(); ) {
-            digest.member(at.array(), 0, at.length());
+            digest.member(at.member().blob(), at.member().at(), at.length());
         }
     }
 }

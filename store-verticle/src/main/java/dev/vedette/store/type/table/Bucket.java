@@ -1,78 +1,103 @@
 package dev.vedette.store.type.table;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ElementGroup;
-import dev.vedette.keyspace.KeyHash;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few dozen entries of a {@link PackedTable}, stored in one array in insertion order.
+ * About a hundred entries of a {@link PackedTable}, stored in one blob in insertion order.
  *
  * <pre>
- *   tags              end offsets        entries                                 (spare)
- *   1 byte per slot   2 bytes per slot   key length (1 byte), key, value | ...
+ *   tags (1 byte per slot) | end offsets (2 bytes per slot) | entries | (spare)
+ *
+ *   inline entry:  key length (1), or LONG_KEY and the length (2) | key | value    | [expiry time (8)]
+ *   paged entry:   PAGED (1) | top of the hash (4) | page number (4) | offset (2)  | [expiry time (8)]
  * </pre>
  *
  * <p>A tag is eight bits of the key's hash, and a lookup compares eight tags at a time. End offsets are relative to the
  * first entry. The slot count is derived from the entry count, so the used bytes and the entry count fully describe a
- * bucket.
+ * bucket. The top bit of an entry's first byte is set if it has an expiry time. The key and value of a paged entry are in
+ * {@link EntryPages}.
  *
- * <p>An entry larger than {@link #INLINE_BYTES_MAX} is stored in a separate array with a four-byte key length, so that
- * no write moves more than a few kilobytes.
+ * <p>While its blob is frozen, a reader shares this object, and the table modifies a {@link #writable} copy instead.
  */
-public final class Bucket extends ElementGroup {
+final class Bucket extends ElementGroup {
 
-    public static final int INLINE_BYTES_MAX = 256;
+    static final long NO_REFERENCE = -1;
+    static final int CACHE_LINE_BYTES = 64;
+    static final int OBJECT_BYTES = 24;
 
-    /** Buckets of at least this depth get extra capacity. A table reaches this depth at about 50,000 entries. */
-    private static final int ROOMY_DEPTH_MIN = 11;
-
-    private static final int ROOM_BYTES_MAX = 1024;
+    private static final int EXPIRES = 0x80;
+    private static final int PAGED = 0x7f;
+    private static final int LONG_KEY = 0x7e;
+    private static final int HASH_AT = 1;
+    private static final int PAGE_AT = 5;
+    private static final int OFFSET_AT = 9;
+    private static final int PAGED_BYTES = 11;
     private static final int SLOT_BYTES = 3;
-    private static final int OBJECT_BYTES = 40;
     private static final long LOW_BITS = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
-    private static final int CACHE_LINE_BYTES = 64;
-    private static final VarHandle CHARS = MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** The number of top hash bits that all keys in this bucket share. */
     final byte depth;
-    /** The token of the only table that may modify this bucket. */
-    final Object owner;
 
-    private byte[] data;
+    private Blob data;
     private int count;
-    /** The separately stored large entries, by index; null if there are none. */
-    private byte @Nullable [] @Nullable [] large;
 
-    private long largeBytes;
-    /** Whether another table may reference the large entries. If so, they are replaced instead of overwritten. */
-    private boolean sharesLarge;
-
-    /** Creates an empty bucket with capacity for the given number of entries and total entry bytes. */
-    public Bucket(int depth, Object owner, int entries, int entryBytes) {
-        this(depth, owner, new byte[withRoom(depth, SLOT_BYTES * slots(entries) + entryBytes)]);
-    }
-
-    private Bucket(int depth, Object owner, byte[] data) {
+    Bucket(int depth, Blob data, int count) {
         this.depth = (byte) depth;
-        this.owner = owner;
         this.data = data;
+        this.count = count;
     }
 
-    Bucket copyFor(Object newOwner) {
-        Bucket copy = new Bucket(depth, newOwner, data.clone());
-        copy.count = count;
-        copy.large = large == null ? null : large.clone();
-        copy.largeBytes = largeBytes;
-        copy.sharesLarge = true;
-        return copy;
+    /** Returns a new bucket with the entries whose element of {@code sides} equals {@code side}, one level deeper. */
+    Bucket half(BlobCollection owner, boolean[] sides, boolean side) {
+        int entries = 0;
+        int bytes = 0;
+        for (int i = 0; i < count; i++) {
+            if (sides[i] == side) {
+                entries++;
+                bytes += entryBytes(i);
+            }
+        }
+        Bucket half = unfilled(owner, depth + 1, entries, bytes);
+        for (int i = 0, to = 0; i < count; i++) {
+            if (sides[i] == side) {
+                half.fill(to++, this, i);
+            }
+        }
+        return half;
+    }
+
+    /** Returns a new bucket with the entries of this one and its sibling. */
+    Bucket merged(BlobCollection owner, Bucket sibling) {
+        Bucket both = unfilled(owner, depth - 1, count + sibling.count, start(count) + sibling.start(sibling.count));
+        for (int i = 0; i < count; i++) {
+            both.fill(i, this, i);
+        }
+        for (int i = 0; i < sibling.count; i++) {
+            both.fill(count + i, sibling, i);
+        }
+        return both;
+    }
+
+    private static Bucket unfilled(BlobCollection owner, int depth, int entries, int bytes) {
+        return new Bucket(
+                depth, owner.allocate(BlobCollection.withSpare(SLOT_BYTES * slots(entries) + bytes)), entries);
+    }
+
+    private void fill(int index, Bucket from, int fromIndex) {
+        int bytes = from.entryBytes(fromIndex);
+        data.set(index, from.data.get(fromIndex));
+        data.setChar(slots(count) + 2 * index, (char) (start(index) + bytes));
+        data.write(at(index), from.data, from.at(fromIndex), bytes);
+    }
+
+    /** Returns a copy that replaces this frozen bucket. */
+    Bucket writable() {
+        return new Bucket(depth, data.writable(), count);
     }
 
     // ------------------------------------------------------------------ layout
@@ -81,324 +106,299 @@ public final class Bucket extends ElementGroup {
         return entries < Long.BYTES ? entries : entries + Long.BYTES - 1 & -Long.BYTES;
     }
 
-    private static int withRoom(int bytes) {
-        return bytes + Math.max(32, bytes >>> 2);
-    }
-
-    /**
-     * Returns the capacity to allocate. In a large table, a bucket of short entries gets enough to last until it
-     * splits, because each reallocation would leave garbage in the old generation.
-     */
-    private static int withRoom(int depth, int bytes) {
-        return depth < ROOMY_DEPTH_MIN
-                ? withRoom(bytes)
-                : Math.max(withRoom(bytes), bytes + Math.min(bytes, ROOM_BYTES_MAX));
-    }
-
-    private int entriesAt() {
-        return SLOT_BYTES * slots(count);
-    }
-
-    private int end(int index) {
-        return (char) CHARS.get(data, slots(count) + 2 * index);
-    }
-
     private int start(int index) {
-        return index == 0 ? 0 : end(index - 1);
+        return index == 0 ? 0 : data.getChar(slots(count) + 2 * index - 2);
     }
 
-    private byte @Nullable [] large(int index) {
-        return large == null || index >= large.length ? null : large[index];
+    /** Returns the entry's offset in the blob. */
+    private int at(int index) {
+        return SLOT_BYTES * slots(count) + start(index);
     }
 
-    public int count() {
+    /** Returns the key length, {@link #LONG_KEY} or {@link #PAGED}. */
+    private int kind(int at) {
+        return data.get(at) & EXPIRES - 1;
+    }
+
+    private int expiryBytes(int at) {
+        return (data.get(at) & EXPIRES) == 0 ? 0 : Long.BYTES;
+    }
+
+    private int keyLength(int at, int kind) {
+        return kind == LONG_KEY ? data.getChar(at + 1) : kind;
+    }
+
+    private static int headerBytes(int keyLength) {
+        return keyLength < LONG_KEY ? 1 : 1 + Character.BYTES;
+    }
+
+    private long referenceAt(int at) {
+        return EntryPages.reference(data.getInt(at + PAGE_AT), data.getChar(at + OFFSET_AT));
+    }
+
+    int count() {
         return count;
     }
 
-    public byte[] data() {
+    Blob data() {
         return data;
     }
 
-    /** Returns the number of bytes of {@link #data} in use. */
-    public int usedBytes() {
-        return entriesAt() + start(count);
+    int usedBytes() {
+        return at(count);
     }
 
-    /** Returns the entry's size within {@link #data}, excluding its tag and end offset. */
-    int inlineBytes(int index) {
-        return end(index) - start(index);
-    }
-
-    boolean hasLarge() {
-        return large != null;
-    }
-
-    public long memoryBytes() {
-        return OBJECT_BYTES + arrayBytes(data.length) + (large == null ? 0 : arrayBytes(4 * large.length) + largeBytes);
-    }
-
-    private static long arrayBytes(int length) {
-        return 12L + length + 7 & ~7L;
+    /** Returns the entry's size in this bucket, excluding its tag and end offset. */
+    int entryBytes(int index) {
+        return start(index + 1) - start(index);
     }
 
     // ------------------------------------------------------------------ reading
 
-    /** Returns the array that holds the entry's key, immediately followed by its value. */
-    public byte[] array(int index) {
-        byte[] own = large(index);
-        return own == null ? data : own;
+    /** Returns the reference of a paged entry, or {@link #NO_REFERENCE}. */
+    long reference(int index) {
+        int at = at(index);
+        return kind(at) == PAGED ? referenceAt(at) : NO_REFERENCE;
     }
 
-    public int keyOffset(int index) {
-        return large(index) == null ? entriesAt() + start(index) + 1 : Integer.BYTES;
+    /** Points the slices at the entry, first {@code key} and then {@code value}. Returns its expiry time, or -1. */
+    long locate(int index, @Nullable EntryPages pages, Slice key, Slice value) {
+        int at = at(index);
+        int kind = kind(at);
+        int expiryBytes = expiryBytes(at);
+        int end = at(index + 1) - expiryBytes;
+        if (kind == PAGED) {
+            requireNonNull(pages).locate(referenceAt(at), key, value);
+        } else {
+            int keyLength = keyLength(at, kind);
+            int keyAt = at + headerBytes(keyLength);
+            key.pointAt(data, keyAt, keyLength);
+            value.pointAt(data, keyAt + keyLength, end - keyAt - keyLength);
+        }
+        return expiryBytes == 0 ? -1 : data.getLong(end);
     }
 
-    public int keyLength(int index) {
-        byte[] own = large(index);
-        return own == null ? data[entriesAt() + start(index)] & 0xff : (int) INTS.get(own, 0);
+    /** Returns the hash of the entry's key, with its low 32 bits cleared. */
+    long hashPrefix(int index, Slice scratch) {
+        int at = at(index);
+        int kind = kind(at);
+        if (kind == PAGED) {
+            return (long) data.getInt(at + HASH_AT) << Integer.SIZE;
+        }
+        int keyLength = keyLength(at, kind);
+        scratch.pointAt(data, at + headerBytes(keyLength), keyLength);
+        return scratch.hash() & -1L << Integer.SIZE;
     }
 
-    public int valueEnd(int index) {
-        byte[] own = large(index);
-        return own == null ? entriesAt() + end(index) : own.length;
+    /** Returns the entry's expiry time, or -1. */
+    long expireAt(int index) {
+        return expiryBytes(at(index)) == 0 ? -1 : data.getLong(at(index + 1) - Long.BYTES);
     }
 
-    public long hash(int index) {
-        return KeyHash.of(array(index), keyOffset(index), keyLength(index));
+    /** See {@link ExpiryIndex#deadline}. */
+    long deadline(int index) {
+        return ExpiryIndex.deadline(expireAt(index));
     }
 
-    public void visit(int index, PairVisitor visitor) {
-        byte[] array = array(index);
-        int key = keyOffset(index);
-        int value = key + keyLength(index);
-        visitor.pair(array, key, value - key, array, value, valueEnd(index) - value);
+    /** Returns the earliest {@link #deadline}. The caller knows that none is before {@code lowerBound}. */
+    long earliestDeadline(long lowerBound) {
+        long earliest = ExpiryIndex.NEVER;
+        for (int i = 0; i < count && earliest > lowerBound; i++) {
+            earliest = Math.min(earliest, deadline(i));
+        }
+        return earliest;
     }
 
     /** Returns the key's index, or -1. */
-    public int find(long hash, byte[] key, int offset, int length) {
-        for (int first = 0; first < count; first += Long.BYTES) {
-            for (long matches = matches(first, hash); matches != 0; matches &= matches - 1) {
-                int index = first + (Long.numberOfTrailingZeros(matches) >>> 3);
-                if (index < count && keyLength(index) == length) {
-                    int at = keyOffset(index);
-                    if (Arrays.equals(array(index), at, at + length, key, offset, offset + length)) {
-                        return index;
-                    }
+    int find(long hash, byte[] key, int offset, int length, @Nullable EntryPages pages) {
+        for (int index = candidate(hash, 0); index < count; index = candidate(hash, index + 1)) {
+            int at = at(index);
+            int kind = kind(at);
+            if (kind != PAGED) {
+                if (keyLength(at, kind) == length
+                        && data.compare(at + headerBytes(length), length, key, offset, length) == 0) {
+                    return index;
                 }
+            } else if (data.getInt(at + HASH_AT) == (int) (hash >>> Integer.SIZE)
+                    && requireNonNull(pages).hasKey(referenceAt(at), key, offset, length)) {
+                return index;
             }
         }
         return -1;
     }
 
-    /** Compares eight tags with the hash and sets the high bit of each matching byte. False positives are possible. */
-    private long matches(int first, long hash) {
-        long difference = (long) LONGS.get(data, first) ^ (hash & 0xff) * LOW_BITS;
-        return difference - LOW_BITS & ~difference & HIGH_BITS;
+    /** Returns the index of the entry with this reference, or -1. */
+    int findReference(long hash, long reference) {
+        for (int index = candidate(hash, 0); index < count; index = candidate(hash, index + 1)) {
+            if (reference(index) == reference) {
+                return index;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns the first index from {@code from} on whose tag matches the hash, or the entry count. */
+    private int candidate(long hash, int from) {
+        long tags = (hash & 0xff) * LOW_BITS;
+        for (int first = from; first < count; first += Long.BYTES) {
+            long difference = data.getLong(first) ^ tags;
+            long zeroBytes = difference - LOW_BITS & ~difference & HIGH_BITS;
+            if (zeroBytes != 0) {
+                return Math.min(count, first + (Long.numberOfTrailingZeros(zeroBytes) >>> 3));
+            }
+        }
+        return count;
     }
 
     @Override
     public int prefetchFields() {
-        return count;
+        return data.length();
     }
 
-    /** Prefetches the tags, the end offsets and the array of large entries. */
+    /** Prefetches the tags. */
     @Override
     public int prefetchSlot(long hash) {
-        int last = Math.max(0, entriesAt() - 1);
-        return data[0]
-                + data[Math.min(last, CACHE_LINE_BYTES)]
-                + data[Math.min(last, 2 * CACHE_LINE_BYTES)]
-                + data[last]
-                + (large == null ? 0 : large.length);
+        return data.get(0) + data.get(count >>> 1) + data.get(count);
     }
 
-    /**
-     * Returns the offset of the first entry whose tag matches, or {@code ~index} if that entry is large. Without a
-     * match, returns the offset at which a new entry would be added.
-     */
+    /** Returns the index of the first entry whose tag matches, or else the index that a new entry would get. */
     @Override
     public int likelyPosition(long hash) {
-        for (int first = 0; first < count; first += Long.BYTES) {
-            long matches = matches(first, hash);
-            int index = first + (Long.numberOfTrailingZeros(matches) >>> 3);
-            if (matches != 0 && index < count) {
-                return large(index) == null ? entriesAt() + start(index) : ~index;
-            }
-        }
-        return usedBytes();
+        return candidate(hash, 0);
     }
 
-    /** Prefetches the start of the entry: up to two cache lines, or up to six for a large entry. */
+    /** Prefetches the start of the entry: up to two cache lines. */
     @Override
     public int prefetchElement(int position) {
-        if (position < 0) {
-            byte[] own = array(~position);
-            int end = own.length - 1;
-            return own[CACHE_LINE_BYTES - 1]
-                    + own[2 * CACHE_LINE_BYTES - 1]
-                    + own[3 * CACHE_LINE_BYTES - 1]
-                    + own[4 * CACHE_LINE_BYTES - 1]
-                    + own[Math.min(end, 5 * CACHE_LINE_BYTES - 1)];
-        }
-        int last = data.length - 1;
-        return data[Math.min(position, last)] + data[Math.min(position + CACHE_LINE_BYTES / 2, last)];
+        int at = at(position);
+        int last = data.length() - 1;
+        return data.get(Math.min(at, last)) + data.get(Math.min(at + CACHE_LINE_BYTES / 2, last));
     }
 
     // ------------------------------------------------------------------ writing
 
-    /** Adds an entry. The key must not be present. */
-    public void add(
-            long hash, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
-        byte[] own = largeEntry(key, keyOffset, keyLength, value, valueOffset, valueLength);
-        if (own == null) {
-            int at = append((byte) hash, 1 + keyLength + valueLength);
-            write(at, key, keyOffset, keyLength, value, valueOffset, valueLength);
-        } else {
-            append((byte) hash, 0);
-            setLarge(count - 1, own);
+    /**
+     * Replaces an entry but not its expiry time, or adds one if the index is the entry count. Returns the offset in {@link
+     * #data} at which the caller writes the key, followed by the value.
+     */
+    int putInline(BlobCollection owner, int index, long hash, int keyLength, int valueLength) {
+        int header = headerBytes(keyLength);
+        int at = put(owner, index, hash, Math.min(keyLength, LONG_KEY), header + keyLength + valueLength);
+        if (keyLength >= LONG_KEY) {
+            data.setChar(at + 1, (char) keyLength);
+        }
+        return at + header;
+    }
+
+    /** Like {@link #putInline}, for an entry in {@link EntryPages}. */
+    void putPaged(BlobCollection owner, int index, long hash, long reference) {
+        int at = put(owner, index, hash, PAGED, PAGED_BYTES);
+        data.setInt(at + HASH_AT, (int) (hash >>> Integer.SIZE));
+        data.setInt(at + PAGE_AT, EntryPages.number(reference));
+        data.setChar(at + OFFSET_AT, EntryPages.offset(reference));
+        if (data.isWrapper()) {
+            // The value is too large for a cell now, so this part must be able to move off-heap too.
+            data = owner.resized(data, usedBytes());
         }
     }
 
-    /** Adds an entry from another bucket. */
-    void addFrom(Bucket other, int index) {
-        int bytes = other.inlineBytes(index);
-        int at = append(other.data[index], bytes);
-        if (bytes > 0) {
-            System.arraycopy(other.data, other.entriesAt() + other.start(index), data, at, bytes);
-        } else {
-            setLarge(count - 1, other.large(index));
-            sharesLarge |= other.sharesLarge || other.owner != owner;
+    private int put(BlobCollection owner, int index, long hash, int kind, int bytes) {
+        if (index == count) {
+            int at = append(owner, (byte) hash, bytes);
+            data.set(at, (byte) kind);
+            return at;
+        }
+        int at = at(index);
+        int expiryBytes = expiryBytes(at);
+        int end = at(index + 1) - expiryBytes;
+        shift(owner, index, end, at + bytes - end);
+        data.set(at, (byte) (expiryBytes == 0 ? kind : kind | EXPIRES));
+        return at;
+    }
+
+    /** Sets the entry's expiry time, or removes it if the time is -1. */
+    void setExpireAt(BlobCollection owner, int index, long millis) {
+        int at = at(index);
+        shift(owner, index, at(index + 1), (millis == -1 ? 0 : Long.BYTES) - expiryBytes(at));
+        data.set(at, (byte) (millis == -1 ? kind(at) : kind(at) | EXPIRES));
+        if (millis != -1) {
+            data.setLong(at(index + 1) - Long.BYTES, millis);
         }
     }
 
-    /** Replaces the value of the entry at the index. {@code key} must be that entry's key. */
-    void replace(int index, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
-        int valueAt = keyOffset(index) + keyLength;
-        if (valueEnd(index) - valueAt == valueLength && !(sharesLarge && large(index) != null)) {
-            System.arraycopy(value, valueOffset, array(index), valueAt, valueLength);
-            return;
-        }
-        byte[] own = largeEntry(key, keyOffset, keyLength, value, valueOffset, valueLength);
-        resize(index, own == null ? 1 + keyLength + valueLength : 0);
-        setLarge(index, own);
-        if (own == null) {
-            write(entriesAt() + start(index), key, keyOffset, keyLength, value, valueOffset, valueLength);
-        }
-    }
-
-    public void remove(int index) {
-        resize(index, 0);
-        setLarge(index, null);
-        if (large != null && index < large.length) {
-            System.arraycopy(large, index + 1, large, index, large.length - index - 1);
-            large[large.length - 1] = null;
-        }
+    void remove(BlobCollection owner, int index) {
+        shift(owner, index, at(index + 1), -entryBytes(index));
         int slots = slots(count);
         int bytes = start(count);
         count--;
-        System.arraycopy(data, index + 1, data, index, count - index);
-        System.arraycopy(data, slots + 2 * index + 2, data, slots + 2 * index, 2 * (count - index));
+        data.write(index, data, index + 1, count - index);
+        data.write(slots + 2 * index, data, slots + 2 * index + 2, 2 * (count - index));
         int fewer = slots(count);
         if (fewer != slots) {
-            System.arraycopy(data, slots, data, fewer, 2 * count);
-            System.arraycopy(data, SLOT_BYTES * slots, data, SLOT_BYTES * fewer, bytes);
+            data.write(fewer, data, slots, 2 * count);
+            data.write(SLOT_BYTES * fewer, data, SLOT_BYTES * slots, bytes);
         }
     }
 
-    /** Adopts an array that holds, or is about to hold, the used bytes of a bucket without large entries. */
-    public void adopt(byte[] array, int entries) {
-        if (data != array) {
-            data = array;
+    /** Adopts an array that holds, or is about to hold, the used bytes of a bucket without paged entries. */
+    void adopt(byte[] array, int entries) {
+        if (data.heapArray() != array) {
+            data = Blob.wrap(array);
         }
         count = entries;
-        large = null;
-        largeBytes = 0;
     }
 
-    /** Copies the data to a new array without spare capacity. */
-    void trim() {
-        data = Arrays.copyOf(data, Math.max(Long.BYTES, usedBytes()));
-    }
-
-    void shrinkIfSparse() {
-        int wanted = withRoom(depth, usedBytes());
-        if (data.length > wanted + (wanted >>> 1)) {
-            data = Arrays.copyOf(data, wanted);
-        }
+    /** Releases spare capacity, except for the bytes that {@link #candidate} reads beyond the tags. */
+    void trim(BlobCollection owner) {
+        data = owner.trimmed(data, Math.max(count + Long.BYTES, usedBytes()));
     }
 
     /** Appends a slot for an entry of the given size and returns the offset at which to write the entry. */
-    private int append(byte tag, int bytes) {
+    private int append(BlobCollection owner, byte tag, int bytes) {
         int slots = slots(count);
         int more = slots(count + 1);
         int start = start(count);
-        ensure(SLOT_BYTES * more + start + bytes);
+        fit(owner, SLOT_BYTES * more + start + bytes);
         if (more != slots) {
-            System.arraycopy(data, SLOT_BYTES * slots, data, SLOT_BYTES * more, start);
-            System.arraycopy(data, slots, data, more, 2 * count);
+            data.write(SLOT_BYTES * more, data, SLOT_BYTES * slots, start);
+            data.write(more, data, slots, 2 * count);
         }
-        data[count] = tag;
-        CHARS.set(data, more + 2 * count, (char) (start + bytes));
+        data.set(count, tag);
+        data.setChar(more + 2 * count, (char) (start + bytes));
         count++;
         return SLOT_BYTES * more + start;
     }
 
-    private void resize(int index, int bytes) {
-        int growth = bytes - inlineBytes(index);
+    /** Resizes the entry at the index, by moving all bytes from the offset {@code from} on. */
+    private void shift(BlobCollection owner, int index, int from, int growth) {
         if (growth == 0) {
             return;
         }
         int used = usedBytes();
-        int next = entriesAt() + end(index);
-        ensure(used + growth);
-        byte[] array = data;
-        System.arraycopy(array, next, array, next + growth, used - next);
-        int endsEnd = slots(count) + 2 * count;
-        for (int at = slots(count) + 2 * index; at < endsEnd; at += 2) {
-            CHARS.set(array, at, (char) ((char) CHARS.get(array, at) + growth));
+        if (growth > 0) {
+            fit(owner, used + growth);
+        }
+        Blob blob = data;
+        blob.write(from + growth, blob, from, used - from);
+        int end = slots(count) + 2 * count;
+        int at = slots(count) + 2 * index;
+        // Four end offsets at a time. Each stays within 16 bits, so no carry crosses them.
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            blob.setLong(at, blob.getLong(at) + growth * 0x0001_0001_0001_0001L);
+        }
+        for (; at < end; at += Character.BYTES) {
+            blob.setChar(at, (char) (blob.getChar(at) + growth));
+        }
+        if (growth < 0) {
+            fit(owner, used + growth);
         }
     }
 
-    private void ensure(int bytes) {
-        if (bytes > data.length) {
-            data = Arrays.copyOf(data, withRoom(bytes));
-        }
-    }
-
-    private void write(
-            int at, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
-        data[at] = (byte) keyLength;
-        System.arraycopy(key, keyOffset, data, at + 1, keyLength);
-        System.arraycopy(value, valueOffset, data, at + 1 + keyLength, valueLength);
-    }
-
-    /** Encodes a large entry as a separate array. Returns null if the entry is small enough to be stored inline. */
-    private static byte @Nullable [] largeEntry(
-            byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
-        if (1L + keyLength + valueLength <= INLINE_BYTES_MAX) {
-            return null;
-        }
-        byte[] entry = new byte[Math.addExact(Integer.BYTES + keyLength, valueLength)];
-        INTS.set(entry, 0, keyLength);
-        System.arraycopy(key, keyOffset, entry, Integer.BYTES, keyLength);
-        System.arraycopy(value, valueOffset, entry, Integer.BYTES + keyLength, valueLength);
-        return entry;
-    }
-
-    private void setLarge(int index, byte @Nullable [] entry) {
-        byte[] before = large(index);
-        if (before == null && entry == null) {
-            return;
-        }
-        if (large == null) {
-            large = new byte[slots(count)][];
-        } else if (index >= large.length) {
-            large = Arrays.copyOf(large, slots(count));
-        }
-        Objects.requireNonNull(large)[index] = entry;
-        largeBytes += (entry == null ? 0 : arrayBytes(entry.length)) - (before == null ? 0 : arrayBytes(before.length));
-        if (largeBytes == 0) {
-            large = null;
+    private void fit(BlobCollection owner, int bytes) {
+        Blob fitted = owner.fitted(data, bytes);
+        // Skipping the store avoids the GC write barrier.
+        if (fitted != data) {
+            data = fitted;
         }
     }
 }

@@ -1,132 +1,97 @@
 package dev.vedette.store.type.table;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.vedette.keyspace.ElementGroup;
 import dev.vedette.keyspace.HashDirectory;
 import dev.vedette.keyspace.KeyHash;
-import dev.vedette.keyspace.PackableValue;
-import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table with no per-entry objects. It implements the {@code hashtable} encoding of hashes and, with empty
- * values, of sets.
+ * A hash table in the blobs of a value, with no per-entry objects. It implements the {@code hashtable} encoding of hashes
+ * and, with empty values, of sets. An entry may have an expiry time.
  *
- * <p>Like a database, it uses extendible hashing: a directory of {@link Bucket}s indexed by the top bits of the key's
- * hash. A full bucket splits and sparse siblings merge, so no command waits for a full rehash. The directory orders
- * buckets by hash prefix, so a prefix is a scan cursor that survives resizing. A single-bucket table is one contiguous
- * byte range and can be stored in a cell.
+ * <p>Short entries are stored in their {@link Bucket}, and long ones in {@link EntryPages}. A lone bucket also holds long
+ * entries, so that a small table is one contiguous byte range and can be stored in a cell.
  *
- * <p>{@link #copy} shares buckets copy-on-write.
+ * <p>Reading modifies nothing, so any thread may read the table of a pinned value.
  */
-public final class PackedTable {
+public final class PackedTable extends BucketDirectory {
 
-    private static final int ENTRIES_MAX = 64;
-    /**
-     * The entry limit for a single-bucket table. It is higher because a table that splits can no longer be stored in a
-     * cell.
-     */
-    private static final int LONE_ENTRIES_MAX = 128;
-    /**
-     * A bucket with fewer entries never splits, whatever their size; otherwise the directory would grow
-     * disproportionately.
-     */
-    private static final int SPLIT_ENTRIES_MIN = 32;
-    /** Sibling buckets merge at or below this combined entry count. */
-    private static final int MERGED_ENTRIES_MAX = 24;
+    /** The longest key and value, together, that any bucket holds. Beyond it, spare capacity costs more than a reference. */
+    static final int INLINE_BYTES_MAX = 96;
+    /** A lone bucket accepts long entries until it has this size. */
+    private static final int LONE_BYTES_MAX = 16 << 10;
 
-    private static final int DEPTH_MAX = 30;
+    private static final int OBJECT_BYTES = 64;
 
-    /** The expiry times of a hash's fields, as far as the table depends on them. */
-    public interface Expiries {
-        /** Returns the earliest expiry time, or {@link Long#MAX_VALUE} if there is none. */
-        long earliestMillis();
-
-        long memoryBytes();
-    }
-
-    private @Nullable Expiries times;
-
-    /**
-     * Identifies the buckets that this table may modify. Replacing the token makes all existing buckets copy-on-write.
-     */
-    private Object token = new Object();
-
-    private Bucket[] directory;
-    private int globalDepth;
-    /** The number of buckets that use all {@link #globalDepth} bits. */
-    private int deepest = 1;
+    /** Null if there is no paged entry. */
+    private @Nullable EntryPages pages;
 
     private long size;
-    private long bucketBytes;
-    /** Whether the first bucket's array is a reused buffer, which is not worth shrinking. */
-    private boolean borrowed;
 
-    public PackedTable() {
-        directory = new Bucket[] {new Bucket(0, token, 0, 0)};
-        bucketBytes = directory[0].memoryBytes();
+    public PackedTable(BlobCollection owner) {
+        super(owner);
     }
 
-    private PackedTable(PackedTable other) {
-        directory = other.directory.clone();
-        globalDepth = other.globalDepth;
-        deepest = other.deepest;
+    private PackedTable(BlobCollection owner, PackedTable other, boolean share) {
+        super(owner, other, share);
+        pages = other.pages == null ? null : other.pages.copyFor(owner, share);
         size = other.size;
-        bucketBytes = other.bucketBytes;
     }
 
-    /** Returns a copy that shares all buckets and duplicates only the directory. Another thread may read the copy. */
-    public PackedTable copy() {
-        token = new Object();
-        return new PackedTable(this);
+    /** Returns a copy in the blobs of another value. */
+    public PackedTable copyFor(BlobCollection copy) {
+        return new PackedTable(copy, this, false);
     }
 
-    public void attachTimes(@Nullable Expiries fieldTimes) {
-        times = fieldTimes;
+    /** Returns a table that shares this one's blobs copy-on-write. The successor must have inherited the memory. */
+    public PackedTable successorFor(BlobCollection successor) {
+        return new PackedTable(successor, this, true);
     }
 
-    /** The field TTLs, or null if none was ever set. The owning hash maintains and copies them. */
-    public @Nullable Expiries times() {
-        return times;
+    /** Frees all blobs. The table must not be used afterwards. */
+    public void free() {
+        for (int i = 0; i < directory.length; i = after(i)) {
+            BlobCollection.free(directory[i].data());
+        }
+        freePages();
     }
 
     // ------------------------------------------------------------------ cell storage
 
-    /** Returns whether the array of the {@link #first} bucket holds the table's entire state. */
+    /** Returns whether {@link #packedArray} and the size are the table's entire state. */
     public boolean isContiguous() {
-        return globalDepth == 0
-                && !directory[0].hasLarge()
-                && (times == null || times.earliestMillis() == Long.MAX_VALUE);
+        return directory.length == 1 && pages == null && earliestExpiryMillis() == Long.MAX_VALUE;
     }
 
-    public Bucket first() {
-        return directory[0];
+    public int packedBytes() {
+        return directory[0].usedBytes();
     }
 
-    /**
-     * Returns a single-bucket table backed by the array. Reuses {@code spare} if possible, which must never have been
-     * copied.
-     */
-    public static PackedTable over(byte[] array, int entries, boolean borrowed, @Nullable PackedTable spare) {
-        PackedTable table = spare != null && spare.globalDepth == 0 ? spare : new PackedTable();
-        table.first().adopt(array, entries);
-        table.times = null;
+    public byte[] packedArray() {
+        return BlobCollection.arrayOf(directory[0].data(), packedBytes());
+    }
+
+    /** Returns a table that is backed by an array with the packed form. Reuses the owner's former table if possible. */
+    public static PackedTable over(BlobCollection owner, byte[] array, int entries, @Nullable PackedTable former) {
+        PackedTable table = former != null && former.directory.length == 1 ? former : new PackedTable(owner);
+        table.directory[0].adopt(array, entries);
+        table.expiries = null;
+        table.pages = null;
         table.size = entries;
-        table.bucketBytes = table.first().memoryBytes();
-        table.borrowed = borrowed;
         return table;
     }
 
-    /** Releases spare capacity and stops using the array given to {@link #over}. */
+    /** Releases spare capacity and stops using a borrowed array. */
     public void compact() {
-        for (int i = 0; i < directory.length; i += span(directory[i])) {
-            Bucket bucket = directory[i];
-            if (bucket.owner == token && (borrowed || bucket.data().length > bucket.usedBytes())) {
-                long before = bucket.memoryBytes();
-                bucket.trim();
-                bucketBytes += bucket.memoryBytes() - before;
-            }
+        for (int i = 0; i < directory.length; i = after(i)) {
+            directory[i].trim(owner);
         }
-        borrowed = false;
+        if (pages != null) {
+            pages.trim();
+        }
     }
 
     // ------------------------------------------------------------------ reading
@@ -135,47 +100,73 @@ public final class PackedTable {
         return size;
     }
 
-    /** Returns the heap size in bytes. */
-    public long memoryBytes() {
-        return 72 + (times == null ? 0 : times.memoryBytes()) + 4L * directory.length + bucketBytes;
+    /** Returns the memory that the table needs besides its owner's {@code blobBytes()}. */
+    public long heapBytes() {
+        return OBJECT_BYTES + directoryBytes() + (pages == null ? 0 : pages.heapBytes());
     }
 
-    /** Returns the bucket for the hash. The caller must not modify it. */
-    public Bucket bucket(long hash) {
-        return directory[index(hash)];
+    public ElementGroup groupToPrefetch(long hash) {
+        return bucket(hash);
+    }
+
+    /** Prefetches the key and value of the entry at a likely position of the group, if they are in a page. */
+    public int prefetchReferenced(ElementGroup group, int position) {
+        if (pages == null || !(group instanceof Bucket bucket) || position >= bucket.count()) {
+            return 0;
+        }
+        long reference = bucket.reference(position);
+        return reference == Bucket.NO_REFERENCE ? 0 : pages.prefetch(reference);
     }
 
     public boolean contains(byte[] key, int offset, int length) {
         long hash = KeyHash.of(key, offset, length);
-        return bucket(hash).find(hash, key, offset, length) >= 0;
+        return bucket(hash).find(hash, key, offset, length, pages) >= 0;
+    }
+
+    /** Points {@code value} at the key's value. Returns false if the key is not present. */
+    public boolean get(byte[] key, int offset, int length, Slice value) {
+        long hash = KeyHash.of(key, offset, length);
+        Bucket bucket = bucket(hash);
+        int index = bucket.find(hash, key, offset, length, pages);
+        if (index >= 0) {
+            bucket.locate(index, pages, value, value);
+        }
+        return index >= 0;
     }
 
     /** Iterates over the entries in no particular order. Any write to the table invalidates it. */
     public final class Cursor {
-        private int position;
+        private final Slice key = new Slice();
+        private final Slice value = new Slice();
+        private long expireAt;
+        private int nextPosition = after(0);
         private Bucket bucket = directory[0];
-        private int index = -1;
+        private int nextIndex;
+        /** Stops the JIT from eliminating the prefetching loads. */
+        private int unusedSum;
 
-        public int keyLength() {
-            return bucket.keyLength(index);
+        public Slice key() {
+            return key;
         }
 
-        /** Copies the current key to the start of the array. */
-        public void copyKey(byte[] target) {
-            System.arraycopy(bucket.array(index), bucket.keyOffset(index), target, 0, keyLength());
+        public Slice value() {
+            return value;
         }
 
         /** Advances to the next entry. Returns false at the end. */
         public boolean next() {
-            index++;
-            while (index >= bucket.count()) {
-                if (position + span(bucket) == directory.length) {
+            while (nextIndex == bucket.count()) {
+                if (nextPosition == directory.length) {
                     return false;
                 }
-                position += span(bucket);
-                bucket = directory[position];
-                index = 0;
+                bucket = directory[nextPosition];
+                nextPosition = after(nextPosition);
+                nextIndex = 0;
+                for (int i = 0; pages != null && i < bucket.count(); i++) {
+                    unusedSum += prefetchReferenced(bucket, i);
+                }
             }
+            expireAt = bucket.locate(nextIndex++, pages, key, value);
             return true;
         }
     }
@@ -186,29 +177,30 @@ public final class PackedTable {
 
     /** Visits every entry in no particular order. The visitor must not modify the table. */
     public void forEach(PairVisitor visitor) {
-        Cursor all = cursor();
-        while (all.next()) {
-            all.bucket.visit(all.index, visitor);
+        for (Cursor all = cursor(); all.next(); ) {
+            visitor.pair(all.key, all.value, all.expireAt);
         }
     }
 
     /**
-     * Runs one scan step, visiting about {@code count} entries. An entry that exists throughout the scan is visited at
-     * least once.
+     * Runs one scan step, visiting about {@code count} entries. The cursor is a hash prefix, so an entry that exists
+     * throughout the scan is visited even if the table is resized.
      *
      * @param cursor 0 to start, then the previous result; any other value is harmless
      * @return the next cursor, or 0 when the scan is complete
      */
     public long scan(long cursor, long count, PairVisitor visitor) {
+        Slice key = new Slice();
+        Slice value = new Slice();
         long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
         do {
             Bucket bucket = bucket(from);
             long next = HashDirectory.scanEnd(from, bucket.depth, bucket.count(), count);
             for (int i = 0; i < bucket.count(); i++) {
-                long hash = bucket.hash(i);
+                long hash = bucket.hashPrefix(i, key);
                 if (Long.compareUnsigned(hash, from) >= 0 && (next == 0 || Long.compareUnsigned(hash, next) < 0)) {
-                    bucket.visit(i, visitor);
+                    visitor.pair(key, value, bucket.locate(i, pages, key, value));
                     visited++;
                 }
             }
@@ -217,192 +209,256 @@ public final class PackedTable {
         return from >>> HashDirectory.CURSOR_SHIFT;
     }
 
-    /** Returns a random bucket, weighted by entry count. The table must not be empty. */
-    public Bucket randomBucket() {
-        if (globalDepth == 0) {
-            return first();
+    /** Points the slices at a uniformly random entry, and returns its expiry time or -1. The table must not be empty. */
+    public long random(Slice key, Slice value) {
+        Bucket bucket = randomBucket();
+        return bucket.locate(ThreadLocalRandom.current().nextInt(bucket.count()), pages, key, value);
+    }
+
+    // ------------------------------------------------------------------ expiry
+
+    /** Returns the key's expiry time, or -1. */
+    public long expireAt(byte[] key, int offset, int length) {
+        if (expiries == null) {
+            return -1;
         }
-        ThreadLocalRandom random = ThreadLocalRandom.current();
-        while (true) {
-            Bucket bucket = directory[random.nextInt(directory.length)];
-            // Compensate for buckets that appear several times in the directory.
-            if (random.nextLong((long) ENTRIES_MAX * span(bucket)) < bucket.count()) {
-                return bucket;
+        long hash = KeyHash.of(key, offset, length);
+        int index = bucket(hash).find(hash, key, offset, length, pages);
+        return index < 0 ? -1 : bucket(hash).expireAt(index);
+    }
+
+    /** Sets the key's expiry time, or removes it if the time is -1. Ignores a missing key. */
+    public void setExpireAt(byte[] key, int offset, int length, long millis) {
+        long hash = KeyHash.of(key, offset, length);
+        int index = bucket(hash).find(hash, key, offset, length, pages);
+        if (index >= 0) {
+            setExpireAt(hash, writableBucket(hash), index, millis);
+        }
+    }
+
+    private void setExpireAt(long hash, Bucket bucket, int index, long millis) {
+        long before = bucket.expireAt(index);
+        bucket.setExpireAt(owner, index, millis);
+        expiryChanged(hash, bucket, before, millis);
+    }
+
+    /** Returns the earliest expiry time, or {@link Long#MAX_VALUE} if there is none. */
+    public long earliestExpiryMillis() {
+        return expiries == null ? Long.MAX_VALUE : expiries.earliestMillis();
+    }
+
+    /** Returns whether an entry expires too late for Redis to load it. */
+    public boolean hasFarExpiry() {
+        return expiries != null && expiries.hasFarTimes();
+    }
+
+    /** Returns a copy of the key that expires first, or null if none has expired. */
+    public byte @Nullable [] firstExpired(long nowMillis) {
+        long earliest = earliestExpiryMillis();
+        if (earliest == Long.MAX_VALUE || earliest > nowMillis) {
+            return null;
+        }
+        Bucket bucket = directory[requireNonNull(expiries).earliestPosition()];
+        int index = 0;
+        while (bucket.deadline(index) != earliest) {
+            index++;
+        }
+        Slice key = new Slice();
+        bucket.locate(index, pages, key, new Slice());
+        return key.toArray();
+    }
+
+    /**
+     * The entries that have expired at {@code nowMillis}.
+     *
+     * @param nextMillis the earliest expiry time of the other entries, or {@link Long#MAX_VALUE}
+     */
+    public record Expired(long nowMillis, long count, long nextMillis) {
+
+        public boolean includes(long expireAtMillis) {
+            return expireAtMillis != -1 && expireAtMillis <= nowMillis;
+        }
+    }
+
+    /** Counts the expired entries, and reads only their buckets. An entry must have an expiry time. */
+    public Expired expired(long nowMillis) {
+        long[] count = {0};
+        long[] next = {Long.MAX_VALUE};
+        long nextElsewhere = requireNonNull(expiries).forEachDue(nowMillis, position -> {
+            Bucket bucket = directory[position];
+            for (int i = 0; i < bucket.count(); i++) {
+                long deadline = bucket.deadline(i);
+                if (deadline <= nowMillis) {
+                    count[0]++;
+                } else {
+                    next[0] = Math.min(next[0], deadline);
+                }
             }
-        }
+        });
+        return new Expired(nowMillis, count[0], Math.min(next[0], nextElsewhere));
     }
 
     // ------------------------------------------------------------------ writing
 
-    /**
-     * Sets the value of a key.
-     *
-     * @return true if the key is new
-     */
-    public boolean set(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
+    /** Sets the value of a key. Returns true if the key is new. */
+    public boolean set(
+            byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength, boolean keepTtl) {
         long hash = KeyHash.of(key, keyOffset, keyLength);
-        Bucket bucket = ownBucket(hash);
-        int index = bucket.find(hash, key, keyOffset, keyLength);
-        long before = bucket.memoryBytes();
+        Bucket bucket = writableBucket(hash);
+        int index = bucket.find(hash, key, keyOffset, keyLength, pages);
         if (index < 0) {
-            bucket.add(hash, key, keyOffset, keyLength, value, valueOffset, valueLength);
-            size++;
-        } else {
-            bucket.replace(index, key, keyOffset, keyLength, value, valueOffset, valueLength);
-            shrink(bucket);
+            put(hash, bucket, bucket.count(), key, keyOffset, keyLength, value, valueOffset, valueLength);
+            added(hash, bucket);
+            return true;
         }
-        bucketBytes += bucket.memoryBytes() - before;
-        splitIfFull(hash, bucket);
-        return index < 0;
+        if (expiries != null && !keepTtl) {
+            setExpireAt(hash, bucket, index, -1);
+        }
+        long reference = pages == null ? Bucket.NO_REFERENCE : bucket.reference(index);
+        if (reference == Bucket.NO_REFERENCE || !pages().overwrite(reference, value, valueOffset, valueLength)) {
+            put(hash, bucket, index, key, keyOffset, keyLength, value, valueOffset, valueLength);
+            reclaim(reference);
+        }
+        return false;
     }
 
     /** Adds a key with an empty value. Returns false if it was already present. */
     public boolean add(byte[] key, int offset, int length) {
         long hash = KeyHash.of(key, offset, length);
-        if (bucket(hash).find(hash, key, offset, length) >= 0) {
+        if (bucket(hash).find(hash, key, offset, length, pages) >= 0) {
             return false;
         }
-        Bucket bucket = ownBucket(hash);
-        long before = bucket.memoryBytes();
-        bucket.add(hash, key, offset, length, key, 0, 0);
-        size++;
-        bucketBytes += bucket.memoryBytes() - before;
-        splitIfFull(hash, bucket);
+        Bucket bucket = writableBucket(hash);
+        put(hash, bucket, bucket.count(), key, offset, length, key, 0, 0);
+        added(hash, bucket);
         return true;
     }
 
     /** Removes a key. Returns false if it was not present. */
     public boolean remove(byte[] key, int offset, int length) {
         long hash = KeyHash.of(key, offset, length);
-        int index = bucket(hash).find(hash, key, offset, length);
+        int index = bucket(hash).find(hash, key, offset, length, pages);
         if (index < 0) {
             return false;
         }
-        Bucket bucket = ownBucket(hash);
-        long before = bucket.memoryBytes();
-        bucket.remove(index);
+        Bucket bucket = writableBucket(hash);
+        long reference = bucket.reference(index);
+        long expireAt = bucket.expireAt(index);
+        bucket.remove(owner, index);
         size--;
-        shrink(bucket);
-        bucketBytes += bucket.memoryBytes() - before;
+        expiryChanged(hash, bucket, expireAt, -1);
         mergeIfSparse(hash, bucket);
+        reclaim(reference);
         return true;
     }
 
-    private void shrink(Bucket bucket) {
-        if (!borrowed) {
-            bucket.shrinkIfSparse();
+    private void put(
+            long hash,
+            Bucket bucket,
+            int index,
+            byte[] key,
+            int keyOffset,
+            int keyLength,
+            byte[] value,
+            int valueOffset,
+            int valueLength) {
+        if (fitsInline(bucket, index, (long) keyLength + valueLength)) {
+            int at = bucket.putInline(owner, index, hash, keyLength, valueLength);
+            bucket.data().write(at, key, keyOffset, keyLength);
+            bucket.data().write(at + keyLength, value, valueOffset, valueLength);
+        } else {
+            bucket.putPaged(
+                    owner, index, hash, pages().add(key, keyOffset, keyLength, value, valueOffset, valueLength));
         }
     }
 
-    // ------------------------------------------------------------------ the directory
-
-    private int index(long hash) {
-        return HashDirectory.index(hash, globalDepth);
-    }
-
-    /** Returns the number of directory entries that point to the bucket. */
-    private int span(Bucket bucket) {
-        return 1 << (globalDepth - bucket.depth);
-    }
-
-    private Bucket ownBucket(long hash) {
-        Bucket bucket = bucket(hash);
-        if (bucket.owner != token) {
-            bucket = bucket.copyFor(token);
-            fill(hash, bucket);
+    private static boolean fitsInline(Bucket bucket, int index, long bytes) {
+        if (bytes <= INLINE_BYTES_MAX) {
+            return true;
         }
-        return bucket;
+        int replaced = index == bucket.count() ? 0 : bucket.entryBytes(index);
+        return bucket.depth == 0 && bucket.usedBytes() - replaced + bytes <= LONE_BYTES_MAX;
     }
 
-    /** Points all directory entries that share the bucket's prefix of {@code hash} at the bucket. */
-    private void fill(long hash, Bucket bucket) {
-        int first = index(hash) & -span(bucket);
-        Arrays.fill(directory, first, first + span(bucket), bucket);
-    }
-
-    private void splitIfFull(long hash, Bucket bucket) {
-        if (bucket.count() > (bucket.depth == 0 ? LONE_ENTRIES_MAX : ENTRIES_MAX)
-                || bucket.count() >= SPLIT_ENTRIES_MIN && bucket.usedBytes() > PackableValue.PACKED_BYTES_MAX) {
-            split(hash, bucket);
-        }
-    }
-
-    private void split(long hash, Bucket full) {
-        int depth = full.depth + 1;
-        long bit = 1L << (64 - depth);
-        boolean[] goesHigh = new boolean[full.count()];
-        int highCount = 0;
-        int highBytes = 0;
-        int lowBytes = 0;
-        for (int i = 0; i < goesHigh.length; i++) {
-            goesHigh[i] = (full.hash(i) & bit) != 0;
-            if (goesHigh[i]) {
-                highCount++;
-                highBytes += full.inlineBytes(i);
-            } else {
-                lowBytes += full.inlineBytes(i);
+    private void added(long hash, Bucket bucket) {
+        size++;
+        if (bucket.count() > ENTRIES_MAX) {
+            if (bucket.depth == 0) {
+                moveToPages(bucket);
             }
+            splitIfFull(hash, bucket);
         }
-        Bucket low = new Bucket(depth, token, goesHigh.length - highCount, lowBytes);
-        Bucket high = new Bucket(depth, token, highCount, highBytes);
-        for (int i = 0; i < goesHigh.length; i++) {
-            (goesHigh[i] ? high : low).addFrom(full, i);
-        }
-        if (depth > globalDepth) {
-            doubleDirectory();
-        }
-        fill(hash & ~bit, low);
-        fill(hash | bit, high);
-        bucketBytes += low.memoryBytes() + high.memoryBytes() - full.memoryBytes();
-        if (depth == globalDepth) {
-            deepest += 2;
-        }
-        splitIfFull(hash & ~bit, low);
-        splitIfFull(hash | bit, high);
     }
 
-    private void doubleDirectory() {
-        directory = HashDirectory.doubled(directory, DEPTH_MAX);
-        globalDepth++;
-        deepest = 0;
+    // ------------------------------------------------------------------ pages
+
+    private EntryPages pages() {
+        if (pages == null) {
+            pages = new EntryPages(owner);
+        }
+        return pages;
     }
 
-    /** Merges a bucket with its sibling, whose prefix differs in the last bit, and repeats while both are sparse. */
-    private void mergeIfSparse(long hash, Bucket bucket) {
-        if (bucket.depth == 0 || bucket.count() > MERGED_ENTRIES_MAX) {
+    /** Frees what a removal or replacement has made unnecessary. {@code reference} is that of the former entry. */
+    private void reclaim(long reference) {
+        EntryPages present = pages;
+        if (present == null) {
             return;
         }
-        Bucket other = bucket(hash ^ 1L << (64 - bucket.depth));
-        if (other.depth != bucket.depth || bucket.count() + other.count() > MERGED_ENTRIES_MAX) {
-            return;
+        if (reference != Bucket.NO_REFERENCE && present.remove(reference)) {
+            evacuate(present, EntryPages.number(reference));
         }
-        Bucket both = new Bucket(bucket.depth - 1, token, 0, bucket.usedBytes() + other.usedBytes());
-        for (int i = 0; i < bucket.count(); i++) {
-            both.addFrom(bucket, i);
+        if (present.liveBytes() == 0) {
+            freePages();
+        } else if (directory.length == 1 && packedBytes() + present.liveBytes() <= LONE_BYTES_MAX / 2) {
+            moveFromPages(writableBucket(0));
         }
-        for (int i = 0; i < other.count(); i++) {
-            both.addFrom(other, i);
-        }
-        fill(hash, both);
-        bucketBytes += both.memoryBytes() - bucket.memoryBytes() - other.memoryBytes();
-        if (bucket.depth == globalDepth) {
-            deepest -= 2;
-            if (deepest == 0) {
-                halveDirectory();
-            }
-        }
-        mergeIfSparse(hash, both);
     }
 
-    private void halveDirectory() {
-        Bucket[] halved = new Bucket[directory.length / 2];
-        globalDepth--;
-        for (int i = 0; i < halved.length; i++) {
-            halved[i] = directory[2 * i];
-            if (halved[i].depth == globalDepth) {
-                deepest++;
+    /** Moves the entries that a bucket still refers to out of a page. */
+    private void evacuate(EntryPages from, int page) {
+        Slice key = new Slice();
+        Slice value = new Slice();
+        from.evacuate(page, reference -> {
+            from.locate(reference, key, value);
+            long hash = key.hash();
+            int index = bucket(hash).findReference(hash, reference);
+            if (index >= 0) {
+                writableBucket(hash).putPaged(owner, index, hash, from.add(key, value));
+            }
+        });
+    }
+
+    /** Moves the long entries out of the lone bucket. Starts at the end, so that few bytes are shifted. */
+    private void moveToPages(Bucket lone) {
+        Slice key = new Slice();
+        Slice value = new Slice();
+        for (int i = lone.count() - 1; i >= 0; i--) {
+            lone.locate(i, pages, key, value);
+            if (lone.reference(i) == Bucket.NO_REFERENCE && key.length() + value.length() > INLINE_BYTES_MAX) {
+                lone.putPaged(owner, i, key.hash(), pages().add(key, value));
             }
         }
-        directory = halved;
+    }
+
+    /** Moves all paged entries into the lone bucket, so that a table that has shrunk can return to a cell. */
+    private void moveFromPages(Bucket lone) {
+        Slice key = new Slice();
+        Slice value = new Slice();
+        for (int i = 0; i < lone.count(); i++) {
+            if (lone.reference(i) != Bucket.NO_REFERENCE) {
+                lone.locate(i, pages, key, value);
+                int at = lone.putInline(owner, i, key.hash(), key.length(), value.length());
+                lone.data().write(at, key.blob(), key.at(), key.length() + value.length());
+            }
+        }
+        freePages();
+    }
+
+    private void freePages() {
+        if (pages != null) {
+            pages.free();
+            pages = null;
+        }
     }
 }

@@ -1,9 +1,9 @@
 package dev.vedette.store.type.table;
 
-/**
- * Receives field-value pairs by reference. The two arrays may be the same, and must not be modified or retained.
- */
+/** Receives field-value pairs by reference. The slices are reused for the next pair. */
 @FunctionalInterface
 public interface PairVisitor {
-    void pair(byte[] fields, int fieldOffset, int fieldLength, byte[] values, int valueOffset, int valueLength);
+
+    /** @param expireAtMillis the field's expiry time, or -1 */
+    void pair(Slice field, Slice value, long expireAtMillis);
 }

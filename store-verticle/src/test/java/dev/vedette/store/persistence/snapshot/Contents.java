@@ -64,7 +64,7 @@ final class Contents {
                 }
             }
             case HashValue hash ->
-                hash.forEach((f, fo, fl, v, vo, vl) -> parts.add(text(f, fo, fl) + "=" + text(v, vo, vl)));
+                hash.forEach((field, stored, _) -> parts.add(text(field.toArray()) + "=" + text(stored.toArray())));
             case SortedSetValue sorted -> {
                 SortedSetValue.Ranked ranked = sorted.ranked(0, false);
                 while (ranked.next()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.store.type.table.Slice;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,13 +27,13 @@ class HashValueTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private static String text(byte[] array, int offset, int length) {
-        return new String(array, offset, length, StandardCharsets.ISO_8859_1);
+    private static String text(Slice slice) {
+        return new String(slice.toArray(), StandardCharsets.ISO_8859_1);
     }
 
     private static Map<String, String> content(HashValue hash) {
         Map<String, String> all = new LinkedHashMap<>();
-        hash.forEach((f, fo, fl, v, vo, vl) -> all.put(text(f, fo, fl), text(v, vo, vl)));
+        hash.forEach((f, v, _) -> all.put(text(f), text(v)));
         return all;
     }
 
@@ -55,7 +56,7 @@ class HashValueTest {
         HashValue copy = hash.copy();
         Map<String, String> copyModel = Map.of();
         boolean wasTable = false;
-        HashValue.Found found = new HashValue.Found();
+        Slice found = new Slice();
         for (int phase = 0; phase < 3; phase++) {
             int removals = random.nextInt(12);
             for (int step = 0; step < 2 * fields; step++) {
@@ -92,7 +93,7 @@ class HashValueTest {
                 assertEquals(model.containsKey(field), there);
                 assertEquals(there, hash.contains(bytes(field), 0, field.length()));
                 if (there) {
-                    assertEquals(model.get(field), text(found.array(), found.offset(), found.length()));
+                    assertEquals(model.get(field), text(found));
                 }
             }
         }
@@ -116,7 +117,7 @@ class HashValueTest {
         long cursor = 0;
         int steps = 0;
         do {
-            cursor = hash.scan(cursor, 1 + random.nextInt(50), (f, fo, fl, v, vo, vl) -> seen.add(text(f, fo, fl)));
+            cursor = hash.scan(cursor, 1 + random.nextInt(50), (f, v, _) -> seen.add(text(f)));
             for (int i = 0; i < others / 20; i++) {
                 String field = "other" + random.nextInt(others);
                 if (grows) {
@@ -140,7 +141,7 @@ class HashValueTest {
             set(hash, "f" + i, "v", 512, 64);
         }
         List<String> seen = new ArrayList<>();
-        assertEquals(0, hash.scan(0, 1, (f, fo, fl, v, vo, vl) -> seen.add(text(f, fo, fl))));
+        assertEquals(0, hash.scan(0, 1, (f, v, _) -> seen.add(text(f))));
         assertEquals(100, seen.size());
     }
 
@@ -154,7 +155,7 @@ class HashValueTest {
             long at = cursor;
             int steps = 0;
             do {
-                at = hash.scan(at, 10, (f, fo, fl, v, vo, vl) -> {});
+                at = hash.scan(at, 10, (f, v, _) -> {});
                 steps++;
             } while (at != 0 && steps < 10_000);
             assertEquals(0, at);
@@ -171,7 +172,7 @@ class HashValueTest {
             Map<String, Integer> hits = new HashMap<>();
             int draws = size * 200;
             for (int i = 0; i < draws; i++) {
-                hash.random((f, fo, fl, v, vo, vl) -> hits.merge(text(f, fo, fl), 1, Integer::sum));
+                hash.random((f, v, _) -> hits.merge(text(f), 1, Integer::sum));
             }
             double chiSquare = 0;
             for (int i = 0; i < size; i++) {
