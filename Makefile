@@ -190,7 +190,7 @@ packaging-tools: ## Install the tools for the release and the packaging tests. N
 
 ##@ Benchmarks
 
-bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write the results page; 1 h.
+bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write every published figure; needs root; 50 min.
 	bench/run summary --publish $(ARGS)
 
 bench-%: ## Run one benchmark, such as bench-quick, with ARGS. `bench/run --help` lists them.

@@ -13,6 +13,7 @@ Needs root, iproute2, nftables and util-linux. All traffic stays in network name
 Exits with status 1 if Vedette's history has an anomaly, or if a round could not be completed.
 """
 import argparse
+import json
 import os
 import shutil
 import sys
@@ -110,6 +111,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
     parser.add_argument("--down-after", type=int, default=2000, metavar="MS", help="failure detection time; default: %(default)s")
     parser.add_argument("--keep", action="store_true", help="keep the logs and histories of a successful run")
+    parser.add_argument("--output", type=Path, metavar="FILE", help="also write the counts of writes and anomalies as JSON")
     options = parser.parse_args()
     unknown = [name for name in options.kinds if name not in KINDS] + [name for name in options.cases if name not in CASES]
     if unknown:
@@ -134,6 +136,9 @@ def main() -> None:
         with Network(cluster_deployment.HOSTS if KINDS[name].shards else sentinel_deployment.HOSTS) as network:
             results[name] = run_kind(network, KINDS[name], options)
     print_table(results)
+    if options.output:
+        options.output.write_text(json.dumps({kind: {name: [totals.writes, *totals.counts] for name, totals in cases.items()}
+                                              for kind, cases in results.items()}))
     found = [problem for name, cases in results.items() for problem in problems(KINDS[name], cases)]
     if found:
         sys.exit("Failed:\n  " + "\n  ".join(found))

@@ -20,7 +20,7 @@ import time
 import report
 import servers
 
-PAGE = os.path.join(servers.HOME, "docs", "benchmarks", "cores.md")
+PAGE = os.path.join(report.FOUND, "cores.md")
 CORES = len(os.sched_getaffinity(0))
 PLANNED_CORES = (4, 8, 16)
 KEYS = 1_000_000
@@ -193,7 +193,7 @@ def main():
     options.add_argument("--short", action="store_true", help="about two minutes instead of ten")
     options.add_argument("--threads", type=int, default=max(2, default_threads(CORES)), help="io-threads")
     options.add_argument("--only", default="", help="the cases whose names hold this text; writes no page")
-    options.add_argument("--write", action="store_true", help="writes docs/benchmarks/cores.md")
+    options.add_argument("--write", action="store_true", help="writes target/bench/cores.md")
     asked = options.parse_args()
     cases = {name: case for name, case in CASES.items() if asked.only in name}
     if not cases or asked.threads < 2:
@@ -217,6 +217,7 @@ def main():
     text = page([server.name for server in everyone], results, asked.short)
     print("\n" + text)
     if asked.write and not asked.only:
+        os.makedirs(report.FOUND, exist_ok=True)
         with open(PAGE, "w", encoding="utf-8") as file:
             file.write(text)
 

@@ -3,12 +3,12 @@
 down-after-milliseconds 1000, everything else as it comes. Five rounds each, alternating, each with a new family.
 
 A client writes all the time, one SET after the other, as a well-behaved Sentinel client does: when its connection ends or a
-write is refused it asks the sentinels where the master is. What is measured:
+write is refused it asks the sentinels where the master is. It also follows the first +switch-master. What is measured:
 
   kill      kill -9 of the master; later it is started again, from a dump that it made before the writes began
   stop      SIGSTOP of the master; after the failover SIGCONT
   shutdown  SHUTDOWN; later it is started again
-  planned   SENTINEL FAILOVER with all in good health
+  planned   SENTINEL FAILOVER with all in good health; COORDINATED on Valkey 9 and later
   asleep    all sentinels are stopped for 3 s, go on, and at once the master is killed
 
 "detection" is the first +sdown of the master at any sentinel; "lost" are acknowledged writes that the new master does not
@@ -18,6 +18,7 @@ Usage: bench/failover.py [--rounds N] [--only kill,stop,...] [--kind vedette|red
 """
 import argparse
 import os
+import re
 import shutil
 import signal
 import socket
@@ -199,6 +200,8 @@ class Family:
         ours = kind == "vedette"
         server = os.path.join(servers.HOME, "bin", "vedette-server") if ours else peer
         sentinel = os.path.join(servers.HOME, "bin", "vedette-sentinel") if ours else peer
+        valkey = re.match(r"Valkey server v=(\d+)", report.first_line(server, "--version"))
+        self.failover_options = ["COORDINATED"] if valkey and int(valkey[1]) >= 9 else []
         cluster = []
         if ours and options.clustered:
             cluster = ["--cluster-config", self.cluster_file()]
@@ -210,6 +213,9 @@ class Family:
             for number in (1, 2):
                 self.nodes.append(Node(
                     self, "server%d" % number, server, [], server_config + "replicaof 127.0.0.1 %d\n" % self.nodes[0].port))
+            # A sentinel that misses a replica in its first INFO finds it only ten seconds later.
+            for node in self.nodes[1:]:
+                until(lambda: info(node.port, "replication")["master_link_status"] == "up", 60, "a replica does not sync")
             watch = "sentinel monitor %s 127.0.0.1 %d 2\nsentinel down-after-milliseconds %s %d\n" % (
                 MASTER, self.nodes[0].port, MASTER, options.down_after)
             for number in range(3):
@@ -308,7 +314,7 @@ class Writer(threading.Thread):
                 continue
             failed = None
             try:
-                while self.going_on:
+                while self.going_on and not self.announced(port):
                     number += 1
                     talk.send("SET", "key:%d" % number, number)
                     self.reply(talk, port)
@@ -342,7 +348,7 @@ class Writer(threading.Thread):
         named = None
         for sentinel in self.family.sentinels:
             port = self.family.master_port([sentinel])
-            if port is not None and port != failed:
+            if port is not None and port != failed and not self.announced(port):
                 return port
             named = named or port
         return None if named == failed else named
@@ -469,7 +475,7 @@ def planned(family, await_replicas=True):
     until(lambda: len(writer.acknowledged) > 500, 20, "the writer does not get on")
     full = family.full_syncs()
     began = time.monotonic()
-    ask(family.sentinels[0].port, "SENTINEL", "FAILOVER", MASTER)
+    ask(family.sentinels[0].port, "SENTINEL", "FAILOVER", MASTER, *family.failover_options)
     until(lambda: len(family.said("+switch-master", began)) == 3, SWITCH_LIMIT_S)
     switched = family.said("+switch-master", began) or [NEVER]
     until(lambda: len(writer.first_at) > 1, 10)

@@ -5,7 +5,7 @@ All rows of every-command.txt are asked in another order on each of some new ser
 server first saw it counts, and the longest of these. Once right after the start, without a warm-up, and once after it, which
 sentinels do not have.
 
-Usage: bench/first_calls.py [--rounds 3] [--top 40] [--write]; --write makes docs/benchmarks/first-calls.md.
+Usage: bench/first_calls.py [--rounds 3] [--top 40] [--write]; --write makes target/bench/first-calls.md.
 """
 import argparse
 import datetime
@@ -91,7 +91,7 @@ def main():
     arguments = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     arguments.add_argument("--rounds", type=int, default=3)
     arguments.add_argument("--top", type=int, default=40, help="how many calls are shown")
-    arguments.add_argument("--write", action="store_true", help="writes docs/benchmarks/first-calls.md")
+    arguments.add_argument("--write", action="store_true", help="writes target/bench/first-calls.md")
     chosen = arguments.parse_args()
     found = {"start": {}, "warm": {}}
     with servers.redis() as other:
@@ -111,8 +111,9 @@ def main():
     print("%d of %d calls took more than 50 ms right after the start, %d more than 10 ms after the warm-up" % (
         slow["start"], len(slowest), slow["warm"]))
     if chosen.write:
+        os.makedirs(report.FOUND, exist_ok=True)
         head = HEAD % (report.commit(), datetime.date.today(), chosen.rounds, len(slowest))
-        with open(os.path.join(servers.HOME, "docs", "benchmarks", "first-calls.md"), "w") as page:
+        with open(os.path.join(report.FOUND, "first-calls.md"), "w") as page:
             page.write(head + "\n".join(lines) + "\n")
     return 1 if slow["start"] or slow["warm"] else 0
 

@@ -6,7 +6,7 @@ synchronization and by a snapshot. A machine is simulated, so that neither root 
 the JVM its size, and a process whose own memory (RssAnon) exceeds it is ended at once, as the kernel would.
 
 Usage: bench/limits.py [--machines 256,512,2048] [--cases data-short,one-client] [--write]; --write makes
-docs/benchmarks/limits.md.
+target/bench/limits.md.
 """
 import argparse
 import datetime
@@ -294,7 +294,7 @@ def main():
     arguments = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     arguments.add_argument("--machines", default="256,512,2048", help="their sizes in MB")
     arguments.add_argument("--cases", default=",".join(CASES))
-    arguments.add_argument("--write", action="store_true", help="writes docs/benchmarks/limits.md")
+    arguments.add_argument("--write", action="store_true", help="writes target/bench/limits.md")
     chosen = arguments.parse_args()
     rows = []
     for megabytes in map(int, chosen.machines.split(",")):
@@ -308,8 +308,9 @@ def main():
                     megabytes, title, name, served, refused, afterwards, peak // MB))
                 print(rows[-1], flush=True)
     if chosen.write:
+        os.makedirs(report.FOUND, exist_ok=True)
         head = HEAD % (report.commit(), datetime.date.today(), servers.PEER_NAME)
-        with open(os.path.join(servers.HOME, "docs", "benchmarks", "limits.md"), "w") as page:
+        with open(os.path.join(report.FOUND, "limits.md"), "w") as page:
             page.write(head + "\n".join(rows) + "\n")
 
 

@@ -11,36 +11,41 @@ from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
-from suite import (catalog, charts, clusters, commands, failovers, footprint, jit, lua, page, programs, publishing, quorums, results,
-                   session, tables, tails, workloads)
-from suite.plan import QUICK, select, turns
+from suite import (catalog, charts, checkout, cli, eviction, failovers, histories, jit, large, page, programs, publishing, results, session,
+                   tables)
+from suite.plan import SUMMARY, Plan, select, turns
 from suite.programs import HOME, OURS, Program
-from suite.results import CPU, OPERATIONS, RATE, Results, Row
+from suite.results import P99, RATE, RESIDENT, Results, Row
 
 VERSIONS = {OURS: "Redis server v=7.4.1 malloc=jvm build=vedette-1.0", "Valkey 9.1": "Valkey server v=9.1.0",
             "Redis 8.8": "Redis server v=8.8.0"}
+METRICS = {"memory": [RESIDENT], "failover": [failovers.FIRST_WRITE, failovers.LOST], "history": histories.METRICS,
+           "large": [RATE, P99, large.USED, large.PEAK, large.SNAPSHOT_PEAK]}
 
 
-def metrics_of(case: str) -> list[str]:
-    groups = [([*commands.CASES, *workloads.CASES, *clusters.THROUGHPUT], [RATE, CPU]), (list(lua.CASES), [OPERATIONS]),
-              (list(quorums.CASES), [RATE, quorums.SHARE]), ([clusters.CRASH], [clusters.RESUMED]),
-              ([clusters.MIGRATION], [clusters.PAUSE]), (list(footprint.CASES), [footprint.RESIDENT]), (list(tails.CASES), [tails.P99])]
-    return next((metrics for cases, metrics in groups if case in cases), None) or list(failovers.METRICS[case])
+def empty_run(versions: dict[str, str] = VERSIONS) -> Results:
+    return Results("abc123", True, True, "2030-01-01", "2 x CPU", "Java 25", versions, "summary", 1, True, 3, 5)
 
 
 def tied_run(*terms: str, versions: dict[str, str] = VERSIONS) -> Results:
     """Returns publishable results in which every figure is 100."""
-    run = Results("abc123", True, True, "2030-01-01", "2 x CPU", "Java 25", versions, "quick", 1, True)
-    for case in select(session.ALL_CASES, terms) if terms else session.ALL_CASES:
+    run = empty_run(versions)
+    for case in select(session.ALL_CASES, terms) if terms else session.PUBLISHED_CASES:
         section = case.partition("/")[0]
         run.methods[section], run.seconds[section] = f"The method of {section}.", 1
-        for server in versions:
-            run.add(case, case, server, dict.fromkeys(metrics_of(case), 100))
+        if section == "eviction":
+            for phase in [*eviction.PHASES, "snapshot"]:
+                run.add(f"{case}/{phase}", phase, OURS, dict.fromkeys([large.PEAK, large.USED, eviction.MAXMEMORY], 100))
+            for phase in ["thinned", "emptied"]:
+                run.add(f"{case}/{phase}", phase, OURS, dict.fromkeys([RESIDENT, large.USED], 100))
+        else:
+            for server in versions:
+                run.add(case, case, server, dict.fromkeys(METRICS.get(section, [RATE]), 100))
     return run
 
 
-def change(run: Results, case: str, metric: str, server: str, value: float | None) -> None:
-    page.required(run, case, metric).samples[server] = [value]
+def change(run: Results, case: str, metric: str, server: str, *values: float | None) -> None:
+    run.find(case, metric).samples[server] = list(values)
 
 
 class SelectionTest(unittest.TestCase):
@@ -50,7 +55,7 @@ class SelectionTest(unittest.TestCase):
         self.assertEqual(["workloads/scripts/counter/p1", "workloads/scripts/job-queue/p1"], select(session.ALL_CASES, ["scripts/p1"]))
 
     def test_cases_keep_their_order_and_occur_once(self) -> None:
-        self.assertEqual(["memory/5m", "failover/kill"], select(session.ALL_CASES, ["failover/kill", "kill", "5m"]))
+        self.assertEqual(["memory/1m", "failover/kill"], select(session.ALL_CASES, ["failover/kill", "kill", "1m"]))
 
     def test_a_term_without_a_match_is_an_error(self) -> None:
         for term in ["replica", "p1/replicas", ""]:
@@ -59,13 +64,10 @@ class SelectionTest(unittest.TestCase):
 
     def test_only_the_needed_servers_start(self) -> None:
         needed = [session.servers_needed(select(session.ALL_CASES, [term])) for term in ["always", "full-sync", "replicas", "memory"]]
-        self.assertEqual([1, 2, 3, 3], needed)
+        self.assertEqual([1, 2, 3, 1], needed)
 
     def test_each_round_starts_with_the_next_server(self) -> None:
         self.assertEqual("abcbcacab", "".join(turns("abc", 3)))
-
-    def test_a_tiny_scale_still_fills_the_pipelines(self) -> None:
-        self.assertGreaterEqual(replace(QUICK, scale=1e-9).requests(1_000_000, 64), 2 * 50 * 64)
 
 
 class WarmUpTest(unittest.TestCase):
@@ -136,8 +138,20 @@ class AggregationTest(unittest.TestCase):
         self.assertEqual([("Mean of 2, no pipeline", 1), ("Mean of 2, pipeline of 16", 4)],
                          [(row.title, round(row.ratio("peer") or 0, 6)) for row in results.pipeline_means(rows)])
 
-    def test_spread_is_that_of_the_least_steady_server(self) -> None:
-        self.assertEqual("30 %", tables.spread(Row("c", "t", RATE, {OURS: [99, 100, 101], "peer": [9, 10, 12]})))
+    def test_a_cell_shows_the_range_of_several_rounds(self) -> None:
+        row = Row("c", "t", RATE, {OURS: [1200, 900, 1000], "peer": [7]})
+        self.assertEqual(["1,000 (900–1,200)", "7"], [tables.cell(row, OURS), tables.cell(row, "peer")])
+
+    def test_overlapping_ranges_and_close_single_runs_are_ties(self) -> None:
+        for metric, ours, theirs, verdict in [
+                (RATE, [10, 30, 31], [8, 9, 10], "tie"), (RATE, [11, 18, 31], [8, 9, 10], "ahead, 2.00"),
+                (P99, [11, 18, 31], [8, 9, 10], "behind, 2.00"), (RATE, [98, 99], [100, 101], "behind, 0.98"), (P99, [114], [100], "tie"),
+                (P99, [100], [125], "ahead, 0.80"), (P99, [0, 0], [0, 0], "tie"), (P99, [None], [1], "behind")]:
+            with self.subTest(ours=ours, theirs=theirs):
+                self.assertEqual(verdict, tables.verdict(Row("c", "t", metric, {OURS: ours, "peer": theirs}), "peer"))
+
+    def test_a_tie_with_an_erratic_peer_does_not_hide_a_loss(self) -> None:
+        self.assertEqual("steady", Row("c", "t", RATE, {OURS: [5, 6, 7], "erratic": [1, 20, 21], "steady": [8, 9, 10]}).best_peer())
 
     def test_results_survive_their_file(self) -> None:
         run = tied_run()
@@ -156,21 +170,28 @@ class AggregationTest(unittest.TestCase):
 class RefusalTest(unittest.TestCase):
     def test_sections_of_one_commit_combine(self) -> None:
         again = tied_run("memory")
-        change(again, "memory/5m", footprint.RESIDENT, OURS, 7)
-        runs = [tied_run("memory", "commands"), tied_run("workloads", "lua", "latency", "failover", "quorum", "cluster"), again]
+        change(again, "memory/1m", RESIDENT, OURS, 7)
+        runs = [tied_run("memory", "commands"), tied_run(*set(session.SECTIONS) - {"memory", "commands"}), again]
         self.assertEqual([], publishing.refusals(runs))
-        self.assertEqual([100, 100, 7], [row.median(OURS) for row in publishing.merge(runs).section("memory")])
+        self.assertEqual([100, 7], [row.median(OURS) for row in publishing.merge(runs).section("memory")])
 
     def test_each_defect_is_refused(self) -> None:
         good = tied_run("memory")
         for reason, bad in [("uncommitted", replace(good, clean=False)), ("different commits", replace(good, commit="def456")),
                             ("outdated", replace(good, built=False)), ("--scale", replace(good, scale=0.1)),
                             ("--no-warm-up", replace(good, warm_up=False)), ("different machines", replace(good, machine="other")),
+                            ("under 5 s", replace(good, round_seconds=4)), ("fewer than 3", replace(good, rounds=2)),
                             ("different peers", tied_run("memory", versions={**VERSIONS, "Redis 8.8": "Redis server v=8.8.1"})),
-                            ("missing, such as memory/empty", tied_run("memory/5m"))]:
+                            ("missing, such as memory/empty", tied_run("memory/1m"))]:
             with self.subTest(reason):
                 (refusal,) = publishing.refusals([tied_run(), bad])
                 self.assertIn(reason, refusal)
+
+    def test_only_skipped_cases_may_be_missing(self) -> None:
+        run = tied_run(*set(session.PUBLISHED_CASES) - {"eviction"})
+        self.assertIn("missing, such as eviction", publishing.refusals([run], skipped=[large.PAGES])[0])
+        self.assertEqual([], publishing.refusals([run], skipped=["eviction"]))
+        self.assertRegex(page.summary(run), r"left\sout\s`eviction`")
 
     def test_other_vedette_builds_are_not_published(self) -> None:
         old = {"Vedette (old)": VERSIONS[OURS]}
@@ -178,56 +199,105 @@ class RefusalTest(unittest.TestCase):
         self.assertIn("no peer", publishing.refusals([tied_run(versions={OURS: VERSIONS[OURS]} | old)])[0])
 
 
+class ResumeTest(unittest.TestCase):
+    """Runs `summary --publish` with sections that only record their cases."""
+
+    def setUp(self) -> None:
+        self.output = Path(self.enterContext(tempfile.TemporaryDirectory()), "results.json")
+        self.failing: list[str] = []
+        self.enterContext(mock.patch.dict(session.SECTIONS, {name: section._replace(measure=self.measure)
+                                                             for name, section in session.SECTIONS.items()}))
+        self.enterContext(mock.patch.object(cli, "contenders", return_value=[Program(name, "", text) for name, text in VERSIONS.items()]))
+        self.commit = self.enterContext(mock.patch.object(checkout, "commit", return_value="abc123"))
+        self.is_clean = self.enterContext(mock.patch.object(checkout, "is_clean", return_value=True))
+        self.enterContext(mock.patch.object(session, "new_results", lambda *_: replace(empty_run(), commit=self.commit())))
+        self.enterContext(mock.patch.object(session, "cpu_ticks", return_value=(0, 0)))
+        self.enterContext(mock.patch.object(publishing, "prepare"))
+        self.enterContext(mock.patch("signal.signal"))
+        self.write = self.enterContext(mock.patch.object(publishing, "write"))
+
+    def measure(self, cases: list[str], plan: Plan, pool: object, run: Results) -> None:
+        self.measured += cases
+        run.rows += tied_run(*cases).rows
+        if set(cases) & set(self.failing):
+            raise SystemExit("a server has exited")
+
+    def publish(self, *arguments: str) -> list[str]:
+        self.measured: list[str] = []
+        with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
+            cli.run_suite(SUMMARY, ["--publish", "--output", str(self.output), *arguments])
+        return self.measured
+
+    def test_only_failed_steps_are_repeated(self) -> None:
+        self.failing = ["memory/1m", large.PAGES]
+        with self.assertRaisesRegex(SystemExit, "failed: memory/empty,memory/1m,large/pages"):
+            self.publish()
+        self.write.assert_not_called()
+        self.failing = []
+        self.assertEqual(["memory/empty", "memory/1m", large.PAGES], self.publish())
+        self.assertEqual(tied_run().rows, self.write.call_args.args[0].rows)
+
+    def test_skipped_cases_can_follow_and_others_be_replaced(self) -> None:
+        self.assertNotIn("eviction", self.publish("--skip", "eviction"))
+        self.assertEqual(["commands/set/p1", "eviction"], self.publish("--redo", "set/p1"))
+        self.assertEqual(tied_run().rows, self.write.call_args.args[0].rows)
+
+    def test_an_edited_checkout_does_not_spoil_saved_results(self) -> None:
+        self.publish()
+        saved, self.is_clean.return_value = results.load(self.output), False
+        with self.assertRaisesRegex(SystemExit, "failed: eviction"):
+            self.publish("--redo", "eviction")
+        self.assertEqual(saved, results.load(self.output))
+
+    def test_another_commit_is_not_resumed(self) -> None:
+        self.publish()
+        self.commit.return_value = "def456"
+        with self.assertRaisesRegex(SystemExit, "differs in: commit"):
+            self.publish()
+
+
 class PageTest(unittest.TestCase):
-    def test_losses_are_against_the_best_peer_and_worst_first(self) -> None:
+    def test_the_pages_count_and_show_losses_against_the_best_peer(self) -> None:
         run = tied_run()
-        change(run, "workloads/always/p1", RATE, "Redis 8.8", 150)
-        change(run, "memory/1m", footprint.RESIDENT, "Valkey 9.1", 50)
-        change(run, failovers.RESTART, failovers.REJOIN, OURS, None)
-        change(run, "commands/get/p1", RATE, OURS, 300)
-        change(run, lua.BULLMQ, OPERATIONS, OURS, 300)
-        change(run, "latency/bgsave", tails.P99, OURS, 10)
-        change(run, failovers.PLANNED, failovers.LOST, OURS, 0)
-        self.assertEqual([(failovers.RESTART, "Valkey 9.1"), ("memory/1m", "Valkey 9.1"), ("workloads/always/p1", "Redis 8.8")],
-                         [(row.case, peer) for row, peer in page.losses(run)])
-        self.assertRegex(page.summary(run), r"workloads/always/p1 +\| requests/s +\| +100 \| +150 \(Redis 8.8\)")
+        change(run, large.PAGES, RATE, "Redis 8.8", 200)
+        change(run, failovers.KILL, failovers.FIRST_WRITE, OURS, None)
+        change(run, "commands/set/p1", RATE, OURS, 300)
+        self.assertRegex(page.summary(run), r"ahead:\s1;\stied:\s\d+;\sbehind:\s2\.")
+        self.assertRegex(page.headline(run), r"Large values.* 200 \| +behind, 0.50")
         json.dumps(page.chart_specs(run), allow_nan=False)
 
-    def test_a_tie_is_no_loss(self) -> None:
-        self.assertIn("in none of", page.losses_text(tied_run()))
+    def test_the_headline_has_only_published_cases(self) -> None:
+        self.assertLessEqual({case for _, case, _ in page.HEADLINE}, set(session.PUBLISHED_CASES))
 
-    def test_the_throughput_chart_shows_losses(self) -> None:
+    def test_the_full_tables_have_every_compared_row(self) -> None:
         run = tied_run()
-        change(run, "workloads/always/p1", RATE, OURS, 40)
-        spec = page.chart_specs(run)["throughput.svg"]
-        self.assertEqual(["0.40", "0.40"], [bar["text"] for bar in spec["data"]["values"] if bar["label"] == "workloads/always/p1"])
-        self.assertLess(spec["layer"][0]["encoding"]["x"]["scale"]["domain"][0], 0.4)
+        compared = [row for row in run.rows if not row.belongs_to("history") and not row.belongs_to("eviction")]
+        self.assertEqual(len(compared), page.full_tables(run).count("tie |\n"))
 
-    def test_the_full_tables_have_every_row(self) -> None:
+    def test_the_worst_eviction_phase_is_reported_against_the_aim(self) -> None:
         run = tied_run()
-        text = page.full_tables(run)
-        for row in run.rows:
-            self.assertRegex(text, rf"\| {row.title} +\| {re.escape(row.metric)} ")
+        change(run, "eviction/hashes", large.PEAK, OURS, 300)
+        self.assertEqual(["no, by 35 MiB"], re.findall(r"no, by.*MiB", eviction.phase_table(run)))
+        self.assertRegex(page.sizing(run), r"Shifting.* 100 \| +300 \(3.00\) \| +100 \(1.00\)")
 
-    def test_the_readme_needs_its_markers(self) -> None:
-        page.with_headline((HOME / "README.md").read_text(encoding="utf-8"), "figures")
+    def test_a_page_needs_its_markers(self) -> None:
         with self.assertRaisesRegex(SystemExit, "must have the lines"):
-            page.with_headline(f"{page.README_END} {page.README_BEGIN}", "figures")
+            page.with_block("README.md", "<!-- Headline figures: end --> <!-- Headline figures: begin -->", "figures")
 
     def test_publishing_writes_linked_files_or_nothing(self) -> None:
         with tempfile.TemporaryDirectory() as name, mock.patch.object(charts, "render", return_value="<svg/>"), \
                 contextlib.redirect_stdout(io.StringIO()):
             root = Path(name)
-            readme = root / "README.md"
-            readme.write_text(f"before\n{page.README_BEGIN}\nstale\n{page.README_END}\nafter\n")
+            (root / "docs/operating").mkdir(parents=True)
+            for path, (block, _) in page.BLOCKS.items():
+                (root / path).write_text(f"before\n<!-- {block}: begin -->\noutdated\n<!-- {block}: end -->\nafter\n")
             with self.assertRaisesRegex(SystemExit, "uncommitted"):
                 publishing.publish([replace(tied_run(), clean=False)], root)
-            self.assertEqual([readme], list(root.iterdir()))
-            self.assertIn("stale", readme.read_text())
+            self.assertEqual([True] * len(page.BLOCKS), ["outdated" in path.read_text() for path in root.rglob("*.*")])
 
             publishing.publish([tied_run()], root)
-            self.assertRegex(readme.read_text(), r"(?s)\Abefore\n.*two replicas.*\nafter\n\Z")
-            self.assertNotIn("stale", readme.read_text())
+            for path in page.BLOCKS:
+                self.assertRegex((root / path).read_text(encoding="utf-8"), r"(?s)\Abefore\n(?!.*outdated).*abc123.*\nafter\n\Z")
             for path in root.rglob("*.md"):
-                for link in re.findall(r"\]\(([^)]+)\)", path.read_text(encoding="utf-8")):
+                for link in re.findall(r"\]\(([^)#]+)", path.read_text(encoding="utf-8")):
                     self.assertTrue((path.parent / link).is_file(), f"{path.name}: {link}")

@@ -146,7 +146,7 @@ vedette_make_cache() {
   (nice -n 19 "$vedette_bin/vedette" caches --together 1 "$1" < /dev/null > "$vedette_lib/aot/log" 2>&1 &)
 }
 
-# Builds if necessary. Comparing the sources takes about 20 ms, so only the demo always does; the others do after a git command.
+# Builds if necessary. Comparing the sources delays the start, so only the demo always does; the others do after a git command.
 vedette_update() {
   if [ ! -f "$vedette_lib/launcher.jar" ]; then
     (vedette_build)

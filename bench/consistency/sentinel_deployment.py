@@ -12,6 +12,8 @@ MASTER_NAME = "mymaster"
 SENTINEL_PORT = 26379
 SENTINELS = ["s1", "s2", "s3"]
 SENTINEL_LINKS: list[Link] = [(a, b) for a, b in itertools.permutations(SENTINELS, 2)]
+# After a failover, Valkey can keep another sentinel's opinion of the old master.
+HEALTHY_FLAGS = ("slave", "sentinel", "sentinel,master_down")
 HOSTS = ["n1", "n2", "n3", "n4", "n5", "n6", *SENTINELS, CLIENT_HOST]
 
 
@@ -77,7 +79,7 @@ class SentinelDeployment(Deployment):
             require((seen["ip"], seen["flags"]) == (self.hosts.addresses[master], "master"), f"{sentinel}: {seen['ip']} {seen['flags']}")
             for role, wanted in (("REPLICAS", set(self.servers) - {master}), ("SENTINELS", set(SENTINELS) - {sentinel})):
                 healthy = {self.hosts.name_of(each["ip"]) for each in map(pairs, self.call(sentinel, "SENTINEL", role, MASTER_NAME))
-                           if each["flags"] in ("slave", "sentinel") and each.get("master-link-status", "ok") == "ok"}
+                           if each["flags"] in HEALTHY_FLAGS and each.get("master-link-status", "ok") == "ok"}
                 require(wanted <= healthy, f"{sentinel} has no healthy link to {wanted - healthy}")
             require("sentinel_tilt:0" in self.call(sentinel, "INFO", "sentinel"), f"{sentinel} is in TILT mode")
             if not self.kind.redis:

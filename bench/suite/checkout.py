@@ -21,7 +21,8 @@ def commit() -> str:
 
 
 def is_clean() -> bool:
-    return commit() != "unknown" and not git("status", "--porcelain")
+    """Ignores the documentation, so that a section can be measured again after publishing."""
+    return commit() != "unknown" and not git("status", "--porcelain", "--", ".", ":!docs", ":!*.md")
 
 
 def newest(paths: Iterable[Path]) -> float:

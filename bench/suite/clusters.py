@@ -11,11 +11,11 @@ import migration
 import servers
 import throughput
 
-from . import jit
+from . import commands, jit
 from .plan import Plan, turns
 from .pool import Pool
 from .programs import Program
-from .results import CPU, RATE, Results, pipelining
+from .results import Results, pipelining
 
 SHARDS = 3
 NODE_TIMEOUT_MS = 2000
@@ -32,7 +32,7 @@ def migration_keys(plan: Plan) -> int:
 
 
 def method(plan: Plan) -> str:
-    return (f"Throughput is that of one node with all slots, under the load of the ten commands; medians of {plan.rounds} rounds."
+    return (f"Throughput is that of one node with all slots, under the load of the ten commands, in {plan.schedule}."
             f" {jit.METHOD} The crash hits one of {SHARDS} shards, each a master and a replica, with"
             f" `cluster-node-timeout {NODE_TIMEOUT_MS}`. The migration"
             f" moves half of {migration_keys(plan):,} keys with {migration.VALUE_BYTES}-byte values in a new cluster of three masters,"
@@ -56,13 +56,12 @@ def measure_throughput(cases: Sequence[str], plan: Plan, programs: Sequence[Prog
             nodes.append(node)
         for case in cases:
             command, depth = THROUGHPUT[case]
-            count = plan.requests(2 * throughput.requests(command, depth), depth)
-            load = functools.partial(throughput.run, test=command, pipeline=depth, size=3, count=count, keys=keys)
             for node in nodes:
-                jit.repeat_until_compiled([node.process.pid], functools.partial(load, node), plan.warm_up)
+                load = functools.partial(commands.timed_round, node, ("-t", command), depth, keys, plan.warm_up_seconds)
+                jit.repeat_until_compiled([node.process.pid], load, plan.warm_up)
             for node in turns(nodes, plan.rounds):
-                rate, cpu = load(node)
-                results.add(case, f"{command.upper()}, {pipelining(depth)}", node.name, {RATE: rate, CPU: cpu})
+                metrics = commands.timed_round(node, ("-t", command), depth, keys, plan.seconds)
+                results.add(case, f"{command.upper()}, {pipelining(depth)}", node.name, metrics)
 
 
 def measure_crash(plan: Plan, programs: Sequence[Program], results: Results) -> None:

@@ -1,13 +1,16 @@
 """Sentinel failovers after a crash and on command."""
 import argparse
+import contextlib
 import time
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import failover
 
-from .plan import Plan, turns
+from .plan import Plan
 from .pool import Pool
+from .programs import Program
 from .results import Results
 
 DOWN_AFTER_MS = 1000
@@ -28,9 +31,10 @@ METRICS = {KILL: {FIRST_WRITE: "death to first write", SWITCH: "detection to +sw
 
 def method(plan: Plan) -> str:
     return (f"A new master, two replicas and three sentinels for each round, with quorum 2 and `down-after-milliseconds {DOWN_AFTER_MS}`."
-            " One client writes continuously and follows the sentinels. Detection is the first `+sdown`. A planned failover is"
-            " `SENTINEL FAILOVER` without options. Vedette's servers run cold, with `warm-up no`, because their warm-ups would compete"
-            f" for the cores during the failover. Rounds: {plan.restart_rounds}.")
+            " One client writes continuously. It subscribes to all sentinels, and changes servers on the first `+switch-master`."
+            " Detection is the first `+sdown`. A planned failover is `SENTINEL FAILOVER`, with `COORDINATED` for Valkey; Redis has no such"
+            " option. Vedette's servers run cold, with `warm-up no`, because their warm-ups would compete for the cores during the"
+            f" failover. Rounds: {plan.restart_rounds}.")
 
 
 def kill(deployment: failover.Family, restart: bool) -> dict[str, float]:
@@ -45,17 +49,28 @@ def kill(deployment: failover.Family, restart: bool) -> dict[str, float]:
     return dict(failover.accident(deployment, master.kill, restart_without_dump if restart else None))
 
 
+def start_all(stack: contextlib.ExitStack, programs: Sequence[Program]) -> list[failover.Family]:
+    """Starts the deployments at the same time, because each mostly waits for its sentinels to find each other."""
+    def start(program: Program) -> failover.Family:
+        options = argparse.Namespace(down_after=DOWN_AFTER_MS, clustered=False)
+        deployment = failover.Family("peer", options, program.path, "warm-up no\n" if program.is_vedette else "")
+        stack.callback(deployment.end)
+        return deployment
+
+    with ThreadPoolExecutor(len(programs)) as threads:
+        return list(threads.map(start, programs))
+
+
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     pool.close()
-    options = argparse.Namespace(down_after=DOWN_AFTER_MS, clustered=False)
     # A restart continues the scenario of a kill.
     for together in filter(None, [[case for case in cases if case != PLANNED], [case for case in cases if case == PLANNED]]):
-        for program in turns(pool.programs, plan.restart_rounds):
-            deployment = failover.Family("peer", options, program.path, "warm-up no\n" if program.is_vedette else "")
-            try:
-                found = failover.planned(deployment, await_replicas=False) if PLANNED in together else kill(deployment, RESTART in cases)
-            finally:
-                deployment.end()
-            for case in together:
-                metrics = {metric: found.get(key, failover.NEVER) for metric, key in METRICS[case].items()}
-                results.add(case, CASES[case], program.name, metrics)
+        for _ in range(plan.restart_rounds):
+            with contextlib.ExitStack() as stack:
+                # Vedette is first, so that its JVMs have exited before the peers are measured.
+                for program, group in zip(pool.programs, start_all(stack, pool.programs)):
+                    found = failover.planned(group, await_replicas=False) if PLANNED in together else kill(group, RESTART in cases)
+                    group.end()
+                    for case in together:
+                        metrics = {metric: found.get(key, failover.NEVER) for metric, key in METRICS[case].items()}
+                        results.add(case, CASES[case], program.name, metrics)

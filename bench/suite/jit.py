@@ -1,7 +1,7 @@
 """Separates a case's JIT compilation from its measured rounds.
 
-A new kind of load makes the JVM recompile its request path, which can take several seconds of one core. A round is shorter than
-that, so its result would depend on whether the compilation happened to fall into it.
+A new kind of load makes the JVM recompile its request path, which can take as long as a round. A result would then depend
+on whether the compilation happened to fall into its round.
 """
 import contextlib
 import time
@@ -14,7 +14,7 @@ WAIT_SECONDS_MAX = 5
 SAMPLE_SECONDS = 0.05
 QUIET_SHARE = 0.1  # of one core
 IDLE_SHARE = 0.2
-METHOD = "Unmeasured rounds run first, until Vedette's JIT compilers are nearly idle."
+METHOD = f"The JVM is warm: up to {ROUNDS_MAX} unmeasured rounds run first, until its JIT compilers are nearly idle."
 
 
 def compiler_seconds(pids: Iterable[int]) -> float:

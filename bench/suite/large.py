@@ -17,6 +17,7 @@ from .results import P99, RATE, Results
 from .tables import number
 from .traffic import RANDOM
 
+DEFAULT_GIB = 3
 USED = "used_memory, MiB"
 PEAK = "peak resident MiB"
 SNAPSHOT = "snapshot under writes, s"
@@ -38,6 +39,7 @@ class Shape:
     length: tuple[str, ...] = ("DBSIZE",)  # counts the keys or elements
     read: tuple[str, ...] = ()  # measured instead of the write
     sizes: traffic.Sizes | None = None  # for values of varying size, which redis-benchmark cannot send
+    published_gib: float = DEFAULT_GIB  # less for some shapes, to limit the length of a published run
 
     def command(self, count: int) -> list[str]:
         return [str(count) if argument == COUNT else argument for argument in self.write]
@@ -60,18 +62,18 @@ CASES = {
     PAGES: Shape("SET of 20 KB, LRU", SET_PAGE, 100_000, 4, evicts=True),
     "large/reads": Shape("GET of 20 KB", SET_PAGE, 52_000, 4, read=("GET", KEY)),
     "large/blobs": Shape("SET of 600 KB, LRU", ("SET", KEY, BLOB), 3_400, evicts=True),
-    "large/mixed": Shape("SET of 100 B to 1 MB, LRU", ("SET",), 20_000, evicts=True, sizes=MIXED_SIZES),
+    "large/mixed": Shape("SET of 100 B to 1 MB, LRU", ("SET",), 20_000, evicts=True, sizes=MIXED_SIZES, published_gib=1),
     "large/sessions": Shape("SET of 300 B with a TTL", ("SET", f"s:{RANDOM}", "x" * 300, "EX", "3600"), 3_100_000, 32),
     "large/big-hash": Shape("One hash, 200 B values", ("HSET", "big", f"f:{RANDOM}", "x" * 200), 3_800_000, 32, length=("HLEN", "big")),
     "large/big-zset": Shape("One sorted set, 500 B members", ("ZADD", "big", RANDOM, RANDOM + "x" * 488), 1_700_000, 32,
-                            length=("ZCARD", "big")),
+                            length=("ZCARD", "big"), published_gib=1),
     "large/big-stream": Shape("One stream, 500 B entries", ("XADD", "big", "MAXLEN", "~", COUNT, "*", "event", RANDOM + "x" * 488),
-                              1_900_000, 32, length=("XLEN", "big")),
+                              1_900_000, 32, length=("XLEN", "big"), published_gib=1),
 }
 
 
 def method(plan: Plan) -> str:
-    return (f"One server runs at a time, with default settings and no save points. LRU means `allkeys-lru` with that size as `maxmemory`,"
+    return ("One server runs at a time, with default settings and no save points. LRU is `allkeys-lru` with the given size as `maxmemory`,"
             f" and twice as many keys as fit. After the data is loaded, {traffic.WRITERS} clients overwrite it at random, or append to the"
             f" capped stream, for {plan.rounds} consecutive rounds of {plan.seconds:g} s. Pipelines hold 32 small values, four of 20 KB,"
             " two of mixed size or one of 600 KB. Mixed sizes are log-uniform; only they and the 600 KB values are incompressible."
@@ -115,7 +117,7 @@ def measure_shape(shape: Shape, gib: float, program: Program, plan: Plan) -> Ite
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     pool.close()
     for case in cases:
-        gib = plan.dataset_gib * plan.scale
+        gib = (plan.dataset_gib or CASES[case].published_gib) * plan.scale
         for program in pool.programs:
             for metrics in measure_shape(CASES[case], gib, program, plan):
                 results.add(case, f"{CASES[case].title}, {gib:g} GiB", program.name, metrics)

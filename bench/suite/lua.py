@@ -16,14 +16,14 @@ CASES = {BULLMQ: "BullMQ job", "lua/rate-limiter": "Rate limiter", "lua/strings"
 
 def workload(case: str, plan: Plan) -> scripts.Workload:
     if case == BULLMQ:
-        return scripts.bullmq(plan.scaled(15_000 * plan.request_share, 100) // 100 * 100)
+        return scripts.bullmq(plan.scaled(6000, 100) // 100 * 100)
     if case == "lua/rate-limiter":
-        return scripts.evalsha(scripts.RATE_LIMITER, plan.requests(200_000, 16))
-    return scripts.evalsha(scripts.STRINGS, plan.requests(80_000, 16))
+        return scripts.evalsha(scripts.RATE_LIMITER, plan.scaled(80_000, 2000))
+    return scripts.evalsha(scripts.STRINGS, plan.scaled(32_000, 2000))
 
 
 def method(plan: Plan) -> str:
-    return (f"Medians of {plan.rounds} rounds; CPU is that of the whole server process. A BullMQ job is added, taken and completed with"
+    return (f"{plan.schedule} or more; CPU is that of the whole server process. A BullMQ job is added, taken and completed with"
             f" `{scripts.NPM_PACKAGES[0]}` by one worker with a concurrency of 50; the rate includes starting Node.js. The rate limiter is"
             " a token bucket that calls TIME, HMGET, HSET and EXPIRE. The last script builds 20 strings, joins them and parses them with"
             f" `gmatch`. Those two run from `redis-benchmark` with 50 clients, a pipeline of 16 and 10,000 keys. {jit.METHOD}")
@@ -40,7 +40,9 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
         for server in turns(masters, plan.rounds):
             pool.await_idle()
             cpu, began = server.cpu_seconds(), time.monotonic()
-            operations = run(server)
+            operations = 0
+            while time.monotonic() - began < plan.seconds:
+                operations += run(server)
             rate, used = operations / (time.monotonic() - began), server.cpu_seconds() - cpu
             results.add(case, CASES[case], server.name, {OPERATIONS: rate, "CPU µs per operation": used / operations * 1e6})
         for server in masters:

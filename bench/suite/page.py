@@ -1,23 +1,31 @@
-"""The text and charts of the results page, of its full tables, and of the README's headline figures."""
-import math
+"""The text and charts of the results page, of its full tables, and of the generated blocks in other pages."""
 import re
 import textwrap
+from collections.abc import Callable, Sequence
 
-from . import charts, clusters, failovers, footprint, lua, quorums, tails
+from . import charts, cold, eviction, failovers, footprint, large, quorums
 from .programs import OURS
-from .results import CPU, OPERATIONS, RATE, Results, Row, pipeline_means
-from .tables import number, section_table, table
+from .results import P99, RATE, RESIDENT, SINGLE_RUN_NOISE, Results, Row
+from .session import PUBLISHED_CASES, SECTIONS, table_of
+from .tables import cell, comparison, number, table, verdict
 
-TITLES = {"commands": "Ten commands", "workloads": "Application workloads", "lua": "Lua scripts",
-          "latency": "Latency during snapshots", "memory": "Resident memory", "failover": "Failover", "quorum": "Quorum mode",
-          "cluster": "Cluster mode"}
-# The metrics that can appear in the list of losses.
-COMPARED = {RATE, OPERATIONS, footprint.RESIDENT, tails.P99, clusters.PAUSE,
-            *(metric for metrics in failovers.METRICS.values() for metric in metrics)}
-LOSS_FACTOR = 1.05
-LOSSES_SHOWN = 10
-SCALE = "(lower is better; each group has its own scale)"
-README_BEGIN, README_END = "<!-- Headline figures: begin -->", "<!-- Headline figures: end -->"
+TITLES = {"commands": "Commands", "cold": "A cold server", "workloads": "Scripts", "large": "Large datasets", "memory": "Resident memory",
+          "eviction": "Eviction", "failover": "Failover", "quorum": "Quorum mode", "history": "Lost writes under faults"}
+MAIN_METRICS = {RATE, P99, RESIDENT, large.PEAK, large.SNAPSHOT, large.RESTART, failovers.FIRST_WRITE, failovers.GAP, failovers.LOST}
+NOT_MEASURED = "Not measured in this run."
+LEGEND = ("A cell is the median of its rounds, with their range; a cell without a range is one run. Overlapping ranges are a tie, and so"
+          f" are single runs within {SINGLE_RUN_NOISE * 100:.0f} %. Throughput is that of a warm JVM, except in the cold row.")
+HEADLINE = [
+    ("SET, requests/s", "commands/set/p1", RATE),
+    ("SET in pipelines of 16, requests/s", "commands/set/p16", RATE),
+    ("The same, cold: a new process", cold.CASE, RATE),
+    ("A job-queue script, requests/s", "workloads/scripts/job-queue/p1", RATE),
+    ("SET in quorum mode (peers: `WAIT 2`), requests/s", quorums.WRITES, RATE),
+    ("Large values ({title}), requests/s", large.PAGES, RATE),
+    ("The same, another client's p99, ms", large.PAGES, P99),
+    ("The same, peak resident MiB", large.PAGES, large.PEAK),
+    ("An empty server, resident MiB", footprint.EMPTY, RESIDENT),
+    (f"Master killed, ms to the next write (down after {failovers.DOWN_AFTER_MS:,} ms)", failovers.KILL, failovers.FIRST_WRITE)]
 
 
 def paragraph(text: str) -> str:
@@ -26,153 +34,105 @@ def paragraph(text: str) -> str:
     return textwrap.fill(protected, 140, break_long_words=False, break_on_hyphens=False).replace("\0", " ")
 
 
-def required(results: Results, case: str, metric: str) -> Row:
-    row = results.find(case, metric)
-    if row is None:
-        raise SystemExit(f"The results lack '{metric}' of {case}.")
-    return row
+def provenance(results: Results) -> str:
+    return (f"Measured by `bench/run {results.plan} --publish` at commit {results.commit}, on one machine ({results.machine})"
+            " that also ran the load generator.")
 
 
-def command_means(results: Results, metric: str) -> list[Row]:
-    return [row for row in pipeline_means(results.section("commands")) if row.metric == metric]
-
-
-def deficit(row: Row, peer: str) -> float:
-    """Returns the factor by which Vedette is worse than the peer. It is below 1 if Vedette is better."""
-    ours, theirs = row.median(OURS), row.median(peer)
-    worse, better = (theirs, ours) if row.metric in (RATE, OPERATIONS) else (ours, theirs)
-    return 1 if worse == better else worse / better if better else math.inf
-
-
-def losses(results: Results) -> list[tuple[Row, str]]:
-    """Returns the rows in which Vedette is behind, each with the best peer, worst first."""
-    pairs = [(row, max(results.peers, key=lambda peer: deficit(row, peer))) for row in results.rows if row.metric in COMPARED]
-    return sorted((pair for pair in pairs if deficit(*pair) > LOSS_FACTOR), key=lambda pair: -deficit(*pair))
-
-
-def full_title(row: Row) -> str:
-    """Returns a title that is unambiguous outside the row's section."""
-    section = row.case.partition("/")[0]
-    return f"{TITLES[section]}: {row.title}" if section in ("quorum", "cluster") else row.title
-
-
-def losses_text(results: Results) -> str:
-    behind = losses(results)
-    compared = sum(row.metric in COMPARED for row in results.rows)
-    count = (f"Vedette is more than {LOSS_FACTOR * 100 - 100:.0f} % behind the best peer in {len(behind) or 'none'} of {compared}"
-             " measurements of throughput, p99 latency, memory and failover.")
-    if not behind:
-        return paragraph(count)
-    lines = [[full_title(row), row.metric, number(row.median(OURS)), f"{number(row.median(peer))} ({peer})"]
-             for row, peer in behind[:LOSSES_SHOWN]]
-    return (paragraph(count + (f" These are the {LOSSES_SHOWN} largest gaps:" if len(behind) > LOSSES_SHOWN else ""))
-            + "\n\n" + table(["Case", "Metric", OURS, "Best peer"], lines, text_columns=2))
+def main_rows(results: Results, sections: Sequence[str]) -> list[Row]:
+    return [row for name in sections if not SECTIONS[name].table for row in results.section(name) if row.metric in MAIN_METRICS]
 
 
 def chart_specs(results: Results) -> dict[str, charts.Spec]:
     """Returns the charts by file name."""
-    def titled(section: str, metric: str) -> list[tuple[str, Row]]:
-        return [(row.title, row) for row in results.section(section) if row.metric == metric]
+    def rates(*sections: str) -> list[tuple[str, Row]]:
+        return [(row.title, row) for row in main_rows(results, sections) if row.metric == RATE]
 
-    names = list(results.versions)
-    means = [(row.title.replace("Mean of 10", "Ten commands"), row) for row in command_means(results, RATE)]
-    rates = sorted(means + titled("workloads", RATE), key=lambda pair: pair[1].depth)
-    times = [(label, required(results, case, metric)) for label, case, metric in [
-        ("kill -9 to the first write on the new master", failovers.KILL, failovers.FIRST_WRITE),
-        ("Detection to the switch", failovers.KILL, failovers.SWITCH),
-        ("Restart without a dump to synchronized replica", failovers.RESTART, failovers.REJOIN),
-        ("Planned failover: longest gap between writes", failovers.PLANNED, failovers.GAP)]]
-    rates.append((lua.CASES[lua.BULLMQ], required(results, lua.BULLMQ, OPERATIONS)))
-    shard_times = [("kill -9 to the first write on the new master", required(results, clusters.CRASH, clusters.RESUMED)),
-                   ("Slot migration: longest pause", required(results, clusters.MIGRATION, clusters.PAUSE))]
-    return {
-        "throughput.svg": charts.ratio_chart("Vedette's throughput relative to each peer (above 1 is faster)", rates, results.peers),
-        "quorum.svg": charts.value_chart("Requests per second (higher is better; each group has its own scale)",
-                                         titled("quorum", RATE), names),
-        "cluster.svg": charts.value_chart(f"Interruptions in ms {SCALE}", shard_times, names),
-        "latency.svg": charts.value_chart(f"p99 latency in ms {SCALE}", titled("latency", tails.P99), names),
-        "memory.svg": charts.value_chart(f"Resident memory in MB {SCALE}", titled("memory", footprint.RESIDENT), names),
-        "failover.svg": charts.value_chart(f"Failover times in ms {SCALE}", times, names),
-    }
-
-
-def listed(items: list[str]) -> str:
-    return " and ".join([", ".join(items[:-1]), items[-1]] if len(items) > 1 else items)
-
-
-def ratios(rows: list[Row], peers: list[str]) -> list[str]:
-    return [f"{' / '.join(f'{row.ratio(peer):.2f}' for row in rows)} of {peer}'s" for peer in peers]
+    groups = {"throughput.svg": ("Small values", rates("commands", "cold", "workloads", "quorum")),
+              "large.svg": (TITLES["large"], rates("large"))}
+    return {name: charts.value_chart(f"{title}: requests per second (each group has its own scale)", rows, list(results.versions))
+            for name, (title, rows) in groups.items() if rows}
 
 
 def summary(results: Results) -> str:
-    cpu_ratios = ratios(command_means(results, CPU), results.peers)
-    lost = required(results, failovers.PLANNED, failovers.LOST)
-    shares = [required(results, case, quorums.SHARE).median(OURS) for case in (quorums.WRITES, quorums.READS, quorums.DURABLE)]
-    node_ratios = ratios([row for row in pipeline_means(results.section("cluster")) if row.metric == RATE], results.peers)
-    return "\n\n".join([
-        "# Benchmark results",
-        paragraph(f"Vedette at commit {results.commit} beside {listed(results.peers)}, measured on {results.date} ({results.machine})."
-                  " The servers alternate, and the load generator shares their cores. Differences under 15 % can be noise. The"
-                  f" [full tables](tables.md) have every figure and its method. `bench/run {results.plan} --publish` generates this page."),
-        "## Throughput",
-        "![Vedette's throughput divided by each peer's](charts/throughput.svg)",
-        paragraph(f"Over the ten commands, Vedette's CPU time per request at pipeline depths 1 / 16 / 64 is {listed(cpu_ratios)}."),
-        "## Latency during snapshots",
-        "![p99 latency of each server](charts/latency.svg)",
-        "## Resident memory",
-        "![Resident memory of each server](charts/memory.svg)",
-        "## Failover",
-        "![Failover times of each server](charts/failover.svg)",
-        paragraph(f"With three sentinels and `down-after-milliseconds {failovers.DOWN_AFTER_MS}`. Acknowledged writes lost in a planned"
-                  f" failover: {listed([f'{number(lost.median(name))} with {name}' for name in results.versions])}. That is a plain"
-                  " `SENTINEL FAILOVER`; Valkey's `COORDINATED` option was not measured."),
-        "## Quorum mode",
-        "![Throughput with confirmed replication](charts/quorum.svg)",
-        paragraph("The peers confirm writes with WAIT or WAITAOF, and do not confirm reads. Without a pipeline, quorum mode reaches"
-                  f" {shares[0]:.2f} of Vedette's asynchronous rate for writes, {shares[1]:.2f} for reads, and {shares[2]:.2f} for writes"
-                  " with `appendfsync always`."),
-        "## Cluster mode",
-        "![Interruptions in cluster mode](charts/cluster.svg)",
-        paragraph(f"One node's throughput, as the mean of SET and GET at pipeline depths 1 / 16, is {listed(node_ratios)}."),
-        "## Where Vedette is behind",
-        losses_text(results)]) + "\n"
+    standings = [row.standing(row.best_peer()) for row in main_rows(results, list(TITLES))]
+    missing = [f"`{case}`" for case in PUBLISHED_CASES if not results.has(case)]
+    parts = ["# Benchmark results",
+             paragraph(f"{provenance(results)} {LEGEND} The [full tables](tables.md) have the methods and further metrics."),
+             paragraph("The last column compares Vedette with the best peer in that row, and gives the ratio of their medians. Rows in"
+                       f" which Vedette is ahead: {standings.count('ahead')}; tied: {standings.count('tie')}; behind:"
+                       f" {standings.count('behind')}." + (f" This run left out {', '.join(missing)}." if missing else "")),
+             *(f"![{spec['title']}](charts/{name})" for name, spec in chart_specs(results).items())]
+    for name, title in TITLES.items():
+        rows = main_rows(results, [name])
+        parts += [f"## {title}", comparison(rows, list(results.versions)) if rows else explained(results, name)]
+    return "\n\n".join(parts) + "\n"
+
+
+def explained(results: Results, section: str) -> str:
+    """Returns a section's method and its whole table."""
+    return f"{paragraph(results.methods[section])}\n\n{table_of(results, section)}" if results.section(section) else NOT_MEASURED
 
 
 def full_tables(results: Results) -> str:
     setup = [["Commit", results.commit], ["Date", results.date], ["Machine", results.machine], ["Java", results.java],
              *([peer, f"`{results.versions[peer]}`"] for peer in results.peers)]
+    if results.steal_percent:
+        setup.append(["CPU steal time", f"At most {max(results.steal_percent.values())} % in any section"])
     parts = ["# Full benchmark tables",
-             paragraph("The figures behind the [results](latest.md). Each is the median of its rounds; [results.json](results.json) has"
-                       " every round. A column such as `/ Peer` is Vedette's figure divided by that peer's. Spread is the largest range"
-                       " of any server's rounds, as a share of its median."),
+             paragraph(f"The methods and metrics behind the [results](latest.md); [results.json](results.json) has every round. {LEGEND}"
+                       " A ratio is Vedette's median divided by the peer's."),
              table(["Setup", ""], setup, text_columns=2)]
-    for section, title in TITLES.items():
-        parts += [f"## {title}", paragraph(results.methods[section]), section_table(results, section)]
+    for name, title in TITLES.items():
+        if not SECTIONS[name].table:
+            parts += [f"## {title}", explained(results, name)]
     return "\n\n".join(parts) + "\n"
 
 
 def headline(results: Results) -> str:
-    means = command_means(results, RATE)
-    figures = [
-        ("Mean of ten commands, requests/s: no pipeline / pipeline of 64", [means[0], means[-1]]),
-        ("SET with two replicas, requests/s", [required(results, "workloads/replicas/p1", RATE)]),
-        ("SET with `appendfsync always`, requests/s", [required(results, "workloads/always/p1", RATE)]),
-        ("SET in quorum mode (the peers with `WAIT 2`), requests/s", [required(results, quorums.WRITES, RATE)]),
-        ("A job-queue script, requests/s", [required(results, "workloads/scripts/job-queue/p1", RATE)]),
-        ("p99 latency during BGSAVE, ms", [required(results, "latency/bgsave", tails.P99)]),
-        ("Resident MB: empty / 5 million keys", [required(results, case, footprint.RESIDENT) for case in (footprint.EMPTY, "memory/5m")]),
-        (f"Master killed, ms until the next write (`down-after-milliseconds {failovers.DOWN_AFTER_MS}`)",
-         [required(results, failovers.KILL, failovers.FIRST_WRITE)])]
-    lines = [[title, *(" / ".join(number(row.median(name)) for row in rows) for name in results.versions)] for title, rows in figures]
-    return (paragraph(f"Measured at commit {results.commit} with 50 clients, on one machine ({results.machine}) that also ran the load"
-                      " generator. The [results page](docs/benchmarks/latest.md) has charts and methods, and lists where Vedette is"
-                      " behind.")
-            + "\n\n" + table(["", *results.versions], lines))
+    lines = [[label.format(title=row.title), *(cell(row, name) for name in results.versions), verdict(row, row.best_peer())]
+             for label, case, metric in HEADLINE if (row := results.find(case, metric))]
+    return (paragraph(f"{provenance(results)} {LEGEND} The [results page](docs/benchmarks/latest.md) has more cases.")
+            + "\n\n" + table(["", *results.versions, "Against the best peer"], lines))
 
 
-def with_headline(readme: str, text: str) -> str:
-    before, begin, rest = readme.partition(README_BEGIN)
-    _, end, after = rest.partition(README_END)
-    if not end:
-        raise SystemExit(f"README.md must have the lines {README_BEGIN} and {README_END} around its headline figures.")
-    return f"{before}{begin}\n{text}\n\n{end}{after}"
+def faults(results: Results) -> str:
+    return f"{explained(results, 'history')}\n\n{paragraph(provenance(results))}" if results.section("history") else NOT_MEASURED
+
+
+def sizing(results: Results) -> str:
+    """Returns Vedette's peak memory beside its data size, for the worst eviction phase and each large dataset."""
+    def ours(case: str, metric: str) -> float:
+        return next(row.median(OURS) for row in results.rows if (row.case, row.metric) == (case, metric))
+
+    def line(title: str, size: float, *peaks: float) -> list[str]:
+        return [title, number(size), *(f"{number(peak)} ({peak / size:.2f})" for peak in peaks)]
+
+    lines = [line(row.title, ours(row.case, large.USED), ours(row.case, large.PEAK), row.median(OURS))
+             for row in results.section("large") if row.metric == large.SNAPSHOT_PEAK]
+    notes = f"Sizes are in MiB, with the ratio to the data in parentheses; each row is one run. {provenance(results)}"
+    if results.section("eviction"):
+        worst = max(ours(f"eviction/{phase}", large.PEAK) for phase in eviction.PHASES)
+        lines.insert(0, line("[Shifting sizes and types](../benchmarks/latest.md#eviction), LRU",
+                             ours("eviction/snapshot", eviction.MAXMEMORY), worst, ours("eviction/snapshot", large.PEAK)))
+        notes += (f" The first row's server shrank to {number(ours('eviction/thinned', RESIDENT))} MiB after deleting 9 in 10 keys, and to"
+                  f" {number(ours('eviction/emptied', RESIDENT))} MiB after deleting the rest.")
+    head = ["Under writes at full speed", "Data", "Peak resident", "Peak during a snapshot"]
+    return f"{table(head, lines)}\n\n{paragraph(notes)}" if lines else NOT_MEASURED
+
+
+# The name and the text of the generated block in each of these pages.
+BLOCKS: dict[str, tuple[str, Callable[[Results], str]]] = {
+    "README.md": ("Headline figures", headline),
+    "docs/operating/quorum.md": ("Fault figures", faults),
+    "docs/operating/memory.md": ("Sizing figures", sizing)}
+
+
+def with_block(path: str, document: str, text: str) -> str:
+    """Replaces the generated block of the page at this path."""
+    begin, end = (f"<!-- {BLOCKS[path][0]}: {edge} -->" for edge in ("begin", "end"))
+    before, _, rest = document.partition(begin)
+    _, found, after = rest.partition(end)
+    if not found:
+        raise SystemExit(f"{path} must have the lines {begin} and {end} around its figures.")
+    return f"{before}{begin}\n\n{text}\n\n{end}{after}"

@@ -9,34 +9,39 @@ T = TypeVar("T")
 @dataclass(frozen=True)
 class Plan:
     name: str
-    rounds: int
-    restart_rounds: int  # of the cases that start new processes for each round
-    request_share: float  # of a case's full number of requests
-    snapshot_keys: int
-    latency_seconds: float
-    scale: float = 1
-    warm_up: bool = True
+    rounds: int = 3
+    restart_rounds: int = 3  # of failovers and migrations, which start a new deployment for each round
+    single_rounds: int = 1  # of resident memory and of histories, which are not timings
     round_seconds: float = 5
-    dataset_gib: float = 3
+    snapshot_keys: int = 4_000_000
+    dataset_gib: float | None = None  # replaces the published size of each large dataset
     cache_gib: float = 1  # maxmemory in the eviction section
     eviction_minutes: float = 20
     eviction_on_peers: bool = False
+    scale: float = 1
+    warm_up: bool = True
+    publishes: bool = False
 
     @property
     def seconds(self) -> float:
         """The length of one round."""
-        return max(0.1, self.round_seconds * self.scale)
+        return max(0.2, self.round_seconds * self.scale)
+
+    @property
+    def warm_up_seconds(self) -> float:
+        """The length of one unmeasured round."""
+        return min(1, self.seconds)
+
+    @property
+    def schedule(self) -> str:
+        return f"{self.rounds} alternating rounds of {self.seconds:g} s"
 
     def scaled(self, count: float, least: int = 1000) -> int:
         return max(least, int(count * self.scale))
 
-    def requests(self, full: int, pipeline: int) -> int:
-        """Returns the requests of one round: at least enough to fill the pipelines of 50 clients twice."""
-        return self.scaled(full * self.request_share, 100 * pipeline + 500)
 
-
-QUICK = Plan("quick", rounds=3, restart_rounds=1, request_share=0.2, snapshot_keys=1_000_000, latency_seconds=2)
-SUMMARY = Plan("summary", rounds=5, restart_rounds=3, request_share=0.4, snapshot_keys=4_000_000, latency_seconds=3)
+QUICK = Plan("quick", restart_rounds=1, snapshot_keys=1_000_000)
+SUMMARY = Plan("summary")
 
 
 def matches(term: str, case: str) -> bool:
@@ -49,7 +54,7 @@ def select(cases: Sequence[str], terms: Sequence[str]) -> list[str]:
     """Returns the cases that match any term, in their original order. Raises ValueError if a term matches no case."""
     for term in terms:
         if not any(matches(term, case) for case in cases):
-            raise ValueError(f"no case matches '{term}'; --all --list prints the cases")
+            raise ValueError(f"no case matches '{term}'; `bench/run quick --all --list` prints the cases")
     return [case for case in cases if any(matches(term, case) for term in terms)]
 
 

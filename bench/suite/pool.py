@@ -1,4 +1,4 @@
-"""Server processes that the sections of a run share, because each Vedette process needs over 20 seconds to warm up."""
+"""Server processes that the sections of a run share, because each Vedette process must first warm up."""
 import contextlib
 from collections.abc import Sequence
 
@@ -32,10 +32,6 @@ class Pool:
     def start(self, program: Program) -> servers.Server:
         cold = ["--warm-up", "no"] if program.is_vedette and not self.warm_up else []
         return self.stack.enter_context(servers.Server(program.name, program.path, OPTIONS + cold))
-
-    def needs_jit(self, server: servers.Server) -> bool:
-        """True if the server should get unmeasured requests, so that its JIT compiles a case before the first round."""
-        return self.warm_up and any(program.is_vedette for program in self.programs if program.name == server.name)
 
     def await_idle(self) -> None:
         """Waits briefly for background work, such as JIT compilation, that would take CPU time from the next server's round."""

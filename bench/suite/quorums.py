@@ -1,4 +1,4 @@
-"""Quorum mode beside the peers' WAIT and WAITAOF, and as a share of each server's asynchronous replication."""
+"""Quorum mode beside the peers' WAIT and WAITAOF. `bench/run quorum` compares it with asynchronous replication."""
 import contextlib
 import functools
 import tempfile
@@ -7,15 +7,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 import quorum
-from consistency.waiting import Unmet, eventually, require
+from consistency.waiting import eventually, require
 
-from . import jit
+from . import jit, probes, traffic
 from .plan import Plan, turns
 from .pool import Pool
-from .programs import Program, default_peer
+from .programs import default_peer
 from .results import RATE, Results, pipelining
-
-SHARE = "share of asynchronous replication"
 
 
 class Case(NamedTuple):
@@ -37,31 +35,10 @@ CASES = {
 }
 
 
-class Contender(NamedTuple):
-    """One program's groups. For a peer both are the same, because its clients request the confirmations."""
-
-    name: str
-    confirmed: quorum.Group
-    asynchronous: quorum.Group
-
-
-def round_seconds(plan: Plan) -> float:
-    return 5 * plan.request_share * plan.scale
-
-
 def method(plan: Plan) -> str:
-    return (f"A master and two replicas on this machine, and three sentinels for Vedette. `valkey-benchmark` with {quorum.CLIENTS} clients"
-            f" and {quorum.KEYS:,} random keys; medians of {plan.rounds} rounds of about {round_seconds(plan):g} s. A peer's client ends"
-            " each pipeline of writes with `WAIT 2`, or with `WAITAOF 1 2` if all three servers have `appendfsync always`. Vedette's reads"
-            " are linearizable, and the peers' wait for no replica. The share divides each round by the same program's next round without"
-            f" quorum mode or WAIT. {jit.METHOD}")
-
-
-def start(stack: contextlib.ExitStack, directory: Path, program: Program) -> Contender:
-    plain = stack.enter_context(quorum.Group(directory, program.path).running())
-    if not program.is_vedette:
-        return Contender(program.name, plain, plain)
-    return Contender(program.name, stack.enter_context(quorum.Group(directory, program.path, quorum=True).running()), plain)
+    return (f"A master and two replicas on loopback, and three sentinels for Vedette. `valkey-benchmark` with {quorum.CLIENTS} clients"
+            f" and {quorum.KEYS:,} random keys, in {plan.schedule}. A peer's client ends each pipeline of writes with `WAIT 2`, which is"
+            f" not counted as a request. {jit.METHOD}")
 
 
 def fsync_always(group: quorum.Group) -> None:
@@ -75,37 +52,31 @@ def fsync_always(group: quorum.Group) -> None:
     eventually("the base AOF files", rewritten)
 
 
-def loads(case: Case, contender: Contender, generator: Path) -> list[quorum.Load]:
-    """Returns the load with confirmations, followed by the asynchronous one if that differs."""
-    plain = quorum.Load(generator, contender.asynchronous, case.command[0], case.command, case.depth)
-    if contender.confirmed.quorum:
-        return [quorum.Load(generator, contender.confirmed, case.command[0], case.command, case.depth), plain]
-    if not case.confirmation:
-        return [plain]
-    return [quorum.Load(generator, contender.confirmed, case.command[0], [str(case.depth), *case.command, *case.confirmation], 1), plain]
-
-
-def measure_case(name: str, contenders: Sequence[Contender], generator: Path, plan: Plan, results: Results) -> None:
-    case, seconds = CASES[name], round_seconds(plan)
-    if case.durable:
-        for group in {group for contender in contenders for group in (contender.confirmed, contender.asynchronous)}:
-            fsync_always(group)
-    pairs = [(contender, loads(case, contender, generator)) for contender in contenders]
-    for load in (load for _, both in pairs for load in both):
-        pids = [load.group.processes[port].pid for port in load.group.servers]
-        jit.repeat_until_compiled(pids, functools.partial(load.run, seconds), plan.warm_up)
-    for contender, both in turns(pairs, plan.rounds):
-        rates = [load.run(seconds) for load in both]
-        results.add(name, f"{case.title}, {pipelining(case.depth)}", contender.name, {RATE: rates[0], SHARE: rates[0] / rates[-1]})
+def run(case: Case, group: quorum.Group, generator: str, seconds: float) -> float:
+    command, depth = case.command, case.depth
+    if case.confirmation and not group.quorum:
+        command, depth = [str(depth), *command, *case.confirmation], 1
+    port = group.await_healthy()
+    with traffic.repeating(port, ["--", *command], quorum.CLIENTS, depth, quorum.KEYS, generator):
+        rate = probes.rate(port, case.command[0], seconds)
+    require(not group.quorum or group.info(port)["quorum_in_sync_count"] == "3", "a replica left the in-sync set")
+    return rate
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     pool.close()
-    generator = Path(default_peer("valkey9")).with_name("valkey-benchmark")  # it can send sequences of commands
-    try:
-        with tempfile.TemporaryDirectory(prefix="bench-quorum-") as directory, contextlib.ExitStack() as stack:
-            contenders = [start(stack, Path(directory), program) for program in pool.programs]
-            for name in cases:
-                measure_case(name, contenders, generator, plan, results)
-    except Unmet as problem:
-        raise SystemExit(f"The quorum benchmark failed: {problem}") from problem
+    generator = str(Path(default_peer("valkey9")).with_name("valkey-benchmark"))  # it can send sequences of commands
+    with tempfile.TemporaryDirectory(prefix="bench-quorum-") as directory, contextlib.ExitStack() as stack:
+        groups = {program.name: stack.enter_context(quorum.Group(Path(directory), program.path, program.is_vedette).running())
+                  for program in pool.programs}
+        for name in cases:
+            case = CASES[name]
+            for group in groups.values():
+                if case.durable:
+                    fsync_always(group)
+                # These servers have no built-in warm-up, so their unmeasured rounds are longer.
+                load = functools.partial(run, case, group, generator, 2 * plan.warm_up_seconds)
+                jit.repeat_until_compiled([group.processes[port].pid for port in group.servers], load, plan.warm_up)
+            for server, group in turns(groups.items(), plan.rounds):
+                rate = run(case, group, generator, plan.seconds)
+                results.add(name, f"Replicated {case.title}, {pipelining(case.depth)}", server, {RATE: rate})

@@ -13,6 +13,7 @@ OPERATIONS = "operations/s"
 CPU = "CPU µs per request"
 P99 = "p99, ms"
 RESIDENT = "resident MiB"
+SINGLE_RUN_NOISE = 0.15
 
 
 @dataclass
@@ -29,8 +30,33 @@ class Row:
         """The pipeline depth of a throughput case."""
         return int(self.case.rpartition("/p")[2])
 
+    @property
+    def higher_is_better(self) -> bool:
+        return self.metric.startswith((RATE, OPERATIONS))
+
+    def belongs_to(self, case: str) -> bool:
+        """True for the rows of that case, and for those of its phases."""
+        return f"{self.case}/".startswith(f"{case}/")
+
+    def values(self, server: str) -> list[float]:
+        return [math.inf if sample is None else sample for sample in self.samples[server]]
+
     def median(self, server: str) -> float:
-        return statistics.median(math.inf if sample is None else sample for sample in self.samples[server])
+        return statistics.median(self.values(server))
+
+    def standing(self, peer: str) -> str:
+        """Returns "ahead", "behind" or "tie". Overlapping ranges are a tie; a single run has no range, and gets a margin instead."""
+        ours, theirs = self.values(OURS), self.values(peer)
+        margin = 1 + (SINGLE_RUN_NOISE if min(len(ours), len(theirs)) == 1 else 0)
+        if min(ours) <= max(theirs) * margin and min(theirs) <= max(ours) * margin:
+            return "tie"
+        return "ahead" if (min(ours) > max(theirs)) == self.higher_is_better else "behind"
+
+    def best_peer(self) -> str:
+        """Returns the peer against which Vedette stands worst. Among equals, that is the one with the best median."""
+        sign = -1 if self.higher_is_better else 1
+        return min((name for name in self.samples if name != OURS),
+                   key=lambda peer: (("behind", "tie", "ahead").index(self.standing(peer)), sign * self.median(peer)))
 
     def ratio(self, peer: str) -> float | None:
         """Returns Vedette / peer, or None if either median is zero or infinite."""
@@ -50,6 +76,9 @@ class Results:
     plan: str
     scale: float
     warm_up: bool
+    rounds: int = 0
+    round_seconds: float = 0
+    steal_percent: dict[str, int] = field(default_factory=dict)  # by case
     methods: dict[str, str] = field(default_factory=dict)  # by section
     seconds: dict[str, float] = field(default_factory=dict)  # by section
     rows: list[Row] = field(default_factory=list)
@@ -57,6 +86,9 @@ class Results:
     @property
     def peers(self) -> list[str]:
         return [name for name in self.versions if name != OURS]
+
+    def has(self, case: str) -> bool:
+        return any(row.belongs_to(case) for row in self.rows)
 
     def find(self, case: str, metric: str) -> Row | None:
         return next((row for row in self.rows if (row.case, row.metric) == (case, metric)), None)
@@ -81,7 +113,9 @@ class Results:
 
     def save(self, path: Path) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(self.as_json(), encoding="utf-8")
+        partial = path.with_name(path.name + ".partial")
+        partial.write_text(self.as_json(), encoding="utf-8")
+        partial.replace(path)
 
 
 def load(path: Path) -> Results:
@@ -94,9 +128,10 @@ def load(path: Path) -> Results:
 
 
 def mean(rows: Sequence[Row], title: str) -> Row:
-    """Returns a row with the geometric mean of each server's medians. Its ratios are the geometric means of the rows' ratios."""
+    """Returns a row with the geometric mean of each server's first rounds, of its second rounds, and so on."""
     return Row(f"mean/p{rows[0].depth}", title, rows[0].metric,
-               {server: [statistics.geometric_mean(row.median(server) for row in rows)] for server in rows[0].samples})
+               {server: [statistics.geometric_mean(values) for values in zip(*(row.values(server) for row in rows))]
+                for server in rows[0].samples})
 
 
 def pipeline_means(rows: Iterable[Row]) -> list[Row]:

@@ -20,21 +20,26 @@ def table(head: Sequence[str], rows: Sequence[Sequence[str]], text_columns: int 
                                        for column, cell in enumerate(line)) + " |" for line in [head, rule, *rows])
 
 
-def spread(row: Row) -> str:
-    """Returns the largest range of any server's rounds, as a share of that server's median."""
-    shares = []
-    for server, samples in row.samples.items():
-        values = [sample for sample in samples if sample is not None]
-        if len(values) > 1 and 0 < row.median(server) < math.inf:
-            shares.append((max(values) - min(values)) / row.median(server))
-    return f"{max(shares) * 100:.0f} %" if shares else ""
+def cell(row: Row, server: str) -> str:
+    """Returns the median, with the range if there are several rounds."""
+    values = row.values(server)
+    return number(row.median(server)) + (f" ({number(min(values))}–{number(max(values))})" if len(values) > 1 else "")
+
+
+def verdict(row: Row, peer: str) -> str:
+    standing, ratio = row.standing(peer), row.ratio(peer)
+    return standing if standing == "tie" or ratio is None else f"{standing}, {ratio:.2f}"
+
+
+def comparison(rows: Sequence[Row], servers: Sequence[str], peers: Sequence[str] | None = None) -> str:
+    """Compares Vedette with each of the given peers, or by default with the best peer of each row."""
+    lines = [["" if row.title == previous else row.title, row.metric, *(cell(row, server) for server in servers),
+              *(verdict(row, peer) for peer in ([row.best_peer()] if peers is None else peers))]
+             for previous, row in zip(["", *(row.title for row in rows)], rows)]
+    against = [f"Against {peer}" for peer in (["the best peer"] if peers is None else peers)]
+    return table(["Case", "Metric", *servers, *against], lines, text_columns=2)
 
 
 def section_table(results: Results, section: str) -> str:
     rows = results.section(section)
-    lines = []
-    for row in (pipeline_means(rows) if section in AVERAGED else []) + rows:
-        ratios = [row.ratio(peer) for peer in results.peers]
-        lines.append([row.title, row.metric, *(number(row.median(server)) for server in results.versions),
-                      *("" if ratio is None else f"{ratio:.2f}" for ratio in ratios), spread(row)])
-    return table(["Case", "Metric", *results.versions, *(f"/ {peer}" for peer in results.peers), "Spread"], lines, text_columns=2)
+    return comparison((pipeline_means(rows) if section in AVERAGED else []) + rows, list(results.versions), results.peers)

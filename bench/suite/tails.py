@@ -10,7 +10,6 @@ from .plan import Plan, turns
 from .pool import Pool, call, info
 from .results import Results
 
-P99 = "p99, ms"
 FULL_SYNC = "latency/full-sync"
 REWRITE = "latency/aof-rewrite"
 SYNC_KEYS = 1_000_000
@@ -23,7 +22,7 @@ MEASUREMENTS: dict[str, Callable[..., dict[str, float]]] = {
 def method(plan: Plan) -> str:
     return ("50 clients send GET and SET in equal shares at a fixed rate. Latency counts from the time at which a request was due, so a"
             f" pause counts against every request that it delays. BGSAVE and AOF rewrites of {plan.scaled(plan.snapshot_keys):,} keys run"
-            f" back to back for {plan.latency_seconds:g} seconds, at half the maximum rate of the slowest server. The full sync replaces"
+            f" back to back for {plan.seconds:g} seconds, at half the maximum rate of the slowest server. The full sync replaces"
             f" a replica's {plan.scaled(SYNC_KEYS):,} keys of {sync.VALUE_BYTES} bytes, at {sync.RATE:,} requests per second."
             f" Medians of {plan.rounds} rounds.")
 
@@ -34,7 +33,7 @@ def percentiles(figures: dict[str, float]) -> dict[str, float]:
 
 def measure_snapshots(cases: Sequence[str], plan: Plan, masters: Sequence[servers.Server], results: Results) -> None:
     keys = plan.scaled(plan.snapshot_keys)
-    load = {"keys": keys, "warmup": min(1, 5 * plan.scale), "seconds": max(0.2, plan.latency_seconds * plan.scale)}
+    load = {"keys": keys, "warmup": min(1, 5 * plan.scale), "seconds": plan.seconds}
     for server in masters:
         servers.fill(server, "--keys", str(keys))
     rate = int(min(latency.measure(server, "max", **{**load, "seconds": load["seconds"] / 2})["rate"] for server in masters) / 2)

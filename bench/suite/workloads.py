@@ -2,17 +2,18 @@
 import contextlib
 import functools
 import hashlib
+import time
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 import aof
 import servers
 import throughput
 
-from . import jit
+from . import commands, jit, traffic
 from .plan import Plan, turns
 from .pool import Pool, call, info
-from .results import CPU, RATE, Results, pipelining
+from .results import RATE, Results, pipelining
 
 KEYS = 100_000
 KEY = "key:__rand_int__"
@@ -40,36 +41,34 @@ class Workload:
     title: str
     command: tuple[str, ...]
     key_type: str  # of the keys that the workload must leave behind
-    requests: dict[int, int] = field(default_factory=lambda: {16: 750_000, 1: 125_000})  # by pipeline depth
+    depths: tuple[int, ...] = (16, 1)
     script: str = ""
     fill: tuple[str, ...] = ()
     appendfsync: str = ""
     replicas: int = 0
 
 
-def evalsha(title: str, script: str, arguments: tuple[str, ...], key_type: str, requests: dict[int, int]) -> Workload:
-    return Workload(title, ("EVALSHA", hashlib.sha1(script.encode()).hexdigest(), *arguments), key_type, requests, script)
+def evalsha(title: str, script: str, arguments: tuple[str, ...], key_type: str) -> Workload:
+    return Workload(title, ("EVALSHA", hashlib.sha1(script.encode()).hexdigest(), *arguments), key_type, script=script)
 
 
 WORKLOADS = {
     "replicas": Workload("SET with two replicas", SET, "string", replicas=2),
-    "always": Workload("SET with appendfsync always", SET, "string", {1: 125_000}, appendfsync="always"),
+    "always": Workload("SET with appendfsync always", SET, "string", (1,), appendfsync="always"),
     "everysec": Workload("SET with appendfsync everysec", SET, "string", appendfsync="everysec"),
-    "scripts/counter": evalsha("Counter script", COUNTER, ("1", KEY, "600000"), "string", {16: 400_000, 1: 100_000}),
-    "scripts/job-queue": evalsha("Job-queue script", JOB_QUEUE, ("3", KEY, "waiting", "events", JOB), "hash", {16: 125_000, 1: 60_000}),
+    "scripts/counter": evalsha("Counter script", COUNTER, ("1", KEY, "600000"), "string"),
+    "scripts/job-queue": evalsha("Job-queue script", JOB_QUEUE, ("3", KEY, "waiting", "events", JOB), "hash"),
     "xadd": Workload("XADD with MAXLEN", ("XADD", "key:events", "MAXLEN", "~", "1000", "*", "user", "__rand_int__"), "stream"),
     "hset": Workload("HSET of three fields", HSET, "hash"),
     "hgetall": Workload("HGETALL", ("HGETALL", KEY), "hash", fill=HSET),
     "set-ex": Workload("SET EX of 200 bytes", ("SET", KEY, "x" * 200, "EX", "600"), "string"),
 }
-CASES = {f"workloads/{name}/p{depth}": (workload, depth) for name, workload in WORKLOADS.items() for depth in workload.requests}
+CASES = {f"workloads/{name}/p{depth}": (workload, depth) for name, workload in WORKLOADS.items() for depth in workload.depths}
 
 
 def method(plan: Plan) -> str:
-    return (f"`redis-benchmark` with {throughput.CLIENTS} clients and {plan.scaled(KEYS):,} random keys; medians of {plan.rounds} rounds."
-            " The counter script calls INCR and PEXPIRE. The job-queue script decodes and encodes JSON, and calls HSET, ZADD and XADD."
-            " XADD appends to one stream of about 1,000 entries. Replicas share the machine with their master."
-            f" An fsync took {aof.sync_seconds() * 1000:.2f} ms on this disk. {jit.METHOD}")
+    return (f"`redis-benchmark` with {throughput.CLIENTS} clients and {plan.scaled(KEYS):,} random keys, in {plan.schedule}."
+            f" The job-queue script decodes and encodes JSON, and calls HSET, ZADD and XADD. {jit.METHOD}")
 
 
 @contextlib.contextmanager
@@ -78,8 +77,9 @@ def configured(workload: Workload, group: Sequence[servers.Server], keys: int) -
     master, replicas = group[0], group[1:1 + workload.replicas]
     if workload.script:
         master.command("SCRIPT", "LOAD", workload.script)
-    if workload.fill:
-        throughput.run(master, "", 64, 3, 3 * keys, keys=keys, command=workload.fill)
+    # Every key exists from the start, so that a server with more unmeasured rounds has no more data than the others.
+    request = traffic.encode(*(argument.encode() for argument in workload.fill or workload.command))
+    servers.feed(master.port, (request.replace(b"__rand_int__", b"%012d" % key) for key in range(keys)))
     if workload.appendfsync:
         call(master, f"CONFIG SET appendfsync {workload.appendfsync}", "CONFIG SET appendonly yes")
         aof.rewritten(master)
@@ -101,42 +101,27 @@ def configured(workload: Workload, group: Sequence[servers.Server], keys: int) -
     call(master, "CONFIG SET appendonly no", "CONFIG SET appendfsync everysec", "FLUSHALL")
 
 
-def run(workload: Workload, group: Sequence[servers.Server], depth: int, count: int, keys: int) -> dict[str, float]:
+def run(workload: Workload, group: Sequence[servers.Server], depth: int, keys: int, seconds: float) -> dict[str, float]:
     master, replicas = group[0], group[1:1 + workload.replicas]
-    before = sum(replica.cpu_seconds() for replica in replicas)
-    rate, cpu = throughput.run(master, "", depth, 3, count, keys=keys, command=workload.command)
-    if not replicas:
-        return {RATE: rate, CPU: cpu}
-    servers.caught_up(master, replicas)
-    used = sum(replica.cpu_seconds() for replica in replicas) - before
-    return {RATE: rate, CPU: cpu, "each replica's CPU µs per request": used / len(replicas) / count * 1e6}
+    before, began = sum(replica.cpu_seconds() for replica in replicas), time.monotonic()
+    metrics = commands.timed_round(master, workload.command, depth, keys, seconds)
+    if replicas:
+        requests = metrics[RATE] * (time.monotonic() - began)
+        servers.caught_up(master, replicas)
+        used = sum(replica.cpu_seconds() for replica in replicas) - before
+        metrics["each replica's CPU µs per request"] = used / len(replicas) / requests * 1e6
+    return metrics
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     groups, keys = pool.groups(), plan.scaled(KEYS)
-    for workload in WORKLOADS.values():
-        depths = {case: CASES[case][1] for case in cases if CASES[case][0] is workload}
-        if not depths:
-            continue
-        for group in groups:
-            if pool.needs_jit(group[0]):
-                with configured(workload, group, keys):
-                    for depth, full in workload.requests.items():
-                        run(workload, group, depth, plan.scaled(full * (0.8 if workload.script else 0.4)), keys)
-        # From here on, all servers receive the same number of requests, so their datasets grow alike.
+    for case in cases:
+        workload, depth = CASES[case]
         with contextlib.ExitStack() as stack:
             for group in groups:
                 stack.enter_context(configured(workload, group, keys))
-                run(workload, group, 16, plan.requests(max(workload.requests.values()), 16), keys)
-            for case, depth in depths.items():
-                count = plan.requests(workload.requests[depth], depth)
-                runs = [jit.repeat_until_compiled([server.process.pid for server in group],
-                                                  functools.partial(run, workload, group, depth, count, keys), plan.warm_up)
-                        for group in groups]
-                for group, done in zip(groups, runs):
-                    if done < max(runs):
-                        run(workload, group, 16, (max(runs) - done) * count, keys)
-                for group in turns(groups, plan.rounds):
-                    pool.await_idle()
-                    metrics = run(workload, group, depth, count, keys)
-                    results.add(case, f"{workload.title}, {pipelining(depth)}", group[0].name, metrics)
+                jit.repeat_until_compiled([server.process.pid for server in group],
+                                          functools.partial(run, workload, group, depth, keys, plan.warm_up_seconds), plan.warm_up)
+            for group in turns(groups, plan.rounds):
+                pool.await_idle()
+                results.add(case, f"{workload.title}, {pipelining(depth)}", group[0].name, run(workload, group, depth, keys, plan.seconds))

@@ -88,7 +88,7 @@ public final class ClusterFile {
     }
 
     /**
-     * Reads and validates the file. Takes about 200 ms in a cold JVM.
+     * Reads and validates the file. Slow in a cold JVM.
      *
      * @throws IOException if the file cannot be used on this host; the message is one line for the operator and names
      *     the file

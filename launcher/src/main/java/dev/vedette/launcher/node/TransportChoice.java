@@ -25,7 +25,7 @@ record TransportChoice(
     /**
      * Netty's switch for multishot polls in io_uring, which we turn off. They are edge-triggered, and Netty stops
      * reading once the socket is drained. A reset that arrives together with the last bytes is then missed, and the
-     * connection leaks. A new poll per read is level-triggered, and costs 3 to 10 % more CPU for unpipelined commands.
+     * connection leaks. A new poll per read is level-triggered, and costs slightly more CPU for unpipelined commands.
      */
     private static final String MULTISHOT_POLLS = "io.netty.iouring.pollAddMultishotEnabled";
 

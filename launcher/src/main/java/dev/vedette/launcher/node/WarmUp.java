@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /**
  * Warms up the JIT by running temporary in-process servers for a few seconds, so that request handling and replication
- * are compiled before real clients and replicas need them. Interpreted, a first full sync takes nearly twice as long
+ * are compiled before real clients and replicas need them. Interpreted, a first full sync takes much longer
  * and slows all clients.
  *
  * <p>There are three servers: a master, its replica and one that runs {@link EveryCommand}. They use their own Vert.x

@@ -328,7 +328,7 @@ public sealed interface CompoundSyntax extends Syntax {
 
         /** Formats a number from 0 to 100 with at most six decimals, rounded half to even, and no trailing zeros. */
         private static String sixDecimals(double number) {
-            // Not BigDecimal, whose class initializer would take about 50 ms of CPU in the CONFIG REWRITE of a
+            // Not BigDecimal, whose class initializer would delay the CONFIG REWRITE of a
             // failover.
             long below = (long) (number * 1e6);
             double aboveHalf = Math.fma(number, 1e6, -(below + 0.5)); // has the sign of the exact difference

@@ -18,7 +18,7 @@ public final class Jars {
 
     private Jars() {}
 
-    /** Opens all jars by searching for a resource that does not exist. Takes about 50 ms. */
+    /** Opens all jars by searching for a resource that does not exist. Too slow for an event loop. */
     public static void openAll() {
         openUpTo("dev/vedette/none");
     }

@@ -23,7 +23,7 @@ public final class SystemCall {
 
     private final MemorySegment function;
 
-    /** Looks up the function. Creating the first instance takes about 30 ms. */
+    /** Looks up the function. Creating the first instance is slow. */
     public SystemCall(String name) {
         function = Linker.nativeLinker().defaultLookup().findOrThrow(name);
     }

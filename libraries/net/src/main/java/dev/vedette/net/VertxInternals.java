@@ -91,7 +91,7 @@ public final class VertxInternals {
                 .eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, threads, threadFactory, IO_RATIO);
     }
 
-    /** Starts Vert.x without its service lookup, which opens every jar and costs about 50 ms. */
+    /** Starts Vert.x without its service lookup, which opens every jar and delays startup. */
     public static Vertx startWithoutServices(VertxOptions options, Transport transport) {
         return VertxBootstrap.create()
                 .options(options)
@@ -128,7 +128,7 @@ public final class VertxInternals {
 
     /**
      * Returns an io_uring transport whose event loops come from the given factory. The first group also accepts
-     * connections, as in Redis: a dedicated acceptor loop costs 5 % more CPU per connection.
+     * connections, as in Redis: a dedicated acceptor loop costs more CPU per connection.
      */
     public static Transport ioUring(LoopFactory loops) {
         return new IoUringTransport() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Program {
 
     private static final String JAVA_OPTIONS = "VEDETTE_JAVA_OPTS";
-    /** A short-lived server spends a third of its CPU time in the optimizing compiler, and gains nothing from it. */
+    /** A short-lived server spends much of its CPU time in the optimizing compiler, and gains nothing from it. */
     private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
 
     /** The outcome of a process that has exited. */

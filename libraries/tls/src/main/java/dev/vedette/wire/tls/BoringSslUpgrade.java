@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a sentinel's connections use BoringSSL at both ends under {@code tls-library auto}. Sentinels open many
- * connections at once, and the JDK's handshakes cost three times as much CPU.
+ * connections at once, and the JDK's handshakes cost much more CPU time.
  *
  * <p>BoringSSL cannot verify every key type. A client whose key it can verify says so with the ALPN protocol {@value
  * #PROTOCOL}, and the server then selects BoringSSL. The client cannot know the server's key type, so it uses the JDK

@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns a server's two sandboxes, one for EVAL and one for functions. Creating the first one in a process takes about
- * 100 ms, so {@link #whenReady} creates them on a background thread. Callers that cannot wait create them
+ * Owns a server's two sandboxes, one for EVAL and one for functions. Creating the first one in a process is
+ * slow, so {@link #whenReady} creates them on a background thread. Callers that cannot wait create them
  * synchronously. Use only on the store's event loop.
  */
 final class Sandboxes {

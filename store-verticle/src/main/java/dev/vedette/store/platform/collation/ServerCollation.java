@@ -15,7 +15,7 @@ public final class ServerCollation {
 
     private final String inherited;
     private String name;
-    /** Loaded lazily, because linking the C library's collation takes about 20 ms. */
+    /** Loaded lazily, because linking the C library's collation is slow. */
     private @Nullable Collation collation;
 
     private ServerCollation(String inherited) {

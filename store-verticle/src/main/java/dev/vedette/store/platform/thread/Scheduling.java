@@ -53,7 +53,7 @@ public final class Scheduling {
     private Scheduling() {}
 
     /**
-     * Links the native calls, which takes about 20 ms once per process and would otherwise delay the first caller of
+     * Links the native calls, which is slow once per process and would otherwise delay the first caller of
      * another method.
      *
      * @return whether the kernel supports custom time slices
