@@ -25,22 +25,23 @@ final class ArrayHandlers {
         int deepest = 0;
         long bytes = 0;
         for (int arg = firstValue; arg < json.args.count(); arg++) {
-            CanonicalWriter.Parsed value = json.json(arg);
+            CanonicalWriter.Parsed value = json.json(arg, json.draft());
             values.add(value.node());
             deepest = Math.max(deepest, value.depth());
             bytes += value.node().textLength();
             json.budget.checkGrowth(0, bytes);
         }
         int addedDepth = 1 + deepest;
-        Update<Integer> update = new Update<>(json, path, Kind.ARRAY, (array, depth) -> {
-            json.budget.checkDepth(depth + addedDepth);
+        Update<Integer> update = new Update<>(json, path, Kind.ARRAY, (array, match) -> {
+            json.budget.checkDepth(match.depth + addedDepth);
             json.budget.spend(values.size());
             int size = Containers.size(array);
             long position = index == null ? size : index < 0 ? index + size : index;
             if (position < 0 || position > size) {
                 throw indexOutOfBounds();
             }
-            return new Update.Outcome<>(Containers.insert(array, (int) position, values), size + values.size());
+            return new Update.Outcome<>(
+                    Containers.insert(array, (int) position, values, json.draft()), size + values.size());
         });
         update.reply(json.out::integer);
     }
@@ -53,13 +54,13 @@ final class ArrayHandlers {
         json.requireAtMost(4);
         Path path = json.path(2);
         long index = json.integer(3, -1);
-        Update<Optional<Node>> update = new Update<>(json, path, Kind.ARRAY, (array, depth) -> {
+        Update<Optional<Node>> update = new Update<>(json, path, Kind.ARRAY, (array, match) -> {
             if (Containers.isEmpty(array)) {
                 return new Update.Outcome<>(array, Optional.empty());
             }
             int position = nearest(index, Containers.size(array));
             return new Update.Outcome<>(
-                    Containers.update(array, List.of(new Containers.Change(position, null))),
+                    Containers.update(array, List.of(new Containers.Change(position, null)), json.draft()),
                     Optional.ofNullable(Containers.element(array, position)));
         });
         update.reply(element -> json.replyText(element.orElse(null)));
@@ -69,12 +70,13 @@ final class ArrayHandlers {
         Path path = json.path(2);
         long start = json.integer(3, 0);
         long stop = json.integer(4, 0);
-        Update<Integer> update = new Update<>(json, path, Kind.ARRAY, (array, depth) -> {
+        Update<Integer> update = new Update<>(json, path, Kind.ARRAY, (array, match) -> {
             int size = Containers.size(array);
             int from = start >= size ? size : nearest(start, size);
             int to = size == 0 ? 0 : Math.max(from, nearest(stop, size) + 1);
             json.budget.spend(Math.min(to - from, size - (to - from)));
-            return new Update.Outcome<>(to - from == size ? array : Containers.slice(array, from, to), to - from);
+            return new Update.Outcome<>(
+                    to - from == size ? array : Containers.slice(array, from, to, json.draft()), to - from);
         });
         update.reply(json.out::integer);
     }
@@ -87,7 +89,7 @@ final class ArrayHandlers {
     static void indexOf(JsonCall json) {
         json.requireAtMost(6);
         Path path = json.path(2);
-        Node wanted = json.json(3).node();
+        Node wanted = json.operand(3);
         long start = json.integer(4, 0);
         long stop = json.integer(5, 0);
         List<Match> matches = json.select(path, JsonCall.existing(json.read(1)).root());

@@ -20,33 +20,51 @@ final class Budget {
     /** A step is one visited value, or this many bytes scanned or copied. */
     private static final int BYTES_PER_STEP = 32;
 
+    /** The cost of finding an entry by a tree's indexes and tables, in bytes scanned. */
+    private static final int TREE_ACCESS_BYTES = 512;
+
+    /** A matching unit is one state of a regular expression applied to one byte. */
+    private static final int MATCHING_PER_STEP = 4;
+
+    private static final long MATCHING_PER_BYTE = 512;
+    private static final long MATCHING_MAX = 1_000_000_000;
+
     private static final long STEPS_BASE = 5_000_000;
     private static final long STEPS_PER_BYTE = 4;
     private static final long STEPS_MAX = 50_000_000;
     /** Smaller allocations are covered by the server's regular headroom checks. */
     private static final long UNCHECKED_BYTES_MAX = 1 << 20;
 
+    /** An edit and the following compaction each allocate up to twice the text. */
+    private static final int REWRITE_FACTOR = 4;
+
     private final boolean replayed;
-    private final LongPredicate hasRoomFor;
+    private final LongPredicate fitsOffHeap;
+    private final LongPredicate fitsOnHeap;
     private long steps;
     private long stepsMax = STEPS_BASE;
     private long largestInputBytes;
+    private long totalInputBytes;
+    private long allocatedBytes;
+    private long matching;
     private long checkedBytes = UNCHECKED_BYTES_MAX;
 
-    Budget(boolean replayed, LongPredicate hasRoomFor) {
+    Budget(boolean replayed, LongPredicate fitsOffHeap, LongPredicate fitsOnHeap) {
         this.replayed = replayed;
-        this.hasRoomFor = hasRoomFor;
+        this.fitsOffHeap = fitsOffHeap;
+        this.fitsOnHeap = fitsOnHeap;
     }
 
     /** Returns a budget for data that has already been accepted. */
     static Budget forReplay() {
-        return new Budget(true, bytes -> true);
+        return new Budget(true, _ -> true, _ -> true);
     }
 
     /** Raises the step limit in proportion to a document or argument that the command processes. */
     void allowFor(long inputBytes) {
         stepsMax = Math.min(STEPS_MAX, stepsMax + STEPS_PER_BYTE * inputBytes);
         largestInputBytes = Math.max(largestInputBytes, inputBytes);
+        totalInputBytes += inputBytes;
     }
 
     void spend(long count) {
@@ -64,7 +82,20 @@ final class Budget {
 
     /** Spends the cost of one lookup in a value, or of one update of it. */
     void spendAccess(Node value) {
-        spendBytes(value instanceof Packed packed ? packed.length() : ChunkBuilder.WEIGHT);
+        spendBytes(value instanceof Tree ? TREE_ACCESS_BYTES : value.textLength());
+    }
+
+    /** Spends matching units. They have an allowance of their own, so that a search can read all of a document's strings. */
+    void spendMatching(long units) {
+        long covered = Math.min(units, Math.min(MATCHING_MAX, MATCHING_PER_BYTE * totalInputBytes) - matching);
+        matching += covered;
+        spend((units - covered) / MATCHING_PER_STEP);
+    }
+
+    /** Counts a new chunk. Rewriting the inputs is always allowed, so that deletions work on a full server. */
+    void countAllocation(int bytes) {
+        allocatedBytes += bytes;
+        reserve(allocatedBytes - REWRITE_FACTOR * totalInputBytes);
     }
 
     int depthMax() {
@@ -103,16 +134,22 @@ final class Budget {
         if (bytes > Math.max(REPLY_BYTES_MAX, largestInputBytes + 2) && !replayed) {
             throw new Refusal("ERR JSON reply would exceed " + (REPLY_BYTES_MAX >> 20) + " MiB; select fewer values");
         }
-        reserve(bytes);
     }
 
-    /** Checks that the process has memory for text of this length and for its copies. */
-    void reserve(long bytes) {
+    /** Checks that the process has memory for text of this length, with its tables and indexes. */
+    private void reserve(long bytes) {
         if (bytes > checkedBytes && !replayed) {
             checkedBytes = bytes + bytes / 4;
-            if (!hasRoomFor.test(3 * checkedBytes)) {
+            if (!fitsOffHeap.test(2 * checkedBytes)) {
                 throw new Refusal("OOM not enough memory for " + bytes + " bytes of JSON text");
             }
+        }
+    }
+
+    /** Checks that the heap has space for a write's temporary objects. */
+    void reserveHeap(long bytes) {
+        if (bytes > UNCHECKED_BYTES_MAX && !replayed && !fitsOnHeap.test(bytes)) {
+            throw new Refusal("OOM not enough heap for " + bytes + " bytes of temporary JSON data");
         }
     }
 }

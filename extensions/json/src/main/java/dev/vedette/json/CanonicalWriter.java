@@ -33,8 +33,8 @@ final class CanonicalWriter {
     record Parsed(Node node, int depth) {
 
         /** Converts canonical text into its stored form. */
-        static Parsed of(Packed text, int depth) {
-            return new Parsed(text.length() <= Packed.CONTAINER_BYTES_MAX ? text : ContainerBuilder.index(text), depth);
+        Parsed indexed(Draft draft) {
+            return new Parsed(ContainerBuilder.index(node.flatten(), draft), depth);
         }
     }
 
@@ -141,6 +141,6 @@ final class CanonicalWriter {
     }
 
     Parsed finish() {
-        return Parsed.of(out.toPacked(), deepest);
+        return new Parsed(out.toPacked(), deepest);
     }
 }

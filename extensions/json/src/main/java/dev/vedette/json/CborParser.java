@@ -39,23 +39,26 @@ final class CborParser {
         out = new CanonicalWriter(bytes.length, budget);
     }
 
-    static Node parse(byte[] bytes, Budget budget) {
+    static Node parse(byte[] bytes, Draft draft) {
         try (CBORParser in = FACTORY.createParser(bytes)) {
-            return new CborParser(bytes, in, budget).document();
+            return new CborParser(bytes, in, draft.budget)
+                    .document()
+                    .indexed(draft)
+                    .node();
         } catch (IOException malformed) {
             throw new Refusal(
                     "invalid CBOR: " + String.valueOf(malformed.getMessage()).replace('\n', ' '));
         }
     }
 
-    private Node document() throws IOException {
+    private CanonicalWriter.Parsed document() throws IOException {
         do {
             copyToken();
         } while (out.depth() > 0);
         if (position() != bytes.length) {
             throw invalid("trailing bytes");
         }
-        return out.finish().node();
+        return out.finish();
     }
 
     private void copyToken() throws IOException {

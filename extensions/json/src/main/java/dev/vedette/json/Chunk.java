@@ -1,47 +1,75 @@
 package dev.vedette.json;
 
+import dev.vedette.keyspace.Blob;
+
 /**
- * A run of consecutive entries of a large container, as canonical text with a comma after each entry. A long value is
- * stored outside the text, so that an update of its neighbours does not copy it.
+ * A leaf of a {@link Rope}: a page of a string, a bucket of an index, or consecutive entries of a container.
+ *
+ * <p>Entries are stored as canonical text with a comma after each one, followed by a table with one varint per entry:
+ * twice its length, plus 1 if its value is a {@link Tree}. Such a value is left out of the text.
  */
 final class Chunk extends Rope {
 
-    /** Replaces a value in {@link #text} that is stored in {@link #references}. */
-    static final char REFERENCE = '#';
+    static final Tree[] NO_TREES = {};
 
-    static final Object[] NO_REFERENCES = {};
-    static final Chunk EMPTY = new Chunk(new byte[0], NO_REFERENCES, 0);
+    private static final int OBJECT_BYTES = 56;
 
-    private static final int OBJECT_BYTES = 48;
+    final Blob blob;
+    /** The length of the text in the blob, which is the offset of the table. */
+    final int textBytes;
+    /** The values that are left out of the text, in order. */
+    final Tree[] trees;
 
-    final byte[] text;
-    /** The long values in order, in the form of {@link Node#stored}. */
-    final Object[] references;
-
-    Chunk(byte[] text, Object[] references, int entries) {
-        this.text = text;
-        this.references = references;
+    Chunk(Blob blob, int textBytes, Tree[] trees, int entries) {
+        this.blob = blob;
+        this.textBytes = textBytes;
+        this.trees = trees;
         this.entries = entries;
         chunks = 1;
-        textLength = text.length;
-        memoryBytes = entries == 0 ? 0 : OBJECT_BYTES + Node.arrayBytes(text.length);
-        memoryBytes += references.length == 0 ? 0 : Node.arrayBytes(4L * references.length);
-        for (Object reference : references) {
-            Node value = Node.of(reference);
-            textLength += value.textLength() - 1;
-            memoryBytes += value.memoryBytes();
+        groups = 1;
+        textLength = textBytes;
+        memoryBytes = (long) OBJECT_BYTES + Blob.OVERHEAD_BYTES + blob.length();
+        memoryBytes += trees.length == 0 ? 0 : Node.arrayBytes(4L * trees.length);
+        for (Tree tree : trees) {
+            textLength += tree.textLength();
+            memoryBytes += tree.memoryBytes();
         }
     }
 
-    void writeTo(TextBuffer out, boolean object) {
-        if (references.length == 0) {
-            out.add(text, 0, text.length);
-            return;
+    /** Appends the entries, without the last comma. */
+    void writeEntries(TextSink out) {
+        int written = 0;
+        ChunkCursor entry = new ChunkCursor(this, false, 0);
+        for (int i = 0; i < trees.length; i++) {
+            while (entry.treesSeen() == i) {
+                entry.next();
+            }
+            out.add(blob, written, entry.textEnd() - 1);
+            written = entry.textEnd() - 1;
+            trees[i].writeTo(out);
         }
-        for (Cursor entry = new Cursor(this, object, 0); entry.next(); ) {
-            out.addName(entry.nameOrNull());
-            entry.value().writeTo(out);
-            out.add(',');
+        out.add(blob, written, textBytes - 1);
+    }
+
+    @Override
+    void setLive(boolean live) {
+        for (Tree tree : trees) {
+            tree.countReference(live ? 1 : -1);
         }
+        if (!live) {
+            blob.free();
+        }
+    }
+
+    @Override
+    Chunk copy(Draft target) {
+        Tree[] copies = trees.length == 0 ? NO_TREES : new Tree[trees.length];
+        for (int i = 0; i < copies.length; i++) {
+            copies[i] = trees[i].copy(target);
+        }
+        Chunk copy = target.allocate(blob.length(), textBytes, copies, entries);
+        copy.blob.write(0, blob, 0, blob.length());
+        copy.groups = groups;
+        return copy;
     }
 }

@@ -1,7 +1,5 @@
 package dev.vedette.json;
 
-import java.util.Arrays;
-
 /** Compares JSON values. */
 final class Comparison {
 
@@ -24,15 +22,18 @@ final class Comparison {
         }
         if (!kind.isContainer()) {
             budget.spendBytes(Math.min(a.textLength(), b.textLength()));
-            return a.flatten().sameText(b.flatten());
+            return a.textLength() == b.textLength()
+                    && (a instanceof LongString
+                            ? Strings.compare(a, b) == 0
+                            : a.flatten().sameText(b.flatten()));
         }
         budget.spendAccess(a);
         budget.spendAccess(b);
         if (Containers.size(a) != Containers.size(b)) {
             return false;
         }
-        Cursor elements = new Cursor(b);
-        for (Cursor entry = new Cursor(a); entry.next(); ) {
+        Cursor elements = Cursor.of(b);
+        for (Cursor entry = Cursor.of(a); entry.next(); ) {
             budget.spendBytes(entry.scannedBytes());
             Cursor other;
             if (kind == Kind.OBJECT) {
@@ -52,7 +53,7 @@ final class Comparison {
     static boolean less(Node a, Node b, Budget budget) {
         if (a.kind() == Kind.STRING && b.kind() == Kind.STRING) {
             budget.spendBytes(a.textLength() + b.textLength());
-            return Arrays.compareUnsigned(Strings.unquote(a), Strings.unquote(b)) < 0;
+            return Strings.compare(a, b) < 0;
         }
         return a.kind() == Kind.NUMBER && b.kind() == Kind.NUMBER && compareNumbers(a, b, budget) < 0;
     }

@@ -1,6 +1,7 @@
 package dev.vedette.json;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +12,6 @@ final class Containers {
     record Change(int position, @Nullable Node value) {}
 
     record Member(Packed name, Node value) {}
-
-    /** An update of more than one in this many entries rebuilds an indexed container, which is cheaper. */
-    private static final int REBUILD_SHARE = 4;
 
     private Containers() {}
 
@@ -33,7 +31,7 @@ final class Containers {
         if (object instanceof Indexed indexed) {
             return indexed.find(name);
         }
-        Cursor member = new Cursor(object);
+        Cursor member = Cursor.of(object);
         return member.advanceTo(name) ? member : null;
     }
 
@@ -44,15 +42,15 @@ final class Containers {
     }
 
     /** Replaces and removes entries. The changes must be sorted by position, with at most one per position. */
-    static Node update(Node container, List<Change> changes) {
+    static Node update(Node container, List<Change> changes, Draft draft) {
         if (changes.isEmpty()) {
             return container;
         }
-        if (container instanceof Indexed indexed && isFew(changes.size(), indexed)) {
-            return indexed.update(changes);
+        if (container instanceof Indexed indexed) {
+            return indexed.update(changes, draft);
         }
-        ContainerBuilder result = new ContainerBuilder(container);
-        Cursor entry = new Cursor(container);
+        ContainerBuilder result = new ContainerBuilder(container, draft);
+        Cursor entry = Cursor.of(container);
         for (Change change : changes) {
             result.addUntil(entry, change.position());
             Node value = change.value();
@@ -64,17 +62,13 @@ final class Containers {
         return result.finish();
     }
 
-    private static boolean isFew(int changes, Indexed container) {
-        return changes <= 1 + container.rope.entries / REBUILD_SHARE;
-    }
-
     /** Inserts elements before a position, which may be the array's size. */
-    static Node insert(Node array, int position, List<Node> values) {
+    static Node insert(Node array, int position, List<Node> values, Draft draft) {
         if (array instanceof Indexed indexed) {
-            return indexed.insert(position, values);
+            return indexed.insert(position, values, draft);
         }
-        ContainerBuilder result = new ContainerBuilder(array);
-        Cursor element = new Cursor(array);
+        ContainerBuilder result = new ContainerBuilder(array, draft);
+        Cursor element = Cursor.of(array);
         result.addUntil(element, position);
         values.forEach(value -> result.add(null, value));
         result.addAll(element);
@@ -82,33 +76,54 @@ final class Containers {
     }
 
     /** Appends members whose names are not in the object yet. */
-    static Node append(Node object, List<Member> members) {
+    static Node append(Node object, List<Member> members, Draft draft) {
         if (members.isEmpty()) {
             return object;
         }
-        if (object instanceof Indexed indexed && isFew(members.size(), indexed)) {
-            Indexed result = indexed;
-            for (Member member : members) {
-                result = result.append(member.name(), member.value());
-            }
-            return result;
+        if (object instanceof Indexed indexed) {
+            return indexed.append(members, draft);
         }
-        ContainerBuilder result = new ContainerBuilder(object);
-        result.addAll(new Cursor(object));
+        ContainerBuilder result = new ContainerBuilder(object, draft);
+        result.addAll(Cursor.of(object));
         members.forEach(member -> result.add(member.name(), member.value()));
         return result.finish();
     }
 
     /** Returns the elements from {@code from} up to, but excluding, {@code to}. */
-    static Node slice(Node array, int from, int to) {
-        // A capped list loses a few elements per call, so that case must not copy the others.
-        if (array instanceof Indexed indexed && isFew(size(array) - (to - from), indexed)) {
-            return indexed.update(IntStream.concat(IntStream.range(0, from), IntStream.range(to, size(array)))
-                    .mapToObj(position -> new Change(position, null))
-                    .toList());
+    static Node slice(Node array, int from, int to, Draft draft) {
+        if (array instanceof Indexed indexed) {
+            return indexed.slice(from, to, draft);
         }
-        ContainerBuilder result = new ContainerBuilder(array);
+        ContainerBuilder result = new ContainerBuilder(array, draft);
         result.addUntil(Cursor.before(array, from), to);
+        return result.finish();
+    }
+
+    /** Of several members with one name, keeps the first position and the last value. */
+    static Node withoutDuplicates(Node object, Draft draft) {
+        // For each position, the position of its final value, or -1 to drop it.
+        int[] sources = null;
+        for (Cursor entry = Cursor.of(object); entry.next(); ) {
+            Packed name = entry.name();
+            Cursor first = object instanceof Indexed indexed && !indexed.mayRepeat(name) ? null : member(object, name);
+            if (first != null && first.position() < entry.position()) {
+                sources = sources == null ? IntStream.range(0, size(object)).toArray() : sources;
+                sources[first.position()] = entry.position();
+                sources[entry.position()] = -1;
+            }
+        }
+        if (sources == null) {
+            return object;
+        }
+        ContainerBuilder result = new ContainerBuilder(object, draft);
+        for (Cursor entry = Cursor.of(object); entry.next(); ) {
+            int source = sources[entry.position()];
+            if (source == entry.position()) {
+                result.add(entry.name(), entry.value());
+            } else if (source >= 0) {
+                result.add(entry.name(), Objects.requireNonNull(element(object, source)));
+            }
+        }
         return result.finish();
     }
 }

@@ -42,16 +42,22 @@ final class DocumentHandlers {
                 throw new Refusal(Errors.SYNTAX);
             }
         }
-        JsonValue document = json.write(1);
+        Draft draft = json.draft();
         Path path = json.path(2);
-        Parsed value = json.json(3);
+        Parsed value = json.json(3, draft);
         if (floatType != null) {
-            value = new Parsed(floatType.roundArrays(value.node(), json.budget), value.depth());
+            value = new Parsed(floatType.roundArrays(value.node(), draft), value.depth());
             json.budget.checkGrowth(0, value.node().textLength());
+            json.budget.reserveHeap(2 * value.node().textLength());
         }
         // The master has already checked the condition.
         Condition checked = json.call.fromMaster() ? Condition.NONE : condition;
-        commit(json, document, put(json, document == null ? null : document.root(), path, value, checked, false));
+        Node updated = put(json, draft, draft.root(), path, value, checked, false);
+        commit(json, updated);
+        if (updated != null && floatType != null) {
+            // Servers differ in the digits that they keep, and some lack the option.
+            json.propagateSet(args.bytes(2), value.node());
+        }
     }
 
     private static FloatType floatType(Args args, int arg) {
@@ -64,16 +70,15 @@ final class DocumentHandlers {
     }
 
     static void merge(JsonCall json) {
-        JsonValue document = json.write(1);
-        Node root = document == null ? null : document.root();
-        commit(json, document, put(json, root, json.path(2), json.json(3), Condition.NONE, true));
+        Draft draft = json.draft();
+        commit(json, put(json, draft, draft.root(), json.path(2), json.json(3, draft), Condition.NONE, true));
     }
 
-    private static void commit(JsonCall json, @Nullable JsonValue document, @Nullable Node updated) {
+    private static void commit(JsonCall json, @Nullable Node updated) {
         if (updated == null) {
             json.out.nil();
         } else {
-            json.commit(1, document, updated);
+            json.commit(1, json.draft(), updated);
             json.out.ok();
         }
     }
@@ -84,22 +89,23 @@ final class DocumentHandlers {
         if ((args.count() - 1) % 3 != 0) {
             throw new Refusal(Errors.arity("json.mset"));
         }
-        record Staged(int arg, Node root) {}
+        record Staged(int arg, Draft draft, Node root) {}
         Map<String, Staged> staged = new LinkedHashMap<>();
         for (int arg = 1; arg < args.count(); arg += 3) {
-            JsonValue document = json.write(arg);
+
             Staged earlier = staged.get(args.latin(arg));
-            Node root = earlier != null ? earlier.root() : document == null ? null : document.root();
+            Draft draft = earlier != null ? earlier.draft() : json.openDraft(arg);
+            Node root = earlier != null ? earlier.root() : draft.root();
             Path path = json.path(arg + 1);
-            Node updated = put(json, root, path, json.json(arg + 2), Condition.NONE, false);
+            Node updated = put(json, draft, root, path, json.json(arg + 2, draft), Condition.NONE, false);
             if (updated != null) {
-                staged.put(args.latin(arg), new Staged(arg, updated));
+                staged.put(args.latin(arg), new Staged(arg, draft, updated));
             } else if (!json.call.fromMaster()) {
                 throw path.missing("");
             }
         }
         for (Staged change : staged.values()) {
-            json.commit(change.arg(), json.write(change.arg()), change.root());
+            json.commit(change.arg(), change.draft(), change.root());
         }
         json.out.ok();
     }
@@ -111,7 +117,13 @@ final class DocumentHandlers {
      * @param root null for a missing key
      */
     private static @Nullable Node put(
-            JsonCall json, @Nullable Node root, Path path, Parsed value, Condition condition, boolean merges) {
+            JsonCall json,
+            Draft draft,
+            @Nullable Node root,
+            Path path,
+            Parsed value,
+            Condition condition,
+            boolean merges) {
         if (root == null) {
             if (condition != Condition.PRESENT && !path.isRoot()) {
                 throw new Refusal("ERR new objects must be created at the root");
@@ -123,22 +135,20 @@ final class DocumentHandlers {
         }
         List<Match> matches = json.select(path, root);
         if (matches.isEmpty()) {
-            return condition == Condition.PRESENT ? null : addMember(json, root, path, value);
+            return condition == Condition.PRESENT ? null : addMember(json, draft, root, path, value);
         }
         if (condition == Condition.ABSENT) {
             return null;
         }
         Edit.Operation operation = (number, old) -> {
             json.budget.checkDepth(matches.get(number).depth + value.depth());
-            return merges ? MergePatch.apply(old, value.node(), json.budget) : value.node();
+            return merges ? MergePatch.apply(old, value.node(), draft) : value.node();
         };
-        return merges
-                ? Edit.each(root, matches, operation, json.budget)
-                : Edit.outermost(root, matches, operation, json.budget);
+        return merges ? Edit.each(root, matches, operation, draft) : Edit.outermost(root, matches, operation, draft);
     }
 
     /** Creates the member that the path's last segment names. Returns null if its parent is not an object. */
-    private static @Nullable Node addMember(JsonCall json, Node root, Path path, Parsed value) {
+    private static @Nullable Node addMember(JsonCall json, Draft draft, Node root, Path path, Parsed value) {
         List<Segment> segments = path.segments();
         // Redis creates a member only under a single parent. Another master may have accepted several.
         if (!segments.getLast().isSingular()
@@ -147,7 +157,7 @@ final class DocumentHandlers {
         }
         List<Match> parents = Query.select(segments.subList(0, segments.size() - 1), root, json.budget);
         if (!(segments.getLast().selectors().getFirst() instanceof Selector.Name name)) {
-            if (parents.stream().anyMatch(parent -> parent.node.kind() == Kind.ARRAY)) {
+            if (!json.call.fromMaster() || parents.stream().anyMatch(parent -> parent.node.kind() == Kind.ARRAY)) {
                 throw ArrayHandlers.indexOutOfBounds();
             }
             return null;
@@ -160,16 +170,16 @@ final class DocumentHandlers {
                         return parent;
                     }
                     json.budget.checkDepth(parents.get(number).depth + 1 + value.depth());
-                    return Containers.append(parent, List.of(new Containers.Member(name.name(), value.node())));
+                    return Containers.append(parent, List.of(new Containers.Member(name.name(), value.node())), draft);
                 },
-                json.budget);
+                draft);
         return updated == root ? null : updated;
     }
 
     static void delete(JsonCall json) {
         Path path = json.lastPath(2);
-        JsonValue document = json.write(1);
-        if (document == null) {
+        Node root = json.draft().root();
+        if (root == null) {
             json.out.integer(0);
             return;
         }
@@ -178,20 +188,19 @@ final class DocumentHandlers {
             json.out.integer(1);
             return;
         }
-        Node root = document.root();
         int[] count = {0};
         Edit.Operation remove = (number, value) -> {
             count[0]++;
             return null;
         };
-        Node updated = Edit.outermost(root, json.select(path, root), remove, json.budget);
+        Node updated = Edit.outermost(root, json.select(path, root), remove, json.draft());
         // Redis deletes a document that has become empty. Another master may keep it and write to it again, so a
         // replica deletes it only on an explicit DEL.
         if (count[0] > 0 && Containers.isEmpty(updated) && !json.call.fromMaster()) {
             deleteKey(json);
             json.call.propagate(DEL, json.args.bytes(1));
         } else if (count[0] > 0) {
-            document.setRoot(updated);
+            json.draft().commit(updated);
             json.call.modified(1, NotifyClass.MODULE, "json.del");
         }
         json.out.integer(count[0]);
@@ -204,8 +213,7 @@ final class DocumentHandlers {
 
     static void clear(JsonCall json) {
         Path path = json.lastPath(2);
-        JsonValue document = JsonCall.existing(json.write(1));
-        Node root = document.root();
+        Node root = JsonCall.existing(json.draft().root());
         int[] count = {0};
         Edit.Operation clear = (number, value) -> {
             Node cleared = switch (value.kind()) {
@@ -217,9 +225,9 @@ final class DocumentHandlers {
             count[0] += cleared == value ? 0 : 1;
             return cleared;
         };
-        Node updated = Edit.outermost(root, json.select(path, root), clear, json.budget);
+        Node updated = Edit.outermost(root, json.select(path, root), clear, json.draft());
         if (count[0] > 0) {
-            json.commit(1, document, updated);
+            json.commit(1, json.draft(), updated);
         }
         json.out.integer(count[0]);
     }

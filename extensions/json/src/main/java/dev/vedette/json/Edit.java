@@ -3,6 +3,7 @@ package dev.vedette.json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -37,23 +38,26 @@ final class Edit {
         }
     }
 
-    /** The approximate heap size of the tree per match, in the unit of {@link Budget#reserve}. */
-    private static final int RESERVED_BYTES_PER_MATCH = 48;
+    /** The approximate heap size of the tree per match. */
+    private static final int RESERVED_BYTES_PER_MATCH = 180;
+
+    /** New values move into their container at this total, so that an edit of every entry does not fill the heap. */
+    private static final int PENDING_BYTES_MAX = 1 << 20;
 
     private final Target root;
     private final int[] nextNumber;
     private final boolean replaces;
     private final Operation operation;
-    private final Budget budget;
+    private final Draft draft;
     private long growthBytes;
 
-    private Edit(Node document, List<Match> matches, boolean replaces, Operation operation, Budget budget) {
-        budget.reserve((long) RESERVED_BYTES_PER_MATCH * matches.size());
+    private Edit(Node document, List<Match> matches, boolean replaces, Operation operation, Draft draft) {
+        draft.budget.reserveHeap((long) RESERVED_BYTES_PER_MATCH * matches.size());
         this.root = new Target(document);
         this.nextNumber = new int[matches.size()];
         this.replaces = replaces;
         this.operation = operation;
-        this.budget = budget;
+        this.draft = draft;
         for (int number = 0; number < matches.size(); number++) {
             Target target = target(matches.get(number));
             nextNumber[number] = -1;
@@ -67,13 +71,13 @@ final class Edit {
     }
 
     /** Applies the operation once per match, including duplicates and matches inside other matches. */
-    static Node each(Node document, List<Match> matches, Operation operation, Budget budget) {
-        return Objects.requireNonNull(new Edit(document, matches, false, operation, budget).run());
+    static Node each(Node document, List<Match> matches, Operation operation, Draft draft) {
+        return Objects.requireNonNull(new Edit(document, matches, false, operation, draft).run());
     }
 
     /** Applies an operation that discards the old content, so it skips duplicates and matches inside other matches. */
-    static Node outermost(Node document, List<Match> matches, Operation operation, Budget budget) {
-        return Objects.requireNonNull(new Edit(document, matches, true, operation, budget).run());
+    static Node outermost(Node document, List<Match> matches, Operation operation, Draft draft) {
+        return Objects.requireNonNull(new Edit(document, matches, true, operation, draft).run());
     }
 
     private Target target(Match match) {
@@ -97,22 +101,35 @@ final class Edit {
     private @Nullable Node rewrite(Target target) {
         Node value = target.node;
         if (target.children != null && !(replaces && target.firstNumber >= 0)) {
-            List<Containers.Change> changes = new ArrayList<>(target.children.size());
-            for (Map.Entry<Integer, Target> child : target.children.entrySet()) {
-                Node rewritten = rewrite(child.getValue());
-                if (rewritten != child.getValue().node) {
-                    changes.add(new Containers.Change(child.getKey(), rewritten));
-                }
-            }
-            value = Containers.update(value, changes);
+            value = rewriteChildren(value, target.children);
         }
         for (int number = target.firstNumber; number >= 0 && value != null; number = nextNumber[number]) {
-            budget.spendAccess(value);
+            draft.budget.spendAccess(value);
             Node result = operation.apply(number, value);
             growthBytes += (result == null ? 0 : result.textLength()) - value.textLength();
-            budget.checkGrowth(root.node.textLength(), growthBytes);
+            draft.budget.checkGrowth(root.node.textLength(), growthBytes);
             value = result;
         }
         return value;
+    }
+
+    private Node rewriteChildren(Node container, NavigableMap<Integer, Target> children) {
+        Node result = container;
+        List<Containers.Change> changes = new ArrayList<>();
+        long pendingBytes = 0;
+        // Last child first, so that the positions of the remaining ones stay valid.
+        for (Map.Entry<Integer, Target> child : children.descendingMap().entrySet()) {
+            Node rewritten = rewrite(child.getValue());
+            if (rewritten != child.getValue().node) {
+                changes.add(new Containers.Change(child.getKey(), rewritten));
+                pendingBytes += rewritten instanceof Packed text ? text.length() : 0;
+            }
+            if (pendingBytes > PENDING_BYTES_MAX) {
+                result = Containers.update(result, changes.reversed(), draft);
+                changes.clear();
+                pendingBytes = 0;
+            }
+        }
+        return Containers.update(result, changes.reversed(), draft);
     }
 }

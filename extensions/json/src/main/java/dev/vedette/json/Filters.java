@@ -107,8 +107,8 @@ final class Filters {
             Node value = values.getFirst();
             query.budget.spendAccess(value);
             if (value.kind() == Kind.STRING) {
-                String content = Strings.decode(value);
-                return List.of(Numbers.of(content.codePointCount(0, content.length())));
+                query.budget.spendBytes(value.textLength());
+                return List.of(Numbers.of(Strings.codePoints(value)));
             }
             return value.kind().isContainer() ? List.of(Numbers.of(Containers.size(value))) : List.of();
         };

@@ -1,9 +1,5 @@
 package dev.vedette.json;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
-
 /** The precisions of JSON.SET's FPHA option and of the typed arrays in Redis's dumps. */
 enum FloatType {
     FP16,
@@ -24,45 +20,32 @@ enum FloatType {
         };
     }
 
-    /** Rounds a number to this type, and returns the shortest text that rounds to the same value. */
+    /** Rounds a number to this type, and returns the text of exactly that value. */
     Packed format(double value) {
         double rounded = round(value);
         if (!Double.isFinite(value) || !Double.isFinite(rounded)) {
             throw Refusal.unsupported("value out of range for " + name());
         }
-        if (this == FP32) {
-            return Numbers.ofFloat((float) rounded);
-        }
-        if (this == FP64 || rounded == Math.rint(rounded)) {
-            return Numbers.of(rounded);
-        }
-        BigDecimal exact = new BigDecimal(rounded);
-        for (int digits = 1; ; digits++) {
-            double shorter =
-                    exact.round(new MathContext(digits, RoundingMode.HALF_EVEN)).doubleValue();
-            if (round(shorter) == rounded) {
-                return Numbers.of(shorter);
-            }
-        }
+        return Numbers.of(rounded);
     }
 
     /** Rounds every array in the value that has only numbers. Integers become floating-point numbers. */
-    Node roundArrays(Node value, Budget budget) {
+    Node roundArrays(Node value, Draft draft) {
         if (!value.kind().isContainer()) {
             return value;
         }
         boolean rounds = isNumberArray(value);
-        ContainerBuilder result = new ContainerBuilder(value);
-        for (Cursor entry = new Cursor(value); entry.next(); ) {
-            budget.spendBytes(entry.scannedBytes());
+        ContainerBuilder result = new ContainerBuilder(value, draft);
+        for (Cursor entry = Cursor.of(value); entry.next(); ) {
+            draft.budget.spendBytes(entry.scannedBytes());
             Node child = entry.value();
-            result.add(entry.nameOrNull(), rounds ? format(Numbers.toDouble(child)) : roundArrays(child, budget));
+            result.add(entry.nameOrNull(), rounds ? format(Numbers.toDouble(child)) : roundArrays(child, draft));
         }
         return result.finish();
     }
 
     private static boolean isNumberArray(Node container) {
-        for (Cursor entry = new Cursor(container); entry.next(); ) {
+        for (Cursor entry = Cursor.of(container); entry.next(); ) {
             if (entry.value().kind() != Kind.NUMBER) {
                 return false;
             }

@@ -2,19 +2,28 @@ package dev.vedette.json;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The commands that return JSON text. */
 final class GetHandlers {
 
-    private GetHandlers() {}
+    private final JsonCall json;
+    private long matchCount;
+
+    private GetHandlers(JsonCall json) {
+        this.json = json;
+    }
 
     static void get(JsonCall json) {
         Args args = json.args;
         Printer printer = new Printer(json.budget);
         Map<String, Path> paths = new LinkedHashMap<>();
+        int pathCount = 0;
         int arg = 2;
         while (arg < args.count()) {
             if (args.is(arg, "indent")) {
@@ -25,6 +34,7 @@ final class GetHandlers {
                 printer.space = option(args, ++arg);
             } else if (!args.is(arg, "noescape")) { // Older clients send this option, which has no effect.
                 paths.put(args.text(arg), json.path(arg));
+                pathCount++;
             }
             arg++;
         }
@@ -33,29 +43,13 @@ final class GetHandlers {
             json.out.nil();
             return;
         }
-        Node root = document.root();
-        boolean legacy = true;
-        for (Path path : paths.values()) {
-            legacy &= path.legacy();
-        }
-        if (paths.size() > 1) {
-            printer.open(true);
-            for (Map.Entry<String, Path> path : paths.entrySet()) {
-                printer.entry(Strings.quote(path.getKey()));
-                printOrRefuse(json, printer, root, path.getValue(), legacy);
-            }
-            printer.close(true);
-        } else {
-            printOrRefuse(
-                    json,
-                    printer,
-                    root,
-                    paths.isEmpty()
-                            ? Path.LEGACY_ROOT
-                            : paths.values().iterator().next(),
-                    legacy);
-        }
-        printer.reply(json.out, 0, printer.length());
+        GetHandlers selections = new GetHandlers(json);
+        Path first =
+                paths.isEmpty() ? Path.LEGACY_ROOT : paths.values().iterator().next();
+        Consumer<Printer> content = pathCount > 1
+                ? selections.byPath(document.root(), paths)
+                : selections.required(document.root(), first, first.legacy());
+        printer.reply(json.out, printer.measure(content), content);
     }
 
     private static byte[] option(Args args, int arg) {
@@ -69,38 +63,63 @@ final class GetHandlers {
         int keys = json.args.count() - 2;
         Path path = json.path(keys + 1);
         Printer printer = new Printer(json.budget);
-        int[] offsets = new int[keys + 1];
+        GetHandlers selections = new GetHandlers(json);
+        List<Runnable> replies = new ArrayList<>(keys);
         for (int arg = 1; arg <= keys; arg++) {
-            if (json.call.valueOf(json.call.lookup(arg)) instanceof JsonValue document) {
-                json.budget.allowFor(document.size());
-                print(printer, json.select(path, document.root()), path.legacy());
+            Consumer<Printer> content = selections.ofKey(arg, path);
+            if (content == null) {
+                replies.add(json.out::nil);
+            } else {
+                long length = printer.measure(content);
+                replies.add(() -> printer.reply(json.out, length, content));
             }
-            offsets[arg] = printer.length();
         }
         json.out.array(keys);
-        for (int i = 0; i < keys; i++) {
-            if (offsets[i] == offsets[i + 1]) {
-                json.out.nil();
-            } else {
-                printer.reply(json.out, offsets[i], offsets[i + 1]);
-            }
-        }
+        replies.forEach(Runnable::run);
     }
 
-    private static void printOrRefuse(JsonCall json, Printer printer, Node root, Path path, boolean legacy) {
-        List<Match> matches = json.select(path, root);
-        if (legacy && matches.isEmpty()) {
+    private @Nullable Consumer<Printer> ofKey(int arg, Path path) {
+        if (!(json.call.valueOf(json.call.lookup(arg)) instanceof JsonValue document)) {
+            return null;
+        }
+        json.budget.allowFor(document.size());
+        return select(document.root(), path, path.legacy());
+    }
+
+    /** Returns content that prints an object with one member per path. */
+    private Consumer<Printer> byPath(Node root, Map<String, Path> paths) {
+        boolean legacy = paths.values().stream().allMatch(Path::legacy);
+        Map<String, Consumer<Printer>> members = new LinkedHashMap<>();
+        paths.forEach((name, path) -> members.put(name, required(root, path, legacy)));
+        return printer -> {
+            printer.open(true);
+            members.forEach((name, content) -> {
+                printer.entry(Strings.quote(name));
+                content.accept(printer);
+            });
+            printer.close(true);
+        };
+    }
+
+    private Consumer<Printer> required(Node root, Path path, boolean legacy) {
+        Consumer<Printer> content = select(root, path, legacy);
+        if (content == null) {
             throw path.missing("");
         }
-        print(printer, matches, legacy);
+        return content;
     }
 
-    /** Prints all matches as an array, or only the first one, if any, for a legacy path. */
-    private static void print(Printer printer, List<Match> matches, boolean legacy) {
-        if (!legacy) {
-            printer.array(matches);
-        } else if (!matches.isEmpty()) {
-            printer.value(matches.getFirst().node);
+    /** Returns content that prints all matches as an array. For a legacy path it prints the first one, or is null without a match. */
+    private @Nullable Consumer<Printer> select(Node root, Path path, boolean legacy) {
+        List<Match> matches = json.select(path, root);
+        if (legacy) {
+            Node first = matches.isEmpty() ? null : matches.getFirst().node;
+            return first == null ? null : printer -> printer.value(first);
         }
+        matchCount += matches.size();
+        // The matches of many keys or paths may not fit on the heap together, so further ones are selected again.
+        return matchCount <= Budget.MATCHES_MAX
+                ? printer -> printer.array(matches)
+                : printer -> printer.array(Query.select(path.segments(), root, Budget.forReplay()));
     }
 }

@@ -1,17 +1,21 @@
 package dev.vedette.json;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A large array or object: a {@link Rope} of its entries in order. An update rewrites only the affected chunks.
+ * A large array or object: a {@link Rope} of its entries in order. An update rewrites only the affected chunks. A container
+ * whose chunks have become sparse is rebuilt.
  *
- * <p>Invariant: an object with several chunks has a {@link MemberIndex}. The index refers to chunks by ordinal, so an
- * object's chunks are never split or removed. A container whose chunks have become sparse is rebuilt instead.
+ * <p>Invariant: an object with more than {@link #UNINDEXED_CHUNKS_MAX} chunks has a {@link MemberIndex}.
  */
-final class Indexed implements Node {
+final class Indexed implements Tree {
 
     private static final int OBJECT_BYTES = 24;
+    private static final int UNINDEXED_CHUNKS_MAX = 2;
+    private static final int SPLIT_WEIGHT = 2 * ChunkBuilder.WEIGHT;
     /** A longer text outweighs the overhead of the deepest nesting. */
     private static final int WASTEFUL_BYTES_MAX = 32 << 10;
 
@@ -22,14 +26,27 @@ final class Indexed implements Node {
     private Indexed(boolean object, Rope rope, @Nullable MemberIndex index) {
         this.object = object;
         this.rope = rope;
-        this.index = object && rope.chunks > 1 && (index == null || index.isOverloaded(rope.entries))
-                ? MemberIndex.of(rope)
-                : index;
+        this.index = index;
     }
 
-    static Node of(boolean object, List<Chunk> chunks) {
-        Indexed container = new Indexed(object, Rope.of(chunks), null);
-        return container.isWasteful() ? container.flatten() : container;
+    static Node of(boolean object, List<Chunk> chunks, Draft draft) {
+        return of(object, Rope.of(chunks), null, draft);
+    }
+
+    /** Chooses the representation, and builds an index if one is missing. */
+    private static Node of(boolean object, Rope rope, @Nullable MemberIndex index, Draft draft) {
+        Indexed container = new Indexed(object, rope, index);
+        if (rope.textLength < Packed.CONTAINER_BYTES_MAX / 2 || container.isWasteful()) {
+            return container.flatten();
+        }
+        if (rope.chunks > 2 + rope.textLength / (ChunkBuilder.WEIGHT / 2)) {
+            ContainerBuilder dense = new ContainerBuilder(container, draft);
+            dense.addAll(Cursor.of(container));
+            return dense.finish();
+        }
+        return object && index == null && rope.chunks > UNINDEXED_CHUNKS_MAX
+                ? new Indexed(true, rope, MemberIndex.of(rope, draft))
+                : container;
     }
 
     /** Detects many levels of small containers around one long value. Their overhead would exceed their text. */
@@ -48,36 +65,56 @@ final class Indexed implements Node {
     }
 
     @Override
-    public void writeTo(TextBuffer out) {
+    public void writeTo(TextSink out) {
         out.add(object ? '{' : '[');
-        rope.writeEntries(out, object);
-        out.close(object);
+        for (int position = 0; position < rope.entries; ) {
+            if (position > 0) {
+                out.add(',');
+            }
+            Chunk chunk = rope.byPosition(position).chunk();
+            chunk.writeEntries(out);
+            position += chunk.entries;
+        }
+        out.add(object ? '}' : ']');
     }
 
     @Override
     public long memoryBytes() {
-        return OBJECT_BYTES + rope.memoryBytes + (index == null ? 0 : index.memoryBytes);
+        return OBJECT_BYTES + rope.memoryBytes + (index == null ? 0 : OBJECT_BYTES + index.buckets().memoryBytes);
     }
 
     @Override
-    public Object stored() {
-        return this;
+    public void countReference(int change) {
+        rope.countReference(change);
+        if (index != null) {
+            index.buckets().countReference(change);
+        }
     }
 
-    /** Returns a cursor at the member with this name, or null. */
+    @Override
+    public Indexed copy(Draft target) {
+        return new Indexed(object, rope.copy(target), index == null ? null : index.copy(target));
+    }
+
+    /** Returns a cursor at the first member with this name, or null. */
     @Nullable
     Cursor find(Packed name) {
         if (index != null) {
             return index.find(rope, name);
         }
-        Cursor member = new Cursor(this);
+        Cursor member = Cursor.of(this);
         return member.advanceTo(name) ? member : null;
     }
 
+    /** Returns false if the name of a member is certain to be unique. Faster than {@link #find}. */
+    boolean mayRepeat(Packed name) {
+        return index == null || index.mayRepeat(name);
+    }
+
     /** See {@link Containers#update}. */
-    Node update(List<Containers.Change> changes) {
+    Node update(List<Containers.Change> changes, Draft draft) {
         Rope updated = rope;
-        MemberIndex names = index;
+        MemberIndex.Batch removed = index == null ? null : new MemberIndex.Batch(index);
         // Last chunk first, so that the positions of the remaining changes stay valid.
         for (int end = changes.size(); end > 0; ) {
             Rope.Found found = updated.byPosition(changes.get(end - 1).position());
@@ -85,70 +122,101 @@ final class Indexed implements Node {
             while (first > 0 && changes.get(first - 1).position() >= found.firstPosition()) {
                 first--;
             }
-            ChunkBuilder chunk = new ChunkBuilder(Integer.MAX_VALUE);
-            int next = first;
-            for (Cursor entry = new Cursor(found.chunk(), object, found.firstPosition()); entry.next(); ) {
-                boolean changed = next < end && changes.get(next).position() == entry.position();
-                Node value = changed ? changes.get(next++).value() : entry.value();
+            ChunkBuilder result = new ChunkBuilder(draft, SPLIT_WEIGHT);
+            ChunkCursor entry = new ChunkCursor(found.chunk(), object, 0);
+            for (Containers.Change change : changes.subList(first, end)) {
+                result.keepUntil(found.chunk(), entry, change.position() - found.firstPosition());
+                entry.next();
+                Node value = change.value();
                 if (value != null) {
-                    chunk.add(entry.nameOrNull(), value);
-                } else if (names != null) {
-                    names = names.without(entry.name(), found.ordinal());
+                    result.add(entry.nameOrNull(), value);
+                } else if (removed != null) {
+                    removed.add(entry.name(), found.group());
                 }
             }
-            updated = updated.replace(found.ordinal(), object ? List.of(chunk.finishOne()) : split(chunk.finishOne()));
+            result.keepRest(found.chunk(), entry);
+            updated = replace(updated, found, result, draft);
             end = first;
         }
-        return new Indexed(object, updated, names).compacted();
+        return of(object, updated, removed == null ? null : removed.remove(draft), draft);
     }
 
     /** Inserts elements into an array. */
-    Node insert(int position, List<Node> values) {
+    Node insert(int position, List<Node> values, Draft draft) {
+        if (position == rope.entries) {
+            return of(false, extend(result -> values.forEach(value -> result.add(null, value)), draft), null, draft);
+        }
         Rope.Found found = rope.byPosition(position);
-        ChunkBuilder chunk = new ChunkBuilder(Integer.MAX_VALUE);
-        Cursor element = new Cursor(found.chunk(), false, found.firstPosition());
-        while (element.position() + 1 < position && element.next()) {
-            chunk.add(null, element.value());
-        }
-        values.forEach(value -> chunk.add(null, value));
-        chunk.addAll(element);
-        return new Indexed(false, rope.replace(found.ordinal(), split(chunk.finishOne())), null).compacted();
+        ChunkBuilder result = new ChunkBuilder(draft, SPLIT_WEIGHT);
+        ChunkCursor element = new ChunkCursor(found.chunk(), false, 0);
+        result.keepUntil(found.chunk(), element, position - found.firstPosition());
+        values.forEach(value -> result.add(null, value));
+        result.keepRest(found.chunk(), element);
+        return of(false, replace(rope, found, result, draft), null, draft);
     }
 
-    /** Appends a member whose name is not in the object yet. */
-    Indexed append(Packed name, Node value) {
-        int ordinal = rope.chunks - 1;
-        Chunk last = rope.byOrdinal(ordinal).chunk();
-        boolean full = ChunkBuilder.weight(last) >= ChunkBuilder.WEIGHT;
-        ChunkBuilder chunk = new ChunkBuilder(Integer.MAX_VALUE);
-        if (!full) {
-            chunk.addAll(new Cursor(last, true, 0));
+    /** Appends members whose names are not in the object yet. */
+    Node append(List<Containers.Member> members, Draft draft) {
+        Rope updated = extend(result -> members.forEach(member -> result.add(member.name(), member.value())), draft);
+        if (index == null || !index.canServe(updated)) {
+            return of(true, updated, null, draft);
         }
-        chunk.add(name, value);
-        Rope updated = rope.replace(ordinal, full ? List.of(last, chunk.finishOne()) : chunk.finish());
-        return new Indexed(true, updated, index == null ? null : index.with(name, updated.chunks - 1));
+        MemberIndex.Batch added = new MemberIndex.Batch(index);
+        for (int i = 0; i < members.size(); i++) {
+            added.add(
+                    members.get(i).name(), updated.byPosition(rope.entries + i).group());
+        }
+        return of(true, updated, added.insert(draft), draft);
     }
 
-    /** Returns an array's chunk as none if it is empty, and as several if it has grown too heavy. */
-    private static List<Chunk> split(Chunk chunk) {
-        if (chunk.entries > 0 && ChunkBuilder.weight(chunk) < 2 * ChunkBuilder.WEIGHT) {
-            return List.of(chunk);
+    /** Returns the rope with further entries at its end. A group that has been split takes no more entries. */
+    private Rope extend(Consumer<ChunkBuilder> entries, Draft draft) {
+        Chunk last = rope.chunk(rope.chunks - 1);
+        List<Chunk> tail = new ArrayList<>(2);
+        ChunkBuilder result = new ChunkBuilder(draft, ChunkBuilder.WEIGHT);
+        if (last.groups == 0 || ChunkBuilder.weight(last) >= ChunkBuilder.WEIGHT) {
+            tail.add(last);
+        } else {
+            result.keepRest(last, new ChunkCursor(last, object, 0));
         }
-        ChunkBuilder parts = new ChunkBuilder(ChunkBuilder.WEIGHT);
-        parts.addAll(new Cursor(chunk, false, 0));
-        return parts.finish();
+        entries.accept(result);
+        tail.addAll(result.finish());
+        return rope.replace(rope.chunks - 1, tail);
     }
 
-    /** Packs a container that has become small, and rebuilds one whose chunks are less than half full on average. */
-    private Node compacted() {
-        if (textLength() <= Packed.CONTAINER_BYTES_MAX / 2 || isWasteful()) {
-            return flatten();
+    /** See {@link Containers#slice}. */
+    Node slice(int from, int to, Draft draft) {
+        return of(false, without(without(rope, to, rope.entries, draft), 0, from, draft), null, draft);
+    }
+
+    private static Rope without(Rope elements, int from, int to, Draft draft) {
+        Rope updated = elements;
+        for (int end = to; end > from; ) {
+            Rope.Found found = updated.byPosition(end - 1);
+            ChunkBuilder result = new ChunkBuilder(draft, SPLIT_WEIGHT);
+            ChunkCursor element = new ChunkCursor(found.chunk(), false, 0);
+            result.keepUntil(found.chunk(), element, Math.max(0, from - found.firstPosition()));
+            element.skipUntil(end - found.firstPosition());
+            result.keepRest(found.chunk(), element);
+            updated = updated.replace(found.ordinal(), result.finish());
+            end = found.firstPosition();
         }
-        if (rope.chunks <= 2 + textLength() / (ChunkBuilder.WEIGHT / 2)) {
-            return this;
+        return updated;
+    }
+
+    /** Replaces a chunk with its edited entries. Splits them if they have grown too heavy, and keeps them in their group. */
+    private Rope replace(Rope target, Rope.Found old, ChunkBuilder edited, Draft draft) {
+        List<Chunk> chunks = edited.finish();
+        if (!chunks.isEmpty() && ChunkBuilder.weight(chunks.getFirst()) >= SPLIT_WEIGHT) {
+            ChunkBuilder parts = new ChunkBuilder(draft, ChunkBuilder.WEIGHT);
+            chunks.forEach(chunk -> parts.addAll(new ChunkCursor(chunk, object, 0)));
+            chunks = parts.finish();
         }
-        ContainerBuilder dense = new ContainerBuilder(this);
-        dense.addAll(new Cursor(this));
-        return dense.finish();
+        if (index != null) {
+            chunks = chunks.isEmpty() ? List.of(draft.allocate(0)) : chunks;
+            chunks.forEach(chunk -> chunk.groups = 0);
+            chunks.getFirst().groups = old.chunk().groups;
+        }
+        return target.replace(old.ordinal(), chunks);
     }
 }

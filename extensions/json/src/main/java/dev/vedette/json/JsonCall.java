@@ -8,6 +8,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.store.extension.ReplyWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,18 +25,23 @@ final class JsonCall {
     final ReplyWriter out;
     final Budget budget;
 
+    private final List<Draft> drafts = new ArrayList<>();
+
     private JsonCall(ModuleCall call) {
         this.call = call;
         args = call.args();
         out = call.out();
-        budget = new Budget(call.fromMaster(), call::hasRoomFor);
+        budget = new Budget(call.fromMaster(), call::hasRoomForValue, call::hasRoomFor);
     }
 
     static void run(ModuleCall call, Consumer<JsonCall> handler) {
+        JsonCall json = new JsonCall(call);
         try {
-            handler.accept(new JsonCall(call));
+            handler.accept(json);
         } catch (Refusal refusal) {
             call.fail(refusal.reply());
+        } finally {
+            json.drafts.forEach(Draft::close);
         }
     }
 
@@ -65,9 +71,15 @@ final class JsonCall {
         return path(arg);
     }
 
-    CanonicalWriter.Parsed json(int arg) {
+    /** Parses an argument that does not become part of a document. The keyspace frees it when the command ends. */
+    Node operand(int arg) {
+        return json(arg, new Draft(new JsonValue(), call::attach, budget)).node();
+    }
+
+    /** Parses an argument that may become part of the draft's document. */
+    CanonicalWriter.Parsed json(int arg, Draft draft) {
         budget.allowFor(args.length(arg));
-        return TextParser.parse(args.array(arg), args.offset(arg), args.length(arg), budget);
+        return TextParser.parse(args.array(arg), args.offset(arg), args.length(arg), draft);
     }
 
     /** Parses an integer argument. Returns {@code absent} if the command has fewer arguments. */
@@ -87,10 +99,16 @@ final class JsonCall {
         return document(call.lookup(arg));
     }
 
-    /** Returns the document of a key argument for {@link #commit}, or null if the key is missing. */
-    @Nullable
-    JsonValue write(int arg) {
-        return document(call.lookupForWrite(arg));
+    /** Returns the draft of the first key. */
+    Draft draft() {
+        return drafts.isEmpty() ? openDraft(1) : drafts.getFirst();
+    }
+
+    /** Looks up a key argument for writing. Call once per key. */
+    Draft openDraft(int arg) {
+        JsonValue document = document(call.lookupForWrite(arg));
+        drafts.add(new Draft(document == null ? new JsonValue() : document, call::attach, budget));
+        return drafts.getLast();
     }
 
     private @Nullable JsonValue document(@Nullable Object entry) {
@@ -109,7 +127,7 @@ final class JsonCall {
         throw new Refusal("Existing key has wrong Redis type");
     }
 
-    static JsonValue existing(@Nullable JsonValue document) {
+    static <T> T existing(@Nullable T document) {
         if (document == null) {
             throw new Refusal("ERR could not perform this operation on a key that doesn't exist");
         }
@@ -121,13 +139,18 @@ final class JsonCall {
     }
 
     /** Stores a new version of a key's document and reports the change. An existing key keeps its TTL. */
-    void commit(int arg, @Nullable JsonValue document, Node root) {
-        if (document == null) {
-            call.put(arg, new JsonValue(root));
-        } else {
-            document.setRoot(root);
+    void commit(int arg, Draft draft, Node root) {
+        boolean isNew = draft.document.isNew();
+        draft.commit(root);
+        if (isNew) {
+            call.put(arg, draft.document);
         }
         call.modified(arg, NotifyClass.MODULE, call.commandName());
+    }
+
+    /** Propagates a JSON.SET of the first key instead of this command. */
+    void propagateSet(byte[] path, Node value) {
+        call.propagate(DocumentRewriter.SET, args.bytes(1), path, value.toArray());
     }
 
     /** Writes a value's text as a bulk string, or nil for null. */
@@ -135,8 +158,7 @@ final class JsonCall {
         if (value == null) {
             out.nil();
         } else {
-            Packed text = value.flatten();
-            out.bulk(text.bytes, text.from, text.length());
+            BulkSink.reply(out, value.textLength(), value::writeTo);
         }
     }
 

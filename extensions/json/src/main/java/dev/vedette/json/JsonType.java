@@ -1,6 +1,7 @@
 package dev.vedette.json;
 
 import dev.vedette.keyspace.Value;
+import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.extension.ModuleCommand;
 import dev.vedette.store.extension.ModuleType;
 import dev.vedette.wire.rdb.ModuleReader;
@@ -35,11 +36,16 @@ final class JsonType implements ModuleType<JsonValue> {
 
     @Override
     public void writeFields(JsonValue value, ModuleWriter out) throws IOException {
-        value.write(out);
+        StoredForm.write(value, out);
     }
 
     @Override
     public @Nullable Value readFields(ModuleReader in, Consumer<Value> attach) throws IOException {
-        return JsonValue.read(in);
+        return StoredForm.read(in, attach);
+    }
+
+    @Override
+    public boolean rewrite(byte[] key, JsonValue value, CommandWriter out) throws IOException {
+        return DocumentRewriter.rewrite(key, value, out);
     }
 }

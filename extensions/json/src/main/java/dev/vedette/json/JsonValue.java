@@ -1,62 +1,62 @@
 package dev.vedette.json;
 
-import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueType;
-import dev.vedette.wire.rdb.ModuleReader;
-import dev.vedette.wire.rdb.ModuleWriter;
-import java.io.IOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON document in the keyspace: a mutable reference to an immutable tree. A copy shares the tree. */
+/** A JSON document in the keyspace: a mutable reference to an immutable tree. Only a {@link Draft} changes it. */
 final class JsonValue extends Value {
 
     private static final int OBJECT_BYTES = 24;
+    /** The heap size of the {@link #memory}. */
+    private static final int MEMORY_BYTES = 72;
+    /** A shorter text stays in an array, because a blob's handles would add more than a third to it. */
+    private static final int BLOB_BYTES_MIN = 400;
+
     private static final int DIGEST_BYTES_PER_PART = 64;
+    private static final byte[] NO_TEXT = {};
 
-    /** In the form of {@link Node#stored}. */
-    private Object root;
+    /** A {@link Tree}, or the whole text as a {@link Blob} or an array. */
+    private Object root = NO_TEXT;
 
-    JsonValue(Node root) {
-        this.root = root.stored();
+    /** Returns true until the first commit. */
+    boolean isNew() {
+        return root == NO_TEXT;
     }
 
     Node root() {
-        return Node.of(root);
-    }
-
-    void setRoot(Node newRoot) {
-        root = newRoot.stored();
-    }
-
-    /** Writes the field of encoding version 3. */
-    void write(ModuleWriter out) throws IOException {
-        Packed text = root().flatten();
-        out.string(text.bytes, text.from, text.length());
-    }
-
-    /**
-     * Reads encoding version 3 (text) or 4 (CBOR). Returns null for any other version, and for a document that cannot be
-     * represented: one such key must not prevent a dump from loading.
-     */
-    static @Nullable Value read(ModuleReader in) throws IOException {
-        if (in.version() != JsonType.TEXT_VERSION && in.version() != JsonType.CBOR_VERSION) {
-            return null;
+        if (root instanceof Blob text) {
+            return new Slice(text, 0, text.length());
         }
-        byte[] field = in.string();
-        try {
-            return new JsonValue(
-                    in.version() == JsonType.TEXT_VERSION
-                            ? TextParser.parse(field, 0, field.length, Budget.forReplay())
-                                    .node()
-                            : CborParser.parse(field, Budget.forReplay()));
-        } catch (Refusal invalid) {
-            if (invalid.unsupported) {
-                return null;
+        return root instanceof byte[] text ? new Packed(text, 0, text.length) : (Tree) root;
+    }
+
+    Blob allocate(int length) {
+        return memory().allocate(length);
+    }
+
+    /** Stores the node, and returns the previous root if the caller has to free it. See {@link Draft#commit}. */
+    @Nullable
+    Tree replaceRoot(Node node, Consumer<Value> attach) {
+        Object old = root;
+        if (node instanceof Tree || node.textLength() < BLOB_BYTES_MIN) {
+            root = node instanceof Tree ? node : node.toArray();
+            if (old instanceof Blob blob) {
+                blob.free();
             }
-            throw in.corrupt(Errors.withoutCode(invalid.reply()));
+        } else {
+            Packed text = node.flatten();
+            if (old instanceof Blob blob) {
+                root = blob.overwritten(text.bytes, text.from, text.length());
+            } else {
+                attach.accept(this);
+                root = memory().copyOf(text.bytes, text.from, text.length());
+            }
         }
+        return old instanceof Tree tree ? tree : null;
     }
 
     @Override
@@ -82,13 +82,28 @@ final class JsonValue extends Value {
 
     @Override
     public long memoryBytes() {
-        return OBJECT_BYTES + root().memoryBytes();
+        if (root instanceof Blob) {
+            return OBJECT_BYTES + MEMORY_BYTES + blobBytes();
+        }
+        // A tree counts a value that one command has set in several places each time, as it will be after a restart.
+        return OBJECT_BYTES + (root instanceof Tree ? MEMORY_BYTES : 0) + root().memoryBytes();
     }
 
     @Override
     public void digest(ValueDigest digest) {
-        Packed text = root().flatten();
-        digest.ordered(text.bytes, text.from, text.length());
+        digest.beginOrdered(size());
+        root().writeTo(new TextSink() {
+            @Override
+            public void add(byte[] source, int from, int to) {
+                digest.part(source, from, to - from);
+            }
+
+            @Override
+            public void add(Blob source, int from, int to) {
+                digest.part(source, from, to - from);
+            }
+        });
+        digest.endOrdered();
     }
 
     @Override
@@ -98,6 +113,18 @@ final class JsonValue extends Value {
 
     @Override
     public Value copy() {
-        return new JsonValue(root());
+        JsonValue copy = new JsonValue();
+        try (Draft draft = new Draft(copy, _ -> copy.allocateLike(this), Budget.forReplay())) {
+            draft.commit(root instanceof Tree tree ? tree.copy(draft) : root());
+        }
+        return copy;
+    }
+
+    @Override
+    public Value successor() {
+        JsonValue next = new JsonValue();
+        next.inheritMemory(this);
+        next.root = root;
+        return next;
     }
 }

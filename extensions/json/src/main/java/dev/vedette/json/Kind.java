@@ -12,4 +12,15 @@ enum Kind {
     boolean isContainer() {
         return this == ARRAY || this == OBJECT;
     }
+
+    static Kind startingWith(byte first) {
+        return switch (first) {
+            case '{' -> OBJECT;
+            case '[' -> ARRAY;
+            case '"' -> STRING;
+            case 't', 'f' -> BOOLEAN;
+            case 'n' -> NULL;
+            default -> NUMBER;
+        };
+    }
 }

@@ -24,4 +24,14 @@ final class Match {
         this.depth = parent == null ? 0 : parent.depth + 1;
         this.node = node;
     }
+
+    /** Returns a JSONPath that selects only this value. */
+    String path() {
+        if (parent == null) {
+            return "$";
+        }
+        Cursor entry = Cursor.before(parent.node, position);
+        entry.next();
+        return Path.child(parent.path(), entry);
+    }
 }

@@ -1,126 +1,191 @@
 package dev.vedette.json;
 
+import dev.vedette.keyspace.Blob;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable hash index from a large object's member names to the ordinals of their chunks, at four bytes per member.
- * A slot holds an ordinal and a fingerprint of the name. An update copies one bucket, one page and the page list.
+ * An immutable hash index from a large object's member names to their <em>groups</em>, at four bytes per member. A group is
+ * a chunk together with the chunks that were later split off it. Groups are never removed, so their numbers are stable.
+ *
+ * @param buckets chunks of sorted slots. A slot is a fingerprint of the name, followed by the number of the group.
+ * @param groupBits the width of that number
  */
-final class MemberIndex {
+record MemberIndex(Rope buckets, int groupBits) {
 
-    private static final int FINGERPRINT_BITS = 9;
-    private static final int FINGERPRINT_MASK = (1 << FINGERPRINT_BITS) - 1;
-    private static final int PAGE_BUCKETS = 64;
     /** The average number of slots per bucket after a build. */
-    private static final int LOAD = 40;
+    private static final int LOAD = 768;
+    /** The index is rebuilt when the object has grown by this factor. */
+    private static final int GROWTH_MAX = 3;
 
-    private static final int OBJECT_BYTES = 32;
+    private static final int SLOT_BYTES = Integer.BYTES;
 
-    private final int[][][] pages;
-    private final int buckets;
-    final long memoryBytes;
+    /** Collects members to insert or to remove, so that each bucket is copied once. */
+    static final class Batch {
+        private final MemberIndex index;
+        private final Map<Integer, IntStream.Builder> slotsByBucket = new TreeMap<>();
 
-    private MemberIndex(int[][][] pages, int buckets, long memoryBytes) {
-        this.pages = pages;
-        this.buckets = buckets;
-        this.memoryBytes = memoryBytes;
+        Batch(MemberIndex index) {
+            this.index = index;
+        }
+
+        void add(Packed name, int group) {
+            long hash = name.hash();
+            slotsByBucket
+                    .computeIfAbsent(bucketNumber(hash, index.buckets.chunks), _ -> IntStream.builder())
+                    .add(index.slot(hash, group));
+        }
+
+        MemberIndex insert(Draft draft) {
+            return apply(true, draft);
+        }
+
+        MemberIndex remove(Draft draft) {
+            return apply(false, draft);
+        }
+
+        private MemberIndex apply(boolean inserts, Draft draft) {
+            Rope updated = index.buckets;
+            for (var change : slotsByBucket.entrySet()) {
+                int[] slots = change.getValue().build().toArray();
+                Arrays.sort(slots);
+                Chunk bucket = edit(updated.chunk(change.getKey()).blob, slots, inserts, draft);
+                updated = updated.replace(change.getKey(), List.of(bucket));
+            }
+            return slotsByBucket.isEmpty() ? index : new MemberIndex(updated, index.groupBits);
+        }
+
+        private static Chunk edit(Blob old, int[] slots, boolean inserts, Draft draft) {
+            Chunk bucket = draft.allocate(old.length() + (inserts ? SLOT_BYTES : -SLOT_BYTES) * slots.length);
+            int read = 0;
+            int written = 0;
+            for (int slot : slots) {
+                int unchanged = Math.max(0, lowerBound(old, slot) - read);
+                bucket.blob.write(written, old, read, unchanged);
+                read += unchanged;
+                written += unchanged;
+                if (inserts) {
+                    bucket.blob.setInt(written, slot);
+                    written += SLOT_BYTES;
+                } else {
+                    read += SLOT_BYTES;
+                }
+            }
+            bucket.blob.write(written, old, read, old.length() - read);
+            return bucket;
+        }
     }
 
-    static MemberIndex of(Rope members) {
-        int buckets = members.entries / LOAD + 1;
-        int[] slots = new int[members.entries];
-        int[] bucketOf = new int[members.entries];
-        int[] sizes = new int[buckets];
-        for (int ordinal = 0, i = 0; ordinal < members.chunks; ordinal++) {
-            for (Cursor member = new Cursor(members.byOrdinal(ordinal).chunk(), true, 0); member.next(); i++) {
-                long hash = member.name().hash();
-                slots[i] = slot(hash, ordinal);
-                bucketOf[i] = bucketNumber(hash, buckets);
-                sizes[bucketOf[i]]++;
-            }
-        }
-        int[][][] pages = new int[Math.ceilDiv(buckets, PAGE_BUCKETS)][][];
-        long memory = OBJECT_BYTES + Node.arrayBytes(4L * pages.length);
-        for (int page = 0; page < pages.length; page++) {
-            pages[page] = new int[Math.min(PAGE_BUCKETS, buckets - page * PAGE_BUCKETS)][];
-            memory += Node.arrayBytes(4L * pages[page].length);
-            for (int i = 0; i < pages[page].length; i++) {
-                pages[page][i] = new int[sizes[page * PAGE_BUCKETS + i]];
-                memory += bucketBytes(pages[page][i]);
-            }
-        }
-        MemberIndex index = new MemberIndex(pages, buckets, memory);
-        for (int i = 0; i < slots.length; i++) {
-            index.bucket(bucketOf[i])[--sizes[bucketOf[i]]] = slots[i];
-        }
+    /** Reads the names twice, to size the buckets and to fill them, so that the slots never pass through the heap. */
+    static MemberIndex of(Rope members, Draft draft) {
+        int[] freeBytes = new int[members.entries / LOAD + 1];
+        forEachName(members, (name, _) -> freeBytes[bucketNumber(name.hash(), freeBytes.length)] += SLOT_BYTES);
+        List<Chunk> buckets = Arrays.stream(freeBytes).mapToObj(draft::allocate).toList();
+        MemberIndex index = new MemberIndex(
+                Rope.of(buckets), Integer.SIZE - Integer.numberOfLeadingZeros(GROWTH_MAX * members.groups));
+        forEachName(members, (name, group) -> {
+            long hash = name.hash();
+            int number = bucketNumber(hash, freeBytes.length);
+            freeBytes[number] -= SLOT_BYTES;
+            buckets.get(number).blob.setInt(freeBytes[number], index.slot(hash, group));
+        });
+        buckets.forEach(bucket -> sort(bucket.blob));
         return index;
     }
 
-    /** Counts the average padding, so that the total does not depend on the process's hash seed. */
-    private static long bucketBytes(int[] bucket) {
-        return 18 + 4L * bucket.length;
+    private static void forEachName(Rope members, ObjIntConsumer<Packed> nameAndGroup) {
+        for (int ordinal = 0; ordinal < members.chunks; ordinal++) {
+            Rope.Found found = members.byOrdinal(ordinal);
+            for (Cursor member = new ChunkCursor(found.chunk(), true, 0); member.next(); ) {
+                nameAndGroup.accept(member.name(), found.group());
+            }
+        }
     }
 
-    private static int slot(long hash, int ordinal) {
-        return (ordinal << FINGERPRINT_BITS) | ((int) hash & FINGERPRINT_MASK);
+    private static void sort(Blob bucket) {
+        int[] slots = new int[bucket.length() / SLOT_BYTES];
+        Arrays.setAll(slots, i -> bucket.getInt(i * SLOT_BYTES));
+        Arrays.sort(slots);
+        for (int i = 0; i < slots.length; i++) {
+            bucket.setInt(i * SLOT_BYTES, slots[i]);
+        }
     }
 
-    private static int bucketNumber(long hash, int buckets) {
-        return (int) (((hash >>> 32) * buckets) >>> 32);
+    /** Returns the offset of the first slot that is not less than the given one. */
+    private static int lowerBound(Blob bucket, int slot) {
+        int low = 0;
+        int high = bucket.length() / SLOT_BYTES;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (bucket.getInt(middle * SLOT_BYTES) < slot) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low * SLOT_BYTES;
     }
 
-    private int[] bucket(int number) {
-        return pages[number / PAGE_BUCKETS][number % PAGE_BUCKETS];
+    private int slot(long hash, int group) {
+        return ((int) hash << groupBits) | group;
     }
 
-    /** Returns whether the index must be rebuilt to serve this many members efficiently. */
-    boolean isOverloaded(int members) {
-        return members > 3L * LOAD * buckets;
+    private static int bucketNumber(long hash, int count) {
+        return (int) (((hash >>> 32) * count) >>> 32);
     }
 
-    /** Returns a cursor at the member with this name, or null. */
+    private Blob bucket(long hash) {
+        return buckets.chunk(bucketNumber(hash, buckets.chunks)).blob;
+    }
+
+    private boolean hasFingerprint(Blob bucket, int at, long hash) {
+        return at < bucket.length() && (bucket.getInt(at) ^ slot(hash, 0)) >>> groupBits == 0;
+    }
+
+    /** Returns false if the object has outgrown this index. */
+    boolean canServe(Rope members) {
+        return members.groups <= 1 << groupBits && members.entries <= (long) GROWTH_MAX * LOAD * buckets.chunks;
+    }
+
+    /** Returns whether several members have this name's fingerprint. */
+    boolean mayRepeat(Packed name) {
+        long hash = name.hash();
+        Blob bucket = bucket(hash);
+        return hasFingerprint(bucket, lowerBound(bucket, slot(hash, 0)) + SLOT_BYTES, hash);
+    }
+
+    /** Returns a cursor at the first member with this name, or null. */
     @Nullable
     Cursor find(Rope members, Packed name) {
         long hash = name.hash();
-        for (int slot : bucket(bucketNumber(hash, buckets))) {
-            if (((slot ^ (int) hash) & FINGERPRINT_MASK) == 0) {
-                Rope.Found found = members.byOrdinal(slot >>> FINGERPRINT_BITS);
-                Cursor member = new Cursor(found.chunk(), true, found.firstPosition());
-                if (member.advanceTo(name)) {
-                    return member;
-                }
+        Blob bucket = bucket(hash);
+        for (int at = lowerBound(bucket, slot(hash, 0)); hasFingerprint(bucket, at, hash); at += SLOT_BYTES) {
+            Cursor member = findInGroup(members, bucket.getInt(at) ^ slot(hash, 0), name);
+            if (member != null) {
+                return member;
             }
         }
         return null;
     }
 
-    MemberIndex with(Packed name, int ordinal) {
-        long hash = name.hash();
-        int number = bucketNumber(hash, buckets);
-        int[] bucket = Arrays.copyOf(bucket(number), bucket(number).length + 1);
-        bucket[bucket.length - 1] = slot(hash, ordinal);
-        return withBucket(number, bucket);
-    }
-
-    MemberIndex without(Packed name, int ordinal) {
-        long hash = name.hash();
-        int number = bucketNumber(hash, buckets);
-        int[] old = bucket(number);
-        int[] bucket = Arrays.copyOf(old, old.length - 1);
-        for (int i = 0; i < bucket.length; i++) {
-            if (bucket[i] == slot(hash, ordinal)) {
-                bucket[i] = old[bucket.length];
-                break;
+    private static @Nullable Cursor findInGroup(Rope members, int group, Packed name) {
+        Rope.Found found = members.byGroup(group);
+        while (found != null && found.group() == group) {
+            Cursor member = new ChunkCursor(found.chunk(), true, found.firstPosition());
+            if (member.advanceTo(name)) {
+                return member;
             }
+            found = found.ordinal() + 1 < members.chunks ? members.byOrdinal(found.ordinal() + 1) : null;
         }
-        return withBucket(number, bucket);
+        return null;
     }
 
-    private MemberIndex withBucket(int number, int[] bucket) {
-        int[][][] copy = pages.clone();
-        copy[number / PAGE_BUCKETS] = pages[number / PAGE_BUCKETS].clone();
-        copy[number / PAGE_BUCKETS][number % PAGE_BUCKETS] = bucket;
-        return new MemberIndex(copy, buckets, memoryBytes + bucketBytes(bucket) - bucketBytes(bucket(number)));
+    MemberIndex copy(Draft target) {
+        return new MemberIndex(buckets.copy(target), groupBits);
     }
 }

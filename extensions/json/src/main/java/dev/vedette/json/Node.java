@@ -5,7 +5,7 @@ package dev.vedette.json;
  *
  * <p>Every node has one canonical text: the compact form that JSON.GET returns.
  */
-sealed interface Node permits Packed, Indexed {
+sealed interface Node permits Packed, Slice, Tree {
 
     Kind kind();
 
@@ -13,24 +13,24 @@ sealed interface Node permits Packed, Indexed {
     long textLength();
 
     /** Appends the canonical text. */
-    void writeTo(TextBuffer out);
+    void writeTo(TextSink out);
 
-    /** Returns the heap size of the {@link #stored} form. */
-    long memoryBytes();
-
-    /** Returns the form for long-term storage: an array without a wrapper, or an {@link Indexed}. */
-    Object stored();
-
-    /** Reverses {@link #stored}. */
-    static Node of(Object stored) {
-        return stored instanceof byte[] text ? new Packed(text, 0, text.length) : (Indexed) stored;
+    /** Returns the memory that the value needs on its own. */
+    default long memoryBytes() {
+        return arrayBytes(textLength());
     }
 
     /** Returns the canonical text in one array. */
     default Packed flatten() {
+        byte[] text = toArray();
+        return new Packed(text, 0, text.length);
+    }
+
+    /** Returns a copy of the canonical text. */
+    default byte[] toArray() {
         TextBuffer out = new TextBuffer(textLength());
         writeTo(out);
-        return out.toPacked();
+        return out.bytes;
     }
 
     /** Returns the heap size of an array with this many bytes of content. */

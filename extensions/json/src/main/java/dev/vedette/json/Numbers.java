@@ -3,6 +3,7 @@ package dev.vedette.json;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Doubles;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 
 /**
  * Converts between numbers and their canonical text. As in Redis, a number is a 64-bit integer or a double. A double has
@@ -25,6 +26,18 @@ final class Numbers {
         return value instanceof Packed text && Decimals.isInteger(text.bytes, text.from, text.length());
     }
 
+    /** Returns whether the value is a signed or an unsigned 64-bit integer. */
+    static boolean isAnyInteger(Node value) {
+        return isInteger(value)
+                || (value.kind() == Kind.NUMBER
+                        && value.flatten().toString().chars().allMatch(Character::isDigit));
+    }
+
+    /** Returns whether the integer has a signed or an unsigned 64-bit form. */
+    static boolean isInRange(BigInteger integer) {
+        return integer.bitLength() <= (integer.signum() < 0 ? Long.SIZE - 1 : Long.SIZE);
+    }
+
     static long toLong(Node integer) {
         Packed text = integer.flatten();
         return Decimals.parse(text.bytes, text.from, text.length());
@@ -45,11 +58,6 @@ final class Numbers {
     /** Formats a finite double. */
     static Packed of(double value) {
         return reformat(Double.toString(value));
-    }
-
-    /** Formats a finite float with the shortest digits that identify it among floats. */
-    static Packed ofFloat(float value) {
-        return reformat(Float.toString(value));
     }
 
     private static Packed reformat(String java) {

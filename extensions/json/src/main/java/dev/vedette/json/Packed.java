@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.vedette.keyspace.KeyHash;
 import java.util.Arrays;
 
-/** A scalar or a small container, as a range of canonical text. Also represents a member name, with its quotes. */
+/** A scalar or a small container, as a range of an array. Also represents a member name, with its quotes. */
 final class Packed implements Node {
 
     /** A container with a longer text is normally stored as an {@link Indexed}. */
@@ -39,14 +39,7 @@ final class Packed implements Node {
 
     @Override
     public Kind kind() {
-        return switch (bytes[from]) {
-            case '{' -> Kind.OBJECT;
-            case '[' -> Kind.ARRAY;
-            case '"' -> Kind.STRING;
-            case 't', 'f' -> Kind.BOOLEAN;
-            case 'n' -> Kind.NULL;
-            default -> Kind.NUMBER;
-        };
+        return Kind.startingWith(bytes[from]);
     }
 
     @Override
@@ -55,18 +48,8 @@ final class Packed implements Node {
     }
 
     @Override
-    public void writeTo(TextBuffer out) {
+    public void writeTo(TextSink out) {
         out.add(bytes, from, to);
-    }
-
-    @Override
-    public long memoryBytes() {
-        return Node.arrayBytes(length());
-    }
-
-    @Override
-    public Object stored() {
-        return length() == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, to);
     }
 
     @Override

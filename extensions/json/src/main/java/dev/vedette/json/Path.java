@@ -29,6 +29,12 @@ record Path(String text, boolean legacy, List<Selector.Segment> segments) {
         return new Path(full, legacy, PathParser.parse(full));
     }
 
+    /** Returns the JSONPath of an entry, given that of its container. */
+    static String child(String container, Cursor entry) {
+        Packed name = entry.nameOrNull();
+        return container + "[" + (name == null ? Integer.toString(entry.position()) : name.toString()) + "]";
+    }
+
     boolean isRoot() {
         return segments.isEmpty();
     }

@@ -235,7 +235,8 @@ final class PathParser {
         }
         byte[] word = text.substring(start, at).getBytes(UTF_8);
         try {
-            return TextParser.parse(word, 0, word.length, Budget.forReplay()).node();
+            return TextParser.canonical(word, 0, word.length, Budget.forReplay())
+                    .node();
         } catch (Refusal invalid) {
             at = start;
             throw expected("'@', '$', a literal or a function");

@@ -2,9 +2,13 @@ package dev.vedette.json;
 
 import dev.vedette.store.extension.ReplyWriter;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes JSON text for a reply, with the whitespace of JSON.GET's options, within the limit on reply size. */
+/**
+ * Writes JSON text for a reply, with the whitespace of JSON.GET's options. A reply is printed twice: first without output,
+ * to measure it and check its limits, and then straight to the client.
+ */
 final class Printer {
 
     private static final byte[] NONE = {};
@@ -14,7 +18,10 @@ final class Printer {
     byte[] space = NONE;
 
     private final Budget budget;
-    private final TextBuffer out = new TextBuffer(0);
+    /** Null while measuring. */
+    private @Nullable TextSink out;
+
+    private long measuredBytes;
     private int depth;
     /** Whether the innermost open container has no entry yet. */
     private boolean empty;
@@ -23,19 +30,32 @@ final class Printer {
         this.budget = budget;
     }
 
-    private boolean isCompact() {
-        return indent.length == 0 && newline.length == 0 && space.length == 0;
+    /** Returns the length of the text that {@code content} prints. Call before the first {@link #reply}. */
+    long measure(Consumer<Printer> content) {
+        long before = measuredBytes;
+        content.accept(this);
+        return measuredBytes - before;
+    }
+
+    /** Writes measured content as a bulk string. */
+    void reply(ReplyWriter replies, long length, Consumer<Printer> content) {
+        BulkSink.reply(replies, length, sink -> {
+            out = sink;
+            content.accept(this);
+        });
     }
 
     void value(Node value) {
-        if (isCompact() || !value.kind().isContainer()) {
-            reserve(value.textLength());
-            value.writeTo(out);
+        if ((indent.length == 0 && newline.length == 0 && space.length == 0)
+                || !value.kind().isContainer()) {
+            write(value);
             return;
         }
         open(value.kind() == Kind.OBJECT);
-        for (Cursor entry = new Cursor(value); entry.next(); ) {
-            budget.spendBytes(entry.scannedBytes());
+        for (Cursor entry = Cursor.of(value); entry.next(); ) {
+            if (out == null) {
+                budget.spendBytes(entry.scannedBytes());
+            }
             entry(entry.nameOrNull());
             value(entry.value());
         }
@@ -44,11 +64,6 @@ final class Printer {
 
     /** Writes the matched values as an array. */
     void array(List<Match> matches) {
-        long length = 2;
-        for (Match match : matches) {
-            length += match.node.textLength() + 1;
-        }
-        reserve(length - Math.min(1, matches.size()));
         open(false);
         for (Match match : matches) {
             entry(null);
@@ -58,7 +73,7 @@ final class Printer {
     }
 
     void open(boolean object) {
-        out.add(object ? '{' : '[');
+        write(object ? '{' : '[');
         depth++;
         empty = true;
     }
@@ -66,14 +81,14 @@ final class Printer {
     /** Starts an object's member, or an array's element if the name is null. */
     void entry(@Nullable Packed name) {
         if (!empty) {
-            out.add(',');
+            write(',');
         }
         empty = false;
         startLine();
         if (name != null) {
-            reserve(name.length() + 1L + space.length);
-            out.addName(name);
-            out.add(space, 0, space.length);
+            write(name);
+            write(':');
+            write(space, 1);
         }
     }
 
@@ -83,29 +98,42 @@ final class Printer {
             startLine();
         }
         empty = false;
-        out.add(object ? '}' : ']');
+        write(object ? '}' : ']');
     }
 
     private void startLine() {
-        reserve(newline.length + (long) depth * indent.length);
-        out.add(newline, 0, newline.length);
-        for (int i = 0; i < depth && indent.length > 0; i++) {
-            out.add(indent, 0, indent.length);
+        write(newline, 1);
+        write(indent, depth);
+    }
+
+    private void write(Node value) {
+        if (out == null) {
+            count(value.textLength());
+        } else {
+            value.writeTo(out);
         }
     }
 
-    private void reserve(long bytes) {
-        budget.checkReply(out.length + bytes);
-        out.ensure(bytes);
+    private void write(char ascii) {
+        if (out == null) {
+            count(1);
+        } else {
+            out.add(ascii);
+        }
     }
 
-    /** Returns the number of bytes written. */
-    int length() {
-        return out.length;
+    private void write(byte[] whitespace, int times) {
+        if (out == null) {
+            count((long) times * whitespace.length);
+            return;
+        }
+        for (int i = 0; i < times && whitespace.length > 0; i++) {
+            out.add(whitespace, 0, whitespace.length);
+        }
     }
 
-    /** Writes a range of the text as a bulk string. */
-    void reply(ReplyWriter replies, int from, int to) {
-        replies.bulk(out.bytes, from, to - from);
+    private void count(long bytes) {
+        measuredBytes += bytes;
+        budget.checkReply(measuredBytes);
     }
 }

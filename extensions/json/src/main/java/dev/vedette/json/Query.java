@@ -64,7 +64,7 @@ final class Query {
             return;
         }
         Deque<Level> levels = new ArrayDeque<>();
-        levels.push(new Level(start, new Cursor(start.node)));
+        levels.push(new Level(start, Cursor.of(start.node)));
         while (!levels.isEmpty()) {
             Level level = levels.element();
             Cursor child = level.children();
@@ -77,7 +77,7 @@ final class Query {
             if (value.kind().isContainer()) {
                 Match container = new Match(level.container(), child.position(), value);
                 applySelectors(segment, container);
-                levels.push(new Level(container, new Cursor(value)));
+                levels.push(new Level(container, Cursor.of(value)));
             }
         }
     }
@@ -148,7 +148,7 @@ final class Query {
     }
 
     private void filter(Match container, Filters.Condition condition) {
-        for (Cursor child = new Cursor(container.node); child.next(); ) {
+        for (Cursor child = Cursor.of(container.node); child.next(); ) {
             budget.spendBytes(child.scannedBytes());
             Node value = child.value();
             if (condition.test(this, value)) {

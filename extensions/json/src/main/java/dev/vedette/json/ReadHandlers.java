@@ -11,13 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The commands that describe values. With a legacy path they describe the first match. */
 final class ReadHandlers {
 
-    /** The most RESP bytes that JSON.RESP and JSON.OBJKEYS write per byte of JSON text. */
-    private static final int RESP_EXPANSION = 4;
-
     private ReadHandlers() {}
 
     private static String typeName(Node value) {
-        return Numbers.isInteger(value) ? "integer" : word(value.kind());
+        return Numbers.isAnyInteger(value) ? "integer" : word(value.kind());
     }
 
     private static String word(Kind kind) {
@@ -60,7 +57,7 @@ final class ReadHandlers {
     }
 
     static void stringLength(JsonCall json) {
-        length(json, Kind.STRING, string -> Strings.unquote(string).length);
+        length(json, Kind.STRING, Strings::contentBytes);
     }
 
     static void arrayLength(JsonCall json) {
@@ -123,21 +120,20 @@ final class ReadHandlers {
         long bytes = 0;
         for (Match match : ofKind(path, matches, Kind.OBJECT)) {
             if (match.node.kind() == Kind.OBJECT) {
-                for (Cursor member = new Cursor(match.node); member.next(); ) {
+                for (Cursor member = Cursor.of(match.node); member.next(); ) {
                     json.budget.spendBytes(member.scannedBytes());
                     bytes += member.name().length();
                 }
                 json.budget.checkReply(bytes);
             }
         }
-        json.budget.reserve(bytes * RESP_EXPANSION);
         for (Match match : header(json, path, matches)) {
             if (match.node.kind() != Kind.OBJECT) {
                 json.out.nil();
                 continue;
             }
             json.out.array(Containers.size(match.node));
-            for (Cursor member = new Cursor(match.node); member.next(); ) {
+            for (Cursor member = Cursor.of(match.node); member.next(); ) {
                 json.out.bulk(Strings.unquote(member.name()));
             }
         }
@@ -155,7 +151,6 @@ final class ReadHandlers {
                 .mapToLong(match -> match.node.textLength())
                 .sum();
         json.budget.checkReply(bytes);
-        json.budget.reserve(bytes * RESP_EXPANSION);
         // Converting costs far more per byte than copying text.
         json.budget.spend(bytes / 2);
         header(json, path, matches).forEach(match -> resp(json, match.node));
@@ -167,12 +162,12 @@ final class ReadHandlers {
             case NULL -> out.nil();
             case BOOLEAN -> out.simple(value.flatten().toString());
             case NUMBER -> json.replyNumber(value);
-            case STRING -> out.bulk(Strings.unquote(value));
+            case STRING -> BulkSink.reply(out, Strings.contentBytes(value), sink -> Strings.writeContent(value, sink));
             case ARRAY, OBJECT -> {
                 boolean object = value.kind() == Kind.OBJECT;
                 out.array(1 + (object ? 2L : 1L) * Containers.size(value));
                 out.simple(object ? "{" : "[");
-                for (Cursor entry = new Cursor(value); entry.next(); ) {
+                for (Cursor entry = Cursor.of(value); entry.next(); ) {
                     if (object) {
                         out.bulk(Strings.unquote(entry.name()));
                     }

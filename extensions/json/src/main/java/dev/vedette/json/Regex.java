@@ -14,30 +14,34 @@ final class Regex {
     /** Bounds the matcher's recursion, and its time per character. */
     static final int PROGRAM_SIZE_MAX = 2500;
 
+    /** The matcher's fixed cost per byte, in states. */
+    private static final int STATES_MIN = 2;
+
     private static final long EXPANDED_SIZE_MAX = 100_000;
     private static final long COMPILE_STEPS_PER_CHARACTER = 50;
     /** Unicode classes and case folding expand to thousands of code points. */
     private static final long TABLE_STEPS_PER_CHARACTER = 2000;
-
-    private static final int INSTRUCTIONS_PER_STEP = 4;
 
     /** RE2/J's case folding does not terminate for these Cyrillic letter variants. */
     private static final char UNFOLDABLE_FIRST = 0x1c80;
 
     private static final char UNFOLDABLE_LAST = 0x1c88;
 
-    private static final Pattern REPETITION = Pattern.compile("\\{(?:\\d+,)?(\\d{1,4}),?\\}");
     private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[msU]*i");
 
     private final boolean whole;
     private Packed source = Packed.NULL;
     private @Nullable Pattern compiled;
+    private long activeStates;
 
     Regex(boolean whole) {
         this.whole = whole;
     }
 
     boolean test(Node subject, Node pattern, Budget budget) {
+        if (pattern.textLength() > TextScanner.UNICODE_ESCAPE_BYTES * PATTERN_LENGTH_MAX + 2) {
+            throw tooLarge();
+        }
         budget.spendAccess(pattern);
         if (!source.sameText(pattern.flatten())) {
             compiled = compile(Strings.decode(pattern), budget);
@@ -46,14 +50,14 @@ final class Regex {
         if (compiled == null) {
             return false;
         }
-        budget.spend(subject.textLength() * Math.ceilDiv(compiled.programSize(), INSTRUCTIONS_PER_STEP));
-        String content = Strings.decode(subject);
+        budget.spendMatching(subject.textLength() * activeStates);
+        byte[] content = Strings.unquote(subject);
         return whole ? compiled.matches(content) : compiled.matcher(content).find();
     }
 
-    private static @Nullable Pattern compile(String pattern, Budget budget) {
-        long size = pattern.length() > PATTERN_LENGTH_MAX ? Long.MAX_VALUE : expandedSize(pattern);
-        if (size > EXPANDED_SIZE_MAX) {
+    private @Nullable Pattern compile(String pattern, Budget budget) {
+        RegexSize size = pattern.length() > PATTERN_LENGTH_MAX ? null : RegexSize.of(pattern);
+        if (size == null || size.expanded() > EXPANDED_SIZE_MAX) {
             throw tooLarge();
         }
         boolean folds = IGNORES_CASE.matcher(pattern).find();
@@ -62,34 +66,18 @@ final class Regex {
                     "ERR a case-insensitive regular expression cannot contain \\x{...} or cover U+1C80 to U+1C88");
         }
         boolean usesTables = folds || pattern.contains("\\p") || pattern.contains("\\P");
-        budget.spend(size + pattern.length() * (usesTables ? TABLE_STEPS_PER_CHARACTER : COMPILE_STEPS_PER_CHARACTER));
+        budget.spend(size.expanded()
+                + pattern.length() * (usesTables ? TABLE_STEPS_PER_CHARACTER : COMPILE_STEPS_PER_CHARACTER));
         try {
-            Pattern compiled = Pattern.compile(pattern);
-            if (compiled.programSize() > PROGRAM_SIZE_MAX) {
+            Pattern program = Pattern.compile(pattern);
+            if (program.programSize() > PROGRAM_SIZE_MAX) {
                 throw tooLarge();
             }
-            return compiled;
+            activeStates = Math.min(program.programSize(), size.active() + STATES_MIN);
+            return program;
         } catch (PatternSyntaxException invalid) {
             return null;
         }
-    }
-
-    /**
-     * Returns an upper bound for the pattern's length with its counted repetitions written out. RE2/J expands them
-     * without a limit. The bound assumes that every repeated group contains the whole pattern.
-     */
-    private static long expandedSize(String pattern) {
-        long atoms = pattern.length();
-        long factor = 1;
-        for (var repetition = REPETITION.matcher(pattern); repetition.find() && factor <= EXPANDED_SIZE_MAX; ) {
-            int count = Math.max(1, Integer.parseInt(repetition.group(1)));
-            if (pattern.startsWith(")", repetition.start() - 1) || pattern.startsWith("\\E", repetition.start() - 2)) {
-                factor *= count;
-            } else {
-                atoms += count;
-            }
-        }
-        return atoms * factor;
     }
 
     private static boolean mayBeUnfoldable(String pattern) {

@@ -11,16 +11,26 @@ abstract sealed class Rope permits Chunk, Rope.Branch {
 
     int entries;
     int chunks;
+    /** The number of chunks that start a group; see {@link MemberIndex}. */
+    int groups;
     /** The length of the entries' canonical text, with a comma after each entry. */
     long textLength;
 
     long memoryBytes;
+    /** The number of references from the document's current version. Only the keyspace's thread uses it. */
+    private int referenceCount;
 
-    /** A chunk, its ordinal, and the position of its first entry in the container. */
-    record Found(Chunk chunk, int ordinal, int firstPosition) {}
+    private enum Unit {
+        CHUNK,
+        GROUP,
+        ENTRY
+    }
+
+    /** A chunk, its ordinal, its group, and the position of its first entry in the container. */
+    record Found(Chunk chunk, int ordinal, int group, int firstPosition) {}
 
     static final class Branch extends Rope {
-        private static final int OBJECT_BYTES = 40;
+        private static final int OBJECT_BYTES = 48;
 
         private final Rope[] children;
 
@@ -30,9 +40,23 @@ abstract sealed class Rope permits Chunk, Rope.Branch {
             for (Rope child : children) {
                 entries += child.entries;
                 chunks += child.chunks;
+                groups += child.groups;
                 textLength += child.textLength;
                 memoryBytes += child.memoryBytes;
             }
+        }
+
+        @Override
+        void setLive(boolean live) {
+            for (Rope child : children) {
+                child.countReference(live ? 1 : -1);
+            }
+        }
+
+        @Override
+        Rope copy(Draft target) {
+            return new Branch(
+                    Arrays.stream(children).map(child -> child.copy(target)).toArray(Rope[]::new));
         }
     }
 
@@ -42,7 +66,7 @@ abstract sealed class Rope permits Chunk, Rope.Branch {
         while (level.size() > 1) {
             level = branches(level.toArray(new Rope[0]));
         }
-        return level.isEmpty() ? Chunk.EMPTY : level.getFirst();
+        return level.isEmpty() ? new Branch(new Rope[0]) : level.getFirst();
     }
 
     /** Distributes the children evenly over as few branches as possible. */
@@ -60,29 +84,45 @@ abstract sealed class Rope permits Chunk, Rope.Branch {
     }
 
     final Found byOrdinal(int ordinal) {
-        return find(ordinal, true);
+        return find(ordinal, Unit.CHUNK);
+    }
+
+    /** Returns the first chunk of a group. */
+    final Found byGroup(int group) {
+        return find(group, Unit.GROUP);
     }
 
     /** Returns the chunk with the entry at this position, or the last chunk for a position past the end. */
     final Found byPosition(int position) {
-        return find(position, false);
+        return find(position, Unit.ENTRY);
     }
 
-    private Found find(int wanted, boolean byOrdinal) {
+    private Found find(int wanted, Unit unit) {
         Rope at = this;
+        int rest = wanted;
         int ordinal = 0;
+        int group = 0;
         int position = 0;
         while (at instanceof Branch branch) {
             int i = 0;
             at = branch.children[0];
-            while (++i < branch.children.length
-                    && wanted >= (byOrdinal ? ordinal + at.chunks : position + at.entries)) {
+            while (++i < branch.children.length && rest >= at.count(unit)) {
+                rest -= at.count(unit);
                 ordinal += at.chunks;
+                group += at.groups;
                 position += at.entries;
                 at = branch.children[i];
             }
         }
-        return new Found((Chunk) at, ordinal, position);
+        return new Found((Chunk) at, ordinal, group + at.groups - 1, position);
+    }
+
+    private int count(Unit unit) {
+        return unit == Unit.CHUNK ? chunks : unit == Unit.GROUP ? groups : entries;
+    }
+
+    final Chunk chunk(int ordinal) {
+        return byOrdinal(ordinal).chunk();
     }
 
     /** Returns a rope in which any number of chunks replace the one with this ordinal. */
@@ -109,14 +149,25 @@ abstract sealed class Rope permits Chunk, Rope.Branch {
         return branches(children);
     }
 
-    /** Appends the entries, each followed by a comma. */
-    final void writeEntries(TextBuffer out, boolean object) {
-        if (this instanceof Branch branch) {
-            for (Rope child : branch.children) {
-                child.writeEntries(out, object);
-            }
-        } else {
-            ((Chunk) this).writeTo(out, object);
+    /**
+     * Adds (1) or drops (-1) a reference. Only the first and the last one reach the children, so replacing a document's
+     * version visits only the nodes that differ.
+     */
+    final void countReference(int change) {
+        boolean wasLive = isLive();
+        referenceCount += change;
+        if (isLive() != wasLive) {
+            setLive(!wasLive);
         }
     }
+
+    final boolean isLive() {
+        return referenceCount > 0;
+    }
+
+    /** Counts this node's references to its children, or drops them and frees its blob. */
+    abstract void setLive(boolean live);
+
+    /** Returns a deep copy for another document. */
+    abstract Rope copy(Draft target);
 }

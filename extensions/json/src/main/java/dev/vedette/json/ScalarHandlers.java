@@ -1,13 +1,11 @@
 package dev.vedette.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.jspecify.annotations.Nullable;
+
 /** The commands that modify numbers, strings and booleans. */
 final class ScalarHandlers {
-
-    private enum Arithmetic {
-        ADD,
-        MULTIPLY,
-        POWER
-    }
 
     private ScalarHandlers() {}
 
@@ -25,65 +23,53 @@ final class ScalarHandlers {
 
     private static void calculate(JsonCall json, Arithmetic arithmetic) {
         Path path = json.path(2);
-        Node operand = json.json(3).node();
+        Node operand = json.operand(3);
         if (operand.kind() != Kind.NUMBER) {
             throw new Refusal("ERR bad input number");
         }
-        Update<Node> update = new Update<>(json, path, Kind.NUMBER, (value, depth) -> {
-            Node result = calculate(arithmetic, value, operand, json.call.fromMaster());
+        Update<Node> update = new Update<>(json, path, Kind.NUMBER, (value, match) -> {
+            boolean inArray = match.parent != null && match.parent.node.kind() == Kind.ARRAY;
+            Node result = arithmetic.apply(value, operand, inArray, json.call.fromMaster());
             return new Update.Outcome<>(result, result);
         });
+        propagateIfUnsigned(json, update, operand);
         if (json.out.protocol() == 3) {
             json.replyEach(update.results, json::replyNumber);
         } else if (path.legacy()) {
             update.reply(json::replyText);
         } else {
-            ContainerBuilder array = new ContainerBuilder(Packed.EMPTY_ARRAY);
+            TextBuffer array = new TextBuffer(32);
+            array.add('[');
             for (Node result : update.results) {
-                array.add(null, result == null ? Packed.NULL : result);
+                (result == null ? Packed.NULL : result).writeTo(array);
+                array.add(',');
             }
-            json.replyText(array.finish());
+            array.close(false);
+            json.replyText(array.toPacked());
         }
     }
 
-    private static Node calculate(Arithmetic arithmetic, Node a, Node b, boolean replayed) {
-        if (Numbers.isInteger(a)
-                && Numbers.isInteger(b)
-                && (arithmetic != Arithmetic.POWER || Numbers.toLong(b) >= 0)) {
-            long x = Numbers.toLong(a);
-            long y = Numbers.toLong(b);
-            try {
-                return Numbers.of(
-                        switch (arithmetic) {
-                            case ADD -> Math.addExact(x, y);
-                            case MULTIPLY -> Math.multiplyExact(x, y);
-                            // Above 64, only the exponent's parity matters: any base but 0, 1 and -1 overflows.
-                            case POWER -> Math.powExact(x, (int) (y > 64 ? 64 + y % 2 : y));
-                        });
-            } catch (ArithmeticException overflow) {
-                // A master of another product has accepted the command, so continue with doubles.
-                if (!replayed) {
-                    throw new Refusal("ERR numeric overflow");
-                }
+    private static boolean isUnsigned(@Nullable Node value) {
+        return value != null && !Numbers.isInteger(value) && Numbers.isAnyInteger(value);
+    }
+
+    /** Servers differ in their arithmetic on unsigned integers, so replicas and the AOF get its results. */
+    private static void propagateIfUnsigned(JsonCall json, Update<Node> update, Node operand) {
+        boolean unsigned = isUnsigned(operand);
+        for (int i = 0; i < update.results.size(); i++) {
+            unsigned |= isUnsigned(update.matches.get(i).node) || isUnsigned(update.results.get(i));
+        }
+        for (int i = 0; unsigned && i < update.results.size(); i++) {
+            Node result = update.results.get(i);
+            if (result != null) {
+                json.propagateSet(update.matches.get(i).path().getBytes(UTF_8), result);
             }
         }
-        double x = Numbers.toDouble(a);
-        double y = Numbers.toDouble(b);
-        double result = switch (arithmetic) {
-            case ADD -> x + y;
-            case MULTIPLY -> x * y;
-            // Unlike Math.pow, this has the same result on every replica.
-            case POWER -> StrictMath.pow(x, y);
-        };
-        if (!Double.isFinite(result)) {
-            throw new Refusal("ERR result is not a number");
-        }
-        return Numbers.of(result);
     }
 
     static void toggle(JsonCall json) {
         Path path = json.lastPath(2);
-        Update<Boolean> update = new Update<>(json, path, Kind.BOOLEAN, (value, depth) -> {
+        Update<Boolean> update = new Update<>(json, path, Kind.BOOLEAN, (value, match) -> {
             boolean result = value.flatten().sameText(Packed.FALSE);
             return new Update.Outcome<>(result ? Packed.TRUE : Packed.FALSE, result);
         });
@@ -99,14 +85,15 @@ final class ScalarHandlers {
     static void appendString(JsonCall json) {
         json.requireAtMost(4);
         Path path = json.args.count() == 4 ? json.path(2) : Path.LEGACY_ROOT;
-        Node suffix = json.json(json.args.count() - 1).node();
+        Node suffix = json.operand(json.args.count() - 1);
         if (suffix.kind() != Kind.STRING) {
             throw ReadHandlers.wrongKind("string", suffix);
         }
-        Update<Integer> update = new Update<>(json, path, Kind.STRING, (value, depth) -> {
-            json.budget.reserve(value.textLength() + suffix.textLength());
-            Node result = Strings.concat(value, suffix);
-            return new Update.Outcome<>(result, Strings.unquote(result).length);
+        Update<Long> update = new Update<>(json, path, Kind.STRING, (value, match) -> {
+            LongString.Builder joined = new LongString.Builder(value, json.draft());
+            joined.add(suffix);
+            Node result = joined.finish();
+            return new Update.Outcome<>(result, Strings.contentBytes(result));
         });
         update.reply(json.out::integer);
     }

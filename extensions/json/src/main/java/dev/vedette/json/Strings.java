@@ -67,6 +67,11 @@ final class Strings {
 
     /** Returns a string's content as UTF-8. */
     static byte[] unquote(Node string) {
+        if (string instanceof LongString pages) {
+            TextBuffer whole = new TextBuffer(pages.contentBytes());
+            writeContent(pages, whole);
+            return whole.bytes;
+        }
         Packed text = string.flatten();
         byte[] content = new byte[text.length() - 2];
         int length = 0;
@@ -90,12 +95,65 @@ final class Strings {
         return new String(unquote(string), UTF_8);
     }
 
-    static Packed concat(Node first, Node second) {
-        Packed tail = second.flatten();
-        TextBuffer out = new TextBuffer(first.textLength() + tail.length() - 2);
-        first.writeTo(out);
-        out.length--;
-        out.add(tail.bytes, tail.from + 1, tail.to);
-        return out.toPacked();
+    static int pieceCount(Node string) {
+        return string instanceof LongString pages ? pages.pages().chunks : 1;
+    }
+
+    /** Returns a part of a string that is short enough for the heap, as a string of its own. */
+    static Packed piece(Node string, int number) {
+        return string instanceof LongString pages ? pages.page(number) : string.flatten();
+    }
+
+    /** Appends a string's content as UTF-8. */
+    static void writeContent(Node string, TextSink out) {
+        for (int i = 0; i < pieceCount(string); i++) {
+            byte[] content = unquote(piece(string, i));
+            out.add(content, 0, content.length);
+        }
+    }
+
+    /** Returns the length of a string's content as UTF-8. */
+    static long contentBytes(Node string) {
+        if (string instanceof LongString pages) {
+            return pages.contentBytes();
+        }
+        Packed text = string.flatten();
+        int count = 0;
+        for (int at = text.from + 1; at < text.to - 1; count++) {
+            at += text.bytes[at] != '\\' ? 1 : text.bytes[at + 1] == 'u' ? TextScanner.UNICODE_ESCAPE_BYTES : 2;
+        }
+        return count;
+    }
+
+    static long codePoints(Node string) {
+        long count = 0;
+        for (int i = 0; i < pieceCount(string); i++) {
+            String content = decode(piece(string, i));
+            count += content.codePointCount(0, content.length());
+        }
+        return count;
+    }
+
+    /** Compares by code point, one piece at a time. */
+    static int compare(Node a, Node b) {
+        byte[] other = {};
+        int otherAt = 0;
+        int otherNumber = 0;
+        for (int i = 0; i < pieceCount(a); i++) {
+            for (byte next : unquote(piece(a, i))) {
+                while (otherAt == other.length) {
+                    if (otherNumber == pieceCount(b)) {
+                        return 1;
+                    }
+                    other = unquote(piece(b, otherNumber++));
+                    otherAt = 0;
+                }
+                int order = Byte.compareUnsigned(next, other[otherAt++]);
+                if (order != 0) {
+                    return order;
+                }
+            }
+        }
+        return Long.compare(contentBytes(a), contentBytes(b));
     }
 }

@@ -1,10 +1,10 @@
 package dev.vedette.json;
 
+import dev.vedette.keyspace.Blob;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** A growable array of JSON text. */
-final class TextBuffer {
+final class TextBuffer implements TextSink {
 
     /** Applies even to data that is exempt from the limits for clients. */
     private static final int BYTES_MAX = 1 << 30;
@@ -30,23 +30,24 @@ final class TextBuffer {
         }
     }
 
-    void add(char ascii) {
+    @Override
+    public void add(char ascii) {
         ensure(1);
         bytes[length++] = (byte) ascii;
     }
 
-    void add(byte[] source, int from, int to) {
+    @Override
+    public void add(byte[] source, int from, int to) {
         ensure(to - from);
         System.arraycopy(source, from, bytes, length, to - from);
         length += to - from;
     }
 
-    /** Appends a member name and its colon, or nothing for null. */
-    void addName(@Nullable Packed name) {
-        if (name != null) {
-            name.writeTo(this);
-            add(':');
-        }
+    @Override
+    public void add(Blob source, int from, int to) {
+        ensure(to - from);
+        source.read(from, bytes, length, to - from);
+        length += to - from;
     }
 
     /** Replaces the trailing comma, if any, with a closing bracket. */

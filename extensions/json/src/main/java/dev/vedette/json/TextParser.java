@@ -17,8 +17,8 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.util.Arrays;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Parses JSON text (RFC 8259, UTF-8) with Jackson's streaming parser. Syntax errors have the form of Redis's. Thread-safe. */
 final class TextParser {
@@ -44,17 +44,47 @@ final class TextParser {
 
     private TextParser() {}
 
-    static CanonicalWriter.Parsed parse(byte[] bytes, int offset, int length, Budget budget) {
-        budget.checkGrowth(0, length);
-        int depth = CanonicalCheck.depth(bytes, offset, offset + length);
-        if (depth != CanonicalCheck.FAILED) {
-            // The caller may reuse its array.
-            return CanonicalWriter.Parsed.of(
-                    new Packed(Arrays.copyOfRange(bytes, offset, offset + length), 0, length), depth);
+    /** Parses a value of any length for a document. The result may refer to the array. */
+    static CanonicalWriter.Parsed parse(byte[] bytes, int offset, int length, Draft draft) {
+        draft.budget.checkGrowth(0, length);
+        if (length <= PieceParser.UNSPLIT_BYTES_MAX) {
+            return canonical(bytes, offset, length, draft.budget).indexed(draft);
         }
-        // Jackson holds a long string twice, at two bytes per character.
-        budget.reserve(2L * length);
+        CanonicalWriter.Parsed unchanged = ifCanonical(bytes, offset, length);
+        if (unchanged != null) {
+            return unchanged.indexed(draft);
+        }
+        try {
+            return PieceParser.parse(new ByteArrayInputStream(bytes, offset, length), draft);
+        } catch (Refusal refusal) {
+            // The error's line and column refer to a piece. Find them in the whole text.
+            read(bytes, offset, length, null, draft.budget);
+            throw refusal;
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /** Converts a value into one canonical text on the heap. The result may refer to the array. */
+    static CanonicalWriter.Parsed canonical(byte[] bytes, int offset, int length, Budget budget) {
+        CanonicalWriter.Parsed unchanged = ifCanonical(bytes, offset, length);
+        if (unchanged != null) {
+            return unchanged;
+        }
         CanonicalWriter out = new CanonicalWriter(length, budget);
+        read(bytes, offset, length, out, budget);
+        return out.finish();
+    }
+
+    private static CanonicalWriter.@Nullable Parsed ifCanonical(byte[] bytes, int offset, int length) {
+        int depth = CanonicalCheck.depth(bytes, offset, offset + length);
+        return depth == CanonicalCheck.FAILED
+                ? null
+                : new CanonicalWriter.Parsed(new Packed(bytes, offset, offset + length), depth);
+    }
+
+    /** Without a writer, only checks the syntax. */
+    private static void read(byte[] bytes, int offset, int length, @Nullable CanonicalWriter out, Budget budget) {
         try (JsonParser parser = open(bytes, offset, length)) {
             copy(parser, out, budget);
         } catch (CharacterCodingException invalid) {
@@ -62,7 +92,6 @@ final class TextParser {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return out.finish();
     }
 
     private static JsonParser open(byte[] bytes, int offset, int length) throws IOException {
@@ -75,13 +104,19 @@ final class TextParser {
         return FACTORY.createParser(chars.array(), 0, chars.limit());
     }
 
-    private static void copy(JsonParser parser, CanonicalWriter out, Budget budget) throws IOException {
+    private static void copy(JsonParser parser, @Nullable CanonicalWriter out, Budget budget) throws IOException {
         boolean complete = false;
         try {
             do {
-                copyToken(parser, out, budget);
-            } while (out.depth() > 0);
-            complete = true;
+                JsonToken token = nextToken(parser, budget);
+                if (out != null) {
+                    copyToken(token, parser, out);
+                } else if (token.isNumeric()) {
+                    normalize(parser);
+                }
+            } while (!parser.getParsingContext().inRoot());
+            // A string that was not copied is checked only on the way to the next token.
+            complete = out != null || !parser.hasToken(JsonToken.VALUE_STRING);
             if (parser.nextToken() != null) {
                 throw error("trailing characters", parser.currentTokenLocation());
             }
@@ -91,18 +126,20 @@ final class TextParser {
         }
     }
 
-    private static void copyToken(JsonParser parser, CanonicalWriter out, Budget budget) throws IOException {
+    private static JsonToken nextToken(JsonParser parser, Budget budget) throws IOException {
         JsonToken token = parser.nextToken();
         if (token == null) {
             throw error("EOF while parsing a value", parser.currentLocation());
         }
+        if (parser.getParsingContext().getNestingDepth() > budget.depthMax()) {
+            throw Refusal.unsupported(located("recursion limit exceeded", parser.currentTokenLocation()));
+        }
+        return token;
+    }
+
+    private static void copyToken(JsonToken token, JsonParser parser, CanonicalWriter out) throws IOException {
         switch (token) {
-            case START_OBJECT, START_ARRAY -> {
-                if (out.depth() == budget.depthMax()) {
-                    throw Refusal.unsupported(located("recursion limit exceeded", parser.currentTokenLocation()));
-                }
-                out.open(token == JsonToken.START_OBJECT);
-            }
+            case START_OBJECT, START_ARRAY -> out.open(token == JsonToken.START_OBJECT);
             case END_OBJECT, END_ARRAY -> out.close(token == JsonToken.END_OBJECT);
             case VALUE_TRUE -> out.scalar(Packed.TRUE);
             case VALUE_FALSE -> out.scalar(Packed.FALSE);
@@ -126,11 +163,10 @@ final class TextParser {
     static Packed normalize(JsonParser parser) throws IOException {
         if (parser.getTextLength() <= NUMBER_LENGTH_MAX) {
             String text = parser.getText();
-            if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && !text.equals("-0")) {
-                BigInteger integer = new BigInteger(text);
-                if (integer.bitLength() <= (integer.signum() < 0 ? Long.SIZE - 1 : Long.SIZE)) {
-                    return Packed.ascii(text);
-                }
+            if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT
+                    && !text.equals("-0")
+                    && Numbers.isInRange(new BigInteger(text))) {
+                return Packed.ascii(text);
             }
             double value = Double.parseDouble(text);
             if (Double.isFinite(value)) {

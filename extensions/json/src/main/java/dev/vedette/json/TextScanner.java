@@ -3,6 +3,8 @@ package dev.vedette.json;
 /** Finds the ends of values in canonical text, which is valid and has no whitespace between tokens. */
 final class TextScanner {
 
+    static final int UNICODE_ESCAPE_BYTES = 6;
+
     private TextScanner() {}
 
     /** Returns the offset after the string whose opening quote is at {@code from}. */
@@ -42,5 +44,30 @@ final class TextScanner {
                 return at;
             }
         }
+    }
+
+    /**
+     * Returns the offset of a string's closing quote, or of a boundary between its characters after about {@code length} bytes.
+     * The text need not be canonical or valid.
+     */
+    static int pieceEnd(byte[] text, int from, int end, int length) {
+        int at = from;
+        int pairMiddle = -1;
+        while (at < end && text[at] != '"') {
+            int excess = at - from - length;
+            if (excess >= 0 && (excess >= UNICODE_ESCAPE_BYTES || (at != pairMiddle && (text[at] & 0xc0) != 0x80))) {
+                break;
+            }
+            if (text[at] != '\\') {
+                at++;
+            } else if (at + UNICODE_ESCAPE_BYTES <= end && text[at + 1] == 'u') {
+                boolean highSurrogate = "dD".indexOf(text[at + 2]) >= 0 && "89abAB".indexOf(text[at + 3]) >= 0;
+                at += UNICODE_ESCAPE_BYTES;
+                pairMiddle = highSurrogate ? at : -1;
+            } else {
+                at += 2;
+            }
+        }
+        return Math.min(at, end);
     }
 }

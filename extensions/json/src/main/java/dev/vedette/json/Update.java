@@ -17,12 +17,13 @@ final class Update<T> {
     record Outcome<T>(Node value, T result) {}
 
     interface Operation<T> {
-        /** Modifies a value that has {@code depth} containers around it. */
-        Outcome<T> apply(Node value, int depth);
+        /** Modifies the current value of a match. */
+        Outcome<T> apply(Node value, Match match);
     }
 
     private final JsonCall json;
     private final Path path;
+    final List<Match> matches;
     /** One result per match; null for a match of another kind. */
     final List<@Nullable T> results = new ArrayList<>();
 
@@ -30,9 +31,8 @@ final class Update<T> {
     Update(JsonCall json, Path path, Kind kind, Operation<T> operation) {
         this.json = json;
         this.path = path;
-        JsonValue document = JsonCall.existing(json.write(1));
-        Node root = document.root();
-        List<Match> matches = json.select(path, root);
+        Node root = JsonCall.existing(json.draft().root());
+        matches = json.select(path, root);
         if (path.legacy() && matches.stream().noneMatch(match -> match.node.kind() == kind)) {
             throw path.missing(
                     switch (kind) {
@@ -50,13 +50,13 @@ final class Update<T> {
                     if (value.kind() != kind) {
                         return value;
                     }
-                    Outcome<T> outcome = operation.apply(value, matches.get(number).depth);
+                    Outcome<T> outcome = operation.apply(value, matches.get(number));
                     results.set(number, outcome.result());
                     return outcome.value();
                 },
-                json.budget);
+                json.draft());
         if (updated != root) {
-            json.commit(1, document, updated);
+            json.commit(1, json.draft(), updated);
         }
     }
 

@@ -4,13 +4,14 @@
  *
  * <ul>
  *   <li>Input: {@code TextParser} and {@code CborParser} produce canonical text through {@code CanonicalWriter}.
- *       {@code CanonicalCheck} recognizes input that is canonical already.
- *   <li>Storage: an immutable tree of {@code Node}s. {@code Containers} has the operations on it.
+ *       {@code CanonicalCheck} recognizes input that is canonical already. {@code PieceParser} cuts long text into pieces.
+ *   <li>Storage: an immutable tree of {@code Node}s. {@code Containers} has the operations on it, and
+ *       a {@code Draft} allocates and frees its chunks.
  *   <li>Paths: {@code PathParser} parses them, {@code Query} selects the matches, and {@code Edit} rewrites them.
  *   <li>Commands: {@code JsonCommands} declares them. Handlers run in a {@code JsonCall}, within a {@code Budget}.
  * </ul>
  *
- * <p>Thread: commands run on the event loop. Any thread may parse a value or read a tree.
+ * <p>Thread: commands run on the event loop. Any thread may parse a value or read a pinned document.
  */
 @ApiStatus.Internal
 @NullMarked

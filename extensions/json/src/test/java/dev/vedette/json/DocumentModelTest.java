@@ -8,6 +8,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import dev.vedette.keyspace.ValueMemory;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -22,29 +23,44 @@ class DocumentModelTest {
     @Test
     void updatesMatchTheModelAndLeaveEarlierVersionsUnchanged() {
         long largest = 0;
-        for (int run = 0; run < 12; run++) {
+        for (int run = 0; run < 9; run++) {
             JsonObject model = new JsonObject();
             model.add("array", new JsonArray());
             model.add("object", new JsonObject());
+            for (int i = 0; run % 3 == 0 && i < 1200; i++) {
+                model.getAsJsonArray("array").add(json.scalar());
+                model.getAsJsonObject("object").add("m" + i, json.scalar());
+            }
             server.set(model);
             for (int step = 0; step < 400; step++) {
-                JsonValue held = (JsonValue) server.value().copy();
+                JsonValue held = (JsonValue) server.value();
+                ValueMemory.Pin pin = random.nextBoolean() ? held.pin() : null;
                 String before = server.get();
                 String name = random.nextBoolean() ? "array" : "object";
                 update(model.get(name), "$." + name, step % 200 < 100);
                 String text = model.toString();
                 assertEquals(text, server.get(), "run " + run + ", step " + step);
-                assertEquals(before, held.root().flatten().toString());
+                if (pin != null) {
+                    assertEquals(before, held.root().flatten().toString());
+                    pin.close();
+                }
+                server.assertNoLeak();
                 long bytes = text.getBytes(UTF_8).length;
                 assertEquals(bytes, server.value().size());
                 assertTrue(server.value().memoryBytes() <= 48 + 2 * bytes);
+                assertTrue(bytes < 400 || server.offHeapBytes() > bytes * 0.9);
                 largest = Math.max(largest, bytes);
             }
         }
+        server.text("DEL", "k");
+        assertEquals(0, server.offHeapBytes());
         assertTrue(largest > 20_000, "the largest document had " + largest + " bytes");
     }
 
     private JsonElement newValue() {
+        if (random.nextInt(100) == 0) {
+            return new JsonPrimitive(json.string(15_000));
+        }
         return json.value(json.pick(List.of(1, 1, 1, 1, 1, 1, 5, 5, 20, 300)));
     }
 

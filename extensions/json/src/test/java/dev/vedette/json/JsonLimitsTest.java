@@ -26,12 +26,17 @@ class JsonLimitsTest {
         return IntStream.range(0, count).mapToObj(element).collect(Collectors.joining(",", "[", "]"));
     }
 
+    private static Draft draft(boolean hasMemory) {
+        return new Draft(new JsonValue(), _ -> {}, new Budget(false, _ -> hasMemory, _ -> hasMemory));
+    }
+
     private void assertRefused(String reason, Object... command) {
         String before = server.get();
         server.server.takeChanges();
         String error = server.error(command);
         assertTrue(error.contains(reason), error);
         assertEquals(before, server.get());
+        server.assertNoLeak();
         assertEquals(0, server.server.takeChanges().length);
     }
 
@@ -55,9 +60,8 @@ class JsonLimitsTest {
         assertRefused("exceed 64 MiB", "JSON.SET", "k", "$[*]", text);
         assertRefused("exceed 64 MiB", "JSON.ARRAPPEND", "k", "$[*]", text);
         byte[] oversized = new byte[Budget.DOCUMENT_BYTES_MAX + 1];
-        Refusal refusal = assertThrows(
-                Refusal.class,
-                () -> TextParser.parse(oversized, 0, oversized.length, new Budget(false, bytes -> true)));
+        Refusal refusal =
+                assertThrows(Refusal.class, () -> TextParser.parse(oversized, 0, oversized.length, draft(true)));
         assertTrue(refusal.reply().contains("exceed 64 MiB"), refusal.reply());
         server.set("[" + text + "]");
         assertRefused("exceed 128 MiB", "JSON.GET", "k", "$" + array(2000, i -> "0"));
@@ -66,8 +70,7 @@ class JsonLimitsTest {
     @Test
     void aLargeTextNeedsFreeMemory() {
         byte[] text = array(600_000, i -> "0").getBytes(UTF_8);
-        Refusal refusal = assertThrows(
-                Refusal.class, () -> TextParser.parse(text, 0, text.length, new Budget(false, bytes -> false)));
+        Refusal refusal = assertThrows(Refusal.class, () -> TextParser.parse(text, 0, text.length, draft(false)));
         assertTrue(refusal.reply().startsWith("OOM "), refusal.reply());
     }
 
@@ -97,10 +100,24 @@ class JsonLimitsTest {
         }
         assertRefused("too large", "JSON.GET", "k", matching("((a{1000}){1000}){1000}"));
         assertRefused("too large", "JSON.GET", "k", matching("a".repeat(1001)));
+        assertRefused("too large", "JSON.GET", "k", matching("((a{1000}[](]\\(){1000}\\Q(\\E)(?s){1000}"));
+        assertRefused("too expensive", "JSON.GET", "k", matching("a".repeat(990) + "[bc]"));
         assertRefused("too large", "JSON.GET", "k", matching("a{1000}b{1000}c{1000}"));
         assertRefused("too expensive", "JSON.GET", "k", matching("[ab]{1000}c"));
         assertRefused("case-insensitive", "JSON.GET", "k", matching("(?i)[a-\\uffff]"));
         server.set(array(300, i -> "\"(?i)" + i + "[A-\\u1c00]".repeat(190) + "\""));
         assertRefused("too expensive", "JSON.GET", "k", "$[?@ =~ @]");
+    }
+
+    @Test
+    void ordinaryRegularExpressionsSearchAWholeDocument() {
+        server.set(array(
+                5000, i -> "\"" + "some words ".repeat(20) + (i == 7 ? "permission denied to a:b:c::d" : "") + "\""));
+        String ipv6 = IntStream.range(1, 7)
+                .mapToObj(i -> "([0-9a-f]{1,4}:){1," + i + "}(:[0-9a-f]{1,4}){1," + (7 - i) + "}")
+                .collect(Collectors.joining("|"));
+        for (String pattern : List.of("timeout|connection refused|out of memory|permission denied", ipv6)) {
+            assertEquals(server.text("JSON.GET", "k", "$[7]"), server.text("JSON.GET", "k", matching(pattern)));
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
@@ -17,7 +18,7 @@ import java.util.Objects;
 /** An in-memory server for tests on the key {@code k}. */
 final class JsonServer {
 
-    final MemoryServer server = new MemoryServer("rdbcompression no");
+    final MemoryServer server = new MemoryServer("rdbcompression no", "enable-debug-command yes");
     final MemoryClient client = server.client();
 
     JsonServer() {
@@ -58,5 +59,17 @@ final class JsonServer {
     Value value() {
         Object entry = server.store.dataset.keyspace.database(0).peek(new byte[] {'k'}, 0, 1);
         return Objects.requireNonNull(Entries.value(Objects.requireNonNull(entry)));
+    }
+
+    /** Checks that the document owns exactly as much as a copy of it, which has only the reachable blobs. */
+    void assertNoLeak() {
+        assertEquals(value().copy().blobBytes(), value().blobBytes());
+    }
+
+    /** Returns the off-heap bytes that remain after all garbage has been freed. */
+    long offHeapBytes() {
+        Keyspace keyspace = server.store.dataset.keyspace;
+        assertFalse(keyspace.defragment(System.nanoTime() + 60_000_000_000L));
+        return keyspace.allocatedBlobBytes();
     }
 }

@@ -72,8 +72,9 @@ class StoredJsonTest {
                 "3bffffffffffffffff | -1.8446744073709552e19",
                 "d8404201ff | [1,255]",
                 "d84d44feff0001 | [-2,256]",
-                "d85442662e | [0.1]",
-                "d85544cdcccc3d | [0.1]",
+                "d85442662e | [0.0999755859375]",
+                "d85442b15c | [300.25]",
+                "d85544cdcccc3d | [0.10000000149011612]",
                 "d856489a9999999999b93f | [0.1]",
                 "da0001000042c03f | [1.5]"
             })
@@ -133,6 +134,7 @@ class StoredJsonTest {
                 payload(3, "\"\377\"".getBytes(ISO_8859_1)),
                 payload(3, "\"\\ud800\"".getBytes(ISO_8859_1)),
                 payload(3, "1e999".getBytes(ISO_8859_1)),
+                payload(3, ("[" + "1,".repeat(100_000) + "1e999" + ",1".repeat(100_000) + "]").getBytes(ISO_8859_1)),
                 payload(3, ("[".repeat(513) + "]".repeat(513)).getBytes(ISO_8859_1)));
         for (byte[] payload : payloads) {
             assertEquals("OK", restore(payload).text());

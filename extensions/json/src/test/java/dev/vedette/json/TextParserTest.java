@@ -1,6 +1,7 @@
 package dev.vedette.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.Strictness;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -32,11 +35,12 @@ class TextParserTest {
 
     private final RandomJson json = new RandomJson();
 
+    private static Draft draft() {
+        return new Draft(new JsonValue(), _ -> {}, new Budget(false, _ -> true, _ -> true));
+    }
+
     private static String canonical(byte[] text) {
-        return TextParser.parse(text, 0, text.length, new Budget(false, bytes -> true))
-                .node()
-                .flatten()
-                .toString();
+        return TextParser.parse(text, 0, text.length, draft()).node().flatten().toString();
     }
 
     private static String canonical(String text) {
@@ -169,5 +173,50 @@ class TextParserTest {
             })
     void onlyUtf8IsAccepted(String hex) {
         assertThrows(Refusal.class, () -> canonical(HexFormat.of().parseHex(hex)));
+    }
+
+    private static void assertSameInPieces(String text) throws IOException {
+        byte[] bytes = text.getBytes(UTF_8);
+        CanonicalWriter.Parsed whole;
+        try {
+            whole = TextParser.canonical(bytes, 0, bytes.length, draft().budget);
+        } catch (Refusal invalid) {
+            assertThrows(Refusal.class, () -> PieceParser.parse(new ByteArrayInputStream(bytes), draft()), text);
+            return;
+        }
+        CanonicalWriter.Parsed pieces = PieceParser.parse(new ByteArrayInputStream(bytes), draft());
+        assertArrayEquals(whole.node().toArray(), pieces.node().toArray());
+        assertEquals(whole.depth(), pieces.depth());
+    }
+
+    @Test
+    void parsingInPiecesAgreesWithParsingAtOnce() throws IOException {
+        for (int run = 0; run < 1500; run++) {
+            JsonElement document = json.value(run % 99 == 0 ? 30_000 : 1 << (run % 8));
+            String text = run % 2 == 0 ? document.toString() : PRETTY.toJson(document);
+            assertSameInPieces(text);
+            assertSameInPieces(json.damage(text, "{}[]\",:\\ 0e"));
+        }
+        for (int shift = 0; shift < 30; shift++) {
+            String string = "\"" + "a".repeat(shift) + "\\ud83d\\ude00😀\\\\\\\"\\u0000é".repeat(2500) + "\"";
+            assertSameInPieces("{" + string + " : " + string + "}");
+        }
+        for (int names : List.of(3, 300, 30_000)) {
+            StringBuilder text = new StringBuilder("{");
+            for (int i = 0; i < 30_000; i++) {
+                text.append('"')
+                        .append(json.random.nextInt(names))
+                        .append("\":")
+                        .append(i)
+                        .append(',');
+            }
+            assertSameInPieces(text + "\"0\":null}");
+        }
+    }
+
+    @Test
+    void anErrorInALongTextHasItsLineAndColumn() {
+        Refusal refusal = assertThrows(Refusal.class, () -> canonical("[" + "1,\n".repeat(100_000) + "1 2]"));
+        assertEquals("expected `,` or `]` at line 100001 column 3", refusal.reply());
     }
 }

@@ -258,6 +258,11 @@ public final class Call extends Request {
     }
 
     @Override
+    public void attach(Value value) {
+        keyspace().attach(value);
+    }
+
+    @Override
     public boolean hasRoomForValue(long bytes) {
         return headroom.hasRoomForValue(bytes);
     }

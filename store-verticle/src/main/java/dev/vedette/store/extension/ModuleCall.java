@@ -76,6 +76,9 @@ public interface ModuleCall {
     /** Stores a value under a key argument, with no TTL. */
     void put(int arg, Value value);
 
+    /** Allocates the value's blobs off-heap from now on. A value that is not stored is freed when the command ends. */
+    void attach(Value value);
+
     /** Removes a key argument. Returns false if the key is missing or has expired. */
     boolean remove(int arg);
 
