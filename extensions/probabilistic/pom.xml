@@ -17,7 +17,7 @@
     <unit.test.jit/>
     <!-- The store's test fixtures need it. -->
     <indirectly.used>:vedette-testkit</indirectly.used>
-    <transitive.in.tests>:vedette-resp,:vertx-core</transitive.in.tests>
+    <transitive.in.tests>:vedette-machine,:vedette-resp,:vertx-core</transitive.in.tests>
   </properties>
 
   <dependencies>

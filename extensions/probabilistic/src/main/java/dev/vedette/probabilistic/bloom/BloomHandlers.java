@@ -160,7 +160,8 @@ final class BloomHandlers {
     /** Adds the items from argument {@code first}. An item that is refused ends the command, with an error as its reply. */
     private static void addItems(ModuleCall call, BloomValue filter, int first, boolean many, boolean created) {
         Args args = call.args();
-        if (!SketchLimits.allowsWork(call, (double) (args.count() - first) * filter.stepsPerItem())) {
+        if (!SketchLimits.allowsWork(call, (double) (args.count() - first) * filter.stepsPerItem())
+                || !SketchLimits.allowsWrites(call, filter, (double) (args.count() - first) * filter.writesPerItem())) {
             return;
         }
         ReplyWriter out = call.out();
@@ -205,6 +206,7 @@ final class BloomHandlers {
                 call, filter.memoryBytes(), (double) shape.memoryBytes(), SketchLimits.FILTER_BYTES_MAX);
         if (refusal == null) {
             filter.grow(shape);
+            SketchLimits.trackGrowth(call);
         }
         return refusal;
     }
@@ -247,7 +249,7 @@ final class BloomHandlers {
                     call.args().bytes(3),
                     bytes -> SketchLimits.allowsValue(call, (double) bytes, SketchLimits.FILTER_BYTES_MAX));
             if (empty != null) {
-                SketchCalls.store(call, empty);
+                SketchCalls.replace(call, empty);
             } else if (!call.failed()) {
                 call.fail("ERR received bad data");
             }

@@ -1,15 +1,15 @@
 package dev.vedette.probabilistic.bloom;
 
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
 
 /** One sub-filter: a Bloom filter of fixed size. An item's bits are {@code (first + i * step) mod bits}. */
 final class BloomLayer {
 
     final BloomShape shape;
-    final PagedBytes bitmap;
+    final SketchBytes bitmap;
     long items;
 
-    BloomLayer(BloomShape shape, PagedBytes bitmap, long items) {
+    BloomLayer(BloomShape shape, SketchBytes bitmap, long items) {
         this.shape = shape;
         this.bitmap = bitmap;
         this.items = items;

@@ -1,6 +1,6 @@
 package dev.vedette.probabilistic.bloom;
 
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
 
 /**
  * The dimensions of one sub-filter.
@@ -9,6 +9,9 @@ import dev.vedette.probabilistic.sketch.PagedBytes;
  */
 record BloomShape(
         long capacity, double errorRate, long hashes, double bitsPerItem, long bits, long log2Bits, long bytes) {
+
+    /** The memory that a sub-filter needs besides its bitmap. */
+    static final int LAYER_BYTES = 104;
 
     /** The smallest positive error rate needs 1,075 hashes. */
     private static final int HASHES_MAX = 2048;
@@ -44,6 +47,6 @@ record BloomShape(
     }
 
     long memoryBytes() {
-        return 96 + PagedBytes.memoryBytes(bytes);
+        return LAYER_BYTES + SketchBytes.memoryBytes(bytes);
     }
 }

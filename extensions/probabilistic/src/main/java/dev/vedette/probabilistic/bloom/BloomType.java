@@ -61,7 +61,7 @@ public final class BloomType extends SketchType {
                     .runs(call -> BloomHandlers.loadChunk(call)));
 
     public BloomType() {
-        super(NAME, 4, FAMILY, in -> BloomValue.read(in));
+        super(NAME, 4, FAMILY, (in, loader) -> BloomValue.read(in, loader));
     }
 
     @Override

@@ -3,7 +3,8 @@ package dev.vedette.probabilistic.bloom;
 import dev.vedette.keyspace.MurmurHash;
 import dev.vedette.keyspace.Value;
 import dev.vedette.probabilistic.sketch.ChunkedFilter;
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
+import dev.vedette.probabilistic.sketch.SketchLoader;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
@@ -79,6 +80,11 @@ final class BloomValue extends ChunkedFilter {
         return hashes;
     }
 
+    /** Returns the number of bits that adding one item sets. */
+    long writesPerItem() {
+        return layers.getLast().shape.hashes();
+    }
+
     boolean contains(byte[] array, int offset, int length) {
         long first = MurmurHash.hash64(array, offset, length, MurmurHash.FACTOR_64);
         return inOldest(layers.size(), first, MurmurHash.hash64(array, offset, length, first));
@@ -121,12 +127,12 @@ final class BloomValue extends ChunkedFilter {
     }
 
     void grow(BloomShape shape) {
-        append(new BloomLayer(shape, new PagedBytes((int) shape.bytes()), 0));
+        append(new BloomLayer(shape, newArray((int) shape.bytes(), memoryBytes), 0));
     }
 
     private void append(BloomLayer layer) {
         layers.add(layer);
-        memoryBytes += layer.shape.memoryBytes();
+        memoryBytes += BloomShape.LAYER_BYTES + layer.bitmap.memoryBytes();
         hashes += layer.shape.hashes();
     }
 
@@ -143,8 +149,9 @@ final class BloomValue extends ChunkedFilter {
     @Override
     protected BloomValue copy(boolean sharing) {
         BloomValue copy = new BloomValue(options, expansion, items);
+        copy.beginCopyOf(this, sharing);
         for (BloomLayer layer : layers) {
-            copy.append(new BloomLayer(layer.shape, layer.bitmap.copy(sharing), layer.items));
+            copy.append(new BloomLayer(layer.shape, layer.bitmap.copyFor(copy), layer.items));
         }
         return copy;
     }
@@ -170,7 +177,7 @@ final class BloomValue extends ChunkedFilter {
     }
 
     /** Returns null for a filter with unsupported options, such as the 32-bit hash of early versions. */
-    static @Nullable Value read(ModuleReader in) throws IOException {
+    static @Nullable Value read(ModuleReader in, SketchLoader loader) throws IOException {
         long items = in.unsigned();
         long count = in.unsigned();
         long options = in.unsigned();
@@ -189,13 +196,14 @@ final class BloomValue extends ChunkedFilter {
             double bitsPerItem = in.doubleValue();
             long bits = in.unsigned();
             long log2Bits = in.unsigned();
-            byte[] bitmap = in.string();
+            SketchBytes bitmap = loader.readArray(value);
             long layerItems = in.unsigned();
-            BloomShape shape = new BloomShape(capacity, errorRate, hashes, bitsPerItem, bits, log2Bits, bitmap.length);
+            BloomShape shape =
+                    new BloomShape(capacity, errorRate, hashes, bitsPerItem, bits, log2Bits, bitmap.length());
             if (!shape.isValid() || layerItems < 0) {
                 throw in.corrupt("invalid dimensions of sub-filter " + i);
             }
-            value.append(new BloomLayer(shape, PagedBytes.of(bitmap), layerItems));
+            value.append(new BloomLayer(shape, bitmap, layerItems));
         }
         return value;
     }
@@ -212,7 +220,7 @@ final class BloomValue extends ChunkedFilter {
     // ------------------------------------------------------------------ chunks
 
     @Override
-    protected List<PagedBytes> arrays() {
+    protected List<SketchBytes> arrays() {
         return layers.stream().map(layer -> layer.bitmap).toList();
     }
 

@@ -1,7 +1,6 @@
 package dev.vedette.probabilistic.countmin;
 
 import dev.vedette.commands.Args;
-import dev.vedette.commands.Errors;
 import dev.vedette.probabilistic.sketch.SketchCalls;
 import dev.vedette.probabilistic.sketch.SketchLimits;
 import dev.vedette.probabilistic.sketch.SketchValue;
@@ -64,7 +63,10 @@ final class CountMinHandlers {
                 call.fail("CMS: Number cannot be negative");
             }
         }
-        if (sketch == null || call.failed() || !SketchLimits.allowsHashing(call, sketch.depth)) {
+        if (sketch == null
+                || call.failed()
+                || !SketchLimits.allowsHashing(call, sketch.depth)
+                || !SketchLimits.allowsWrites(call, sketch, (args.count() / 2.0 - 1) * sketch.depth)) {
             return;
         }
         call.out().array(args.count() / 2 - 1);
@@ -120,13 +122,11 @@ final class CountMinHandlers {
             }
             sources[i] = source;
         }
-        if (!SketchLimits.allowsWork(call, (double) count * target.width * target.depth)) {
+        if (!SketchLimits.allowsWork(call, (double) count * target.width * target.depth)
+                || !SketchLimits.allowsWrites(call, target, (double) target.width * target.depth)) {
             return;
         }
-        // The sum is built beside the old counters.
-        if (!call.fromMaster() && !call.hasRoomFor(target.memoryBytes())) {
-            call.fail(Errors.OOM);
-        } else if (target.setToSum(sources, weights)) {
+        if (target.setToSum(sources, weights)) {
             SketchCalls.commit(call);
         } else {
             call.fail("CMS: MERGE overflow");

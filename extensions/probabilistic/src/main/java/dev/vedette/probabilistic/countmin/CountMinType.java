@@ -35,6 +35,6 @@ public final class CountMinType extends SketchType {
                     .runs(call -> CountMinHandlers.info(call)));
 
     public CountMinType() {
-        super(NAME, 0, FAMILY, in -> CountMinValue.read(in));
+        super(NAME, 0, FAMILY, (in, loader) -> CountMinValue.read(in, loader));
     }
 }

@@ -2,7 +2,8 @@ package dev.vedette.probabilistic.countmin;
 
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
+import dev.vedette.probabilistic.sketch.SketchLoader;
 import dev.vedette.probabilistic.sketch.SketchValue;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
@@ -13,19 +14,29 @@ final class CountMinValue extends SketchValue {
 
     final int width;
     final int depth;
-    private PagedBytes counters;
+    private final SketchBytes counters;
     private long total;
 
     /** Creates an empty sketch. The caller checks its size. */
     CountMinValue(int width, int depth) {
-        this(width, depth, new PagedBytes(width * depth * Integer.BYTES), 0);
-    }
-
-    private CountMinValue(int width, int depth, PagedBytes counters, long total) {
         this.width = width;
         this.depth = depth;
-        this.counters = counters;
+        this.counters = newArray(width * depth * Integer.BYTES, 0);
+    }
+
+    private CountMinValue(CountMinValue original, boolean sharing) {
+        beginCopyOf(original, sharing);
+        width = original.width;
+        depth = original.depth;
+        counters = original.counters.copyFor(this);
+        total = original.total;
+    }
+
+    private CountMinValue(int width, int depth, long total, SketchLoader loader) throws IOException {
+        this.width = width;
+        this.depth = depth;
         this.total = total;
+        this.counters = loader.readArray(this);
     }
 
     long total() {
@@ -58,22 +69,15 @@ final class CountMinValue extends SketchValue {
      * false, without a change, if a result is negative or too large.
      */
     boolean setToSum(CountMinValue[] sources, long[] weights) {
-        PagedBytes sums = new PagedBytes(counters.length());
         long totalSum = 0;
         try {
             for (int i = 0; i < sources.length; i++) {
                 totalSum = Math.addExact(totalSum, Math.multiplyExact(sources[i].total, weights[i]));
             }
             for (int cell = 0; cell < width * depth; cell++) {
-                long sum = 0;
-                for (int i = 0; i < sources.length; i++) {
-                    sum = Math.addExact(sum, Math.multiplyExact(sources[i].counters.word(cell), weights[i]));
-                }
+                long sum = sum(sources, weights, cell);
                 if (sum < 0 || sum > COUNTER_MAX) {
                     return false;
-                }
-                if (sum != 0) {
-                    sums.setWord(cell, sum);
                 }
             }
         } catch (ArithmeticException overflow) {
@@ -82,9 +86,20 @@ final class CountMinValue extends SketchValue {
         if (totalSum < 0) {
             return false;
         }
-        counters = sums;
+        // A second pass needs no second array: each sum depends only on its own cell.
+        for (int cell = 0; cell < width * depth; cell++) {
+            counters.setWord(cell, sum(sources, weights, cell));
+        }
         total = totalSum;
         return true;
+    }
+
+    private static long sum(CountMinValue[] sources, long[] weights, int cell) {
+        long sum = 0;
+        for (int i = 0; i < sources.length; i++) {
+            sum = Math.addExact(sum, Math.multiplyExact(sources[i].counters.word(cell), weights[i]));
+        }
+        return sum;
     }
 
     @Override
@@ -94,7 +109,7 @@ final class CountMinValue extends SketchValue {
 
     @Override
     public long memoryBytes() {
-        return 40 + PagedBytes.memoryBytes(counters.length());
+        return 48 + counters.memoryBytes();
     }
 
     @Override
@@ -106,7 +121,7 @@ final class CountMinValue extends SketchValue {
 
     @Override
     protected CountMinValue copy(boolean sharing) {
-        return new CountMinValue(width, depth, counters.copy(sharing), total);
+        return new CountMinValue(this, sharing);
     }
 
     @Override
@@ -117,15 +132,15 @@ final class CountMinValue extends SketchValue {
         counters.write(out);
     }
 
-    static Value read(ModuleReader in) throws IOException {
+    static Value read(ModuleReader in, SketchLoader loader) throws IOException {
         long width = in.unsigned();
         long depth = in.unsigned();
         long total = in.unsigned();
-        byte[] counters = in.string();
-        if (width <= 0 || depth <= 0 || (double) width * depth * Integer.BYTES != counters.length) {
+        // Redis's total is unsigned.
+        CountMinValue value = new CountMinValue((int) width, (int) depth, total < 0 ? Long.MAX_VALUE : total, loader);
+        if (width <= 0 || depth <= 0 || (double) width * depth * Integer.BYTES != value.counters.length()) {
             throw in.corrupt("the counters do not match the width and depth");
         }
-        // Redis's total is unsigned.
-        return new CountMinValue((int) width, (int) depth, PagedBytes.of(counters), total < 0 ? Long.MAX_VALUE : total);
+        return value;
     }
 }

@@ -52,7 +52,8 @@ final class CuckooHandlers {
     static void compact(ModuleCall call) {
         CuckooValue filter =
                 SketchCalls.required(call, call.write(1, CuckooValue.class), "Cuckoo filter was not found");
-        if (filter != null) {
+        if (filter != null
+                && (filter.tableCount() == 1 || SketchLimits.allowsWrites(call, filter, (double) filter.items()))) {
             filter.compactTables(true);
             SketchCalls.commit(call);
         }
@@ -109,7 +110,7 @@ final class CuckooHandlers {
                     call.args().bytes(3),
                     bytes -> SketchLimits.allowsValue(call, (double) bytes, SketchLimits.FILTER_BYTES_MAX));
             if (empty != null) {
-                SketchCalls.store(call, empty);
+                SketchCalls.replace(call, empty);
             } else if (!call.failed()) {
                 call.fail("Invalid header");
             }

@@ -15,6 +15,9 @@ final class CuckooInserts {
     private static final String CAPACITY_RANGE = "Capacity must be in the range [2 * BUCKETSIZE, 1073741824]";
     private static final String TOO_MANY_TABLES = "Maximum expansions reached";
 
+    /** Selects the configured capacity, which is read only if a filter is created. */
+    private static final long DEFAULT_CAPACITY = -1;
+
     private CuckooInserts() {}
 
     static void reserve(ModuleCall call) {
@@ -71,15 +74,17 @@ final class CuckooInserts {
 
     /** Propagates all parameters, because a replica may have other defaults. */
     private static void propagateCreation(ModuleCall call, CuckooShape shape) {
+        // Rounding up the buckets may exceed the capacity that Redis accepts. The limit is rounded to the same shape.
+        long capacity = call.fromMaster() ? shape.slots(0) : Math.min(shape.slots(0), CAPACITY_MAX);
         SketchCalls.propagate(
                 call,
                 "CF.RESERVE",
-                shape.slots(0) + " BUCKETSIZE " + shape.bucketSize() + " MAXITERATIONS " + shape.maxIterations()
+                capacity + " BUCKETSIZE " + shape.bucketSize() + " MAXITERATIONS " + shape.maxIterations()
                         + " EXPANSION " + shape.expansion());
     }
 
     static void add(ModuleCall call, boolean onlyAbsent) {
-        addItems(call, defaultCapacity(call), 2, onlyAbsent);
+        addItems(call, DEFAULT_CAPACITY, 2, onlyAbsent);
     }
 
     private static long defaultCapacity(ModuleCall call) {
@@ -88,7 +93,7 @@ final class CuckooInserts {
 
     static void insert(ModuleCall call, boolean onlyAbsent) {
         Args args = call.args();
-        long capacity = defaultCapacity(call);
+        long capacity = DEFAULT_CAPACITY;
         boolean creates = true;
         int i = 2;
         for (; i < args.count() && !args.is(i, "items") && !call.failed(); i++) {
@@ -105,7 +110,9 @@ final class CuckooInserts {
         if (!call.failed() && i + 1 >= args.count()) {
             SketchCalls.failArity(call);
         }
-        if (!call.failed() && allowsCapacity(call, capacity, call.integerDirective("cf-bucket-size"))) {
+        if (!call.failed()
+                && (capacity == DEFAULT_CAPACITY
+                        || allowsCapacity(call, capacity, call.integerDirective("cf-bucket-size")))) {
             addItems(call, creates ? capacity : 0, i + 1, onlyAbsent);
         }
     }
@@ -127,7 +134,7 @@ final class CuckooInserts {
                 return;
             }
             CuckooShape shape = CuckooShape.of(
-                    capacity,
+                    capacity == DEFAULT_CAPACITY ? defaultCapacity(call) : capacity,
                     call.integerDirective("cf-bucket-size"),
                     call.integerDirective("cf-max-iterations"),
                     call.integerDirective("cf-expansion-factor"));
@@ -136,9 +143,16 @@ final class CuckooInserts {
             }
             filter = new CuckooValue(shape);
         }
+        // A Redis replica would refuse the command, even if the items fit.
+        if (!call.fromMaster() && filter.tableCount() >= call.integerDirective("cf-max-expansions")) {
+            call.fail(TOO_MANY_TABLES);
+            return;
+        }
+        double items = call.argc() - first;
         double stepsPerItem =
                 2.0 * filter.stepsPerLookup() + filter.shape.maxIterations() * (filter.shape.bucketSize() + 2);
-        if (!SketchLimits.allowsWork(call, (call.argc() - first) * stepsPerItem)) {
+        if (!SketchLimits.allowsWork(call, items * stepsPerItem)
+                || !SketchLimits.allowsWrites(call, filter, items * (filter.shape.maxIterations() + 1))) {
             return;
         }
         if (created) {
@@ -201,6 +215,7 @@ final class CuckooInserts {
                 call, filter.memoryBytes(), (double) filter.shape.memoryBytes(count), SketchLimits.FILTER_BYTES_MAX);
         if (refusal == null) {
             filter.grow();
+            SketchLimits.trackGrowth(call);
         }
         return refusal;
     }

@@ -1,6 +1,6 @@
 package dev.vedette.probabilistic.cuckoo;
 
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
 
 /**
  * The parameters of a cuckoo filter.
@@ -50,6 +50,6 @@ record CuckooShape(long buckets, long bucketSize, long maxIterations, long expan
     }
 
     long memoryBytes(int table) {
-        return 32 + PagedBytes.memoryBytes(slots(table));
+        return 32 + SketchBytes.memoryBytes(slots(table));
     }
 }

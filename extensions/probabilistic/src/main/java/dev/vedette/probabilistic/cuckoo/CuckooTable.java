@@ -1,18 +1,22 @@
 package dev.vedette.probabilistic.cuckoo;
 
 import dev.vedette.keyspace.MurmurHash;
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
 
 /**
  * One sub-filter: buckets of one-byte fingerprints, where 0 marks a free slot. The number of buckets is a power of two, so
  * only the low bits of a hash matter, and a bucket's number is a valid hash in any table that is not larger.
  */
-record CuckooTable(PagedBytes slots, int bucketSize, int buckets) {
+record CuckooTable(SketchBytes slots, int bucketSize, int buckets) {
 
     static final byte FREE = 0;
 
-    CuckooTable(PagedBytes slots, int bucketSize) {
+    CuckooTable(SketchBytes slots, int bucketSize) {
         this(slots, bucketSize, slots.length() / bucketSize);
+    }
+
+    long memoryBytes() {
+        return 32 + slots.memoryBytes();
     }
 
     static byte fingerprint(long hash) {

@@ -57,7 +57,7 @@ public final class CuckooType extends SketchType {
                     .runs(call -> CuckooHandlers.loadChunk(call)));
 
     public CuckooType() {
-        super(NAME, 4, FAMILY, in -> CuckooValue.read(in));
+        super(NAME, 4, FAMILY, (in, loader) -> CuckooValue.read(in, loader));
     }
 
     @Override

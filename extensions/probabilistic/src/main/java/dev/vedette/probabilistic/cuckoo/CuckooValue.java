@@ -4,8 +4,9 @@ import dev.vedette.commands.Args;
 import dev.vedette.keyspace.MurmurHash;
 import dev.vedette.keyspace.Value;
 import dev.vedette.probabilistic.sketch.ChunkedFilter;
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
 import dev.vedette.probabilistic.sketch.SketchLimits;
+import dev.vedette.probabilistic.sketch.SketchLoader;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
@@ -132,7 +133,7 @@ final class CuckooValue extends ChunkedFilter {
         long steps = 0;
         for (int i = tables.size() - 1; i > 0 && (all || i == tables.size() - 1); i--) {
             CuckooTable table = tables.get(i);
-            PagedBytes slots = table.slots();
+            SketchBytes slots = table.slots();
             boolean emptied = true;
             for (int slot = slots.nextNonZero(0); slot < slots.length(); slot = slots.nextNonZero(slot + 1)) {
                 steps += 2L * table.bucketSize() * i;
@@ -147,7 +148,8 @@ final class CuckooValue extends ChunkedFilter {
             }
             if (emptied && i == tables.size() - 1) {
                 tables.removeLast();
-                memoryBytes -= shape.memoryBytes(i);
+                memoryBytes -= table.memoryBytes();
+                slots.free();
             }
         }
     }
@@ -163,12 +165,12 @@ final class CuckooValue extends ChunkedFilter {
 
     /** Appends a sub-filter. The caller checks its size. */
     void grow() {
-        append(new PagedBytes((int) shape.slots(tables.size())));
+        append(newArray((int) shape.slots(tables.size()), memoryBytes));
     }
 
-    private void append(PagedBytes slots) {
-        memoryBytes += shape.memoryBytes(tables.size());
+    private void append(SketchBytes slots) {
         tables.add(new CuckooTable(slots, (int) shape.bucketSize()));
+        memoryBytes += tables.getLast().memoryBytes();
     }
 
     @Override
@@ -184,8 +186,9 @@ final class CuckooValue extends ChunkedFilter {
     @Override
     protected CuckooValue copy(boolean sharing) {
         CuckooValue copy = new CuckooValue(shape, items, deletions);
+        copy.beginCopyOf(this, sharing);
         for (CuckooTable table : tables) {
-            copy.append(table.slots().copy(sharing));
+            copy.append(table.slots().copyFor(copy));
         }
         return copy;
     }
@@ -208,7 +211,7 @@ final class CuckooValue extends ChunkedFilter {
     }
 
     /** Returns null for buckets larger than {@link CuckooShape#BUCKET_SIZE_MAX}, which early versions allowed. */
-    static @Nullable Value read(ModuleReader in) throws IOException {
+    static @Nullable Value read(ModuleReader in, SketchLoader loader) throws IOException {
         long count = in.unsigned();
         long buckets = in.unsigned();
         long items = in.unsigned();
@@ -223,11 +226,11 @@ final class CuckooValue extends ChunkedFilter {
         CuckooValue value = new CuckooValue(shape, items, deletions);
         for (int i = 0; i < count; i++) {
             long tableBuckets = in.unsigned();
-            byte[] slots = in.string();
-            if (slots.length != shape.slots(i) || tableBuckets != slots.length / shape.bucketSize()) {
+            SketchBytes slots = loader.readArray(value);
+            if (slots.length() != shape.slots(i) || tableBuckets != slots.length() / shape.bucketSize()) {
                 throw in.corrupt("wrong size of sub-filter " + i);
             }
-            value.append(PagedBytes.of(slots));
+            value.append(slots);
         }
         return value;
     }
@@ -235,7 +238,7 @@ final class CuckooValue extends ChunkedFilter {
     // ------------------------------------------------------------------ chunks
 
     @Override
-    protected List<PagedBytes> arrays() {
+    protected List<SketchBytes> arrays() {
         return tables.stream().map(CuckooTable::slots).toList();
     }
 

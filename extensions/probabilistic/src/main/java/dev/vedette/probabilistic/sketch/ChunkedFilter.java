@@ -10,12 +10,12 @@ public abstract class ChunkedFilter extends SketchValue {
     protected abstract byte[] header();
 
     /** Returns the arrays of the sub-filters, oldest first. */
-    protected abstract List<PagedBytes> arrays();
+    protected abstract List<SketchBytes> arrays();
 
     @Override
     public final void digest(ValueDigest digest) {
         digest.ordered(header());
-        for (PagedBytes array : arrays()) {
+        for (SketchBytes array : arrays()) {
             array.digest(digest);
         }
     }

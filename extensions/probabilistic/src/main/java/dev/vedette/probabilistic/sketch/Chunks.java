@@ -18,7 +18,7 @@ public final class Chunks {
     private static final int REPLY_BYTES_MAX = 4 << 20;
     private static final int REWRITE_BYTES_MAX = 256 << 10;
 
-    private record Position(PagedBytes array, int at) {}
+    private record Position(SketchBytes array, int at) {}
 
     private Chunks() {}
 
@@ -53,7 +53,7 @@ public final class Chunks {
         byte[] name = ByteText.bytes(command);
         out.command(name, key, ByteText.bytes(Long.toString(HEADER_ITERATOR)), filter.header());
         long start = HEADER_ITERATOR;
-        for (PagedBytes array : filter.arrays()) {
+        for (SketchBytes array : filter.arrays()) {
             for (int at = array.nextNonZero(0); at < array.length(); at = array.nextNonZero(at)) {
                 byte[] chunk = array.range(at, Math.min(REWRITE_BYTES_MAX, array.length() - at));
                 at += chunk.length;
@@ -68,7 +68,7 @@ public final class Chunks {
             return null;
         }
         long rest = offset;
-        for (PagedBytes array : filter.arrays()) {
+        for (SketchBytes array : filter.arrays()) {
             if (rest < array.length()) {
                 return new Position(array, (int) rest);
             }

@@ -1,156 +1,257 @@
 package dev.vedette.probabilistic.sketch;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueMemory;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A byte array of fixed length, split into copy-on-write pages. A write during a snapshot copies one page, and a page
- * that has never been written is not allocated. The tracked size always includes all pages.
+ * An array in copy-on-write pages, one {@link Blob} each. A page that has never been written is only reserved: it counts
+ * towards the memory limits, but is not allocated. Setting a number to its present value allocates and copies nothing.
  */
-public final class PagedBytes {
+final class PagedBytes implements SketchBytes {
 
+    /** Digests are computed page by page, so another size would make them differ between versions. */
     private static final int PAGE_SHIFT = 14;
-    public static final int PAGE_BYTES = 1 << PAGE_SHIFT;
+
+    static final int PAGE_BYTES = 1 << PAGE_SHIFT;
     private static final int IN_PAGE = PAGE_BYTES - 1;
-    private static final int OBJECT_BYTES = 64;
-    private static final int PAGE_OVERHEAD_BYTES = 24;
-
-    /** Up to this length, the array is serialized as one piece and compressed like any other string. */
-    private static final int CONTIGUOUS_BYTES_MAX = 1 << 20;
-
+    private static final int OBJECT_BYTES = 96;
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private final ValueMemory memory;
     private final int length;
-    private final byte[][] pages;
-    /** False for a page that is {@link #ZEROS} or is shared with a predecessor. */
-    private final boolean[] writable;
+    private final @Nullable Blob[] pages;
 
     /** Creates an array of zeros. */
-    public PagedBytes(int length) {
-        this(length, new byte[Math.ceilDiv(length, PAGE_BYTES)][]);
-        Arrays.fill(pages, ZEROS);
+    PagedBytes(ValueMemory memory, int length) {
+        this(memory, length, new Blob[Math.ceilDiv(length, PAGE_BYTES)]);
+        memory.reserve(length);
     }
 
-    private PagedBytes(int length, byte[][] pages) {
+    private PagedBytes(ValueMemory memory, int length, @Nullable Blob[] pages) {
+        this.memory = memory;
         this.length = length;
         this.pages = pages;
-        this.writable = new boolean[pages.length];
     }
 
-    /** Returns a paged copy of the bytes. */
-    public static PagedBytes of(byte[] bytes) {
-        PagedBytes paged = new PagedBytes(bytes.length);
-        paged.put(0, bytes, 0, bytes.length);
-        return paged;
+    static long trackedBytes(long length) {
+        return OBJECT_BYTES + length + Math.ceilDiv(length, PAGE_BYTES) * Blob.OVERHEAD_BYTES;
     }
 
-    /** Returns the tracked size of an array of this length. */
-    public static long memoryBytes(long length) {
-        return OBJECT_BYTES + length + Math.ceilDiv(length, PAGE_BYTES) * PAGE_OVERHEAD_BYTES;
+    @Override
+    public long memoryBytes() {
+        return trackedBytes(length);
     }
 
+    @Override
     public int length() {
         return length;
     }
 
+    @Override
     public byte get(int at) {
-        return pages[at >>> PAGE_SHIFT][at & IN_PAGE];
+        Blob page = pageAt(at);
+        return page == null ? 0 : page.get(at & IN_PAGE);
     }
 
+    @Override
     public void set(int at, byte value) {
-        writablePage(at >>> PAGE_SHIFT)[at & IN_PAGE] = value;
+        Blob page = pageAt(at);
+        if (page != null && !page.isFrozen()) {
+            page.set(at & IN_PAGE, value);
+        } else if (get(at) != value) {
+            writablePageAt(at).set(at & IN_PAGE, value);
+        }
     }
 
-    /** Returns the little-endian, unsigned 32-bit number at byte {@code 4 * index}. */
+    @Override
     public long word(int index) {
         int at = index * Integer.BYTES;
-        return Integer.toUnsignedLong((int) INTS.get(pages[at >>> PAGE_SHIFT], at & IN_PAGE));
+        Blob page = pageAt(at);
+        return page == null ? 0 : Integer.toUnsignedLong(page.getInt(at & IN_PAGE));
     }
 
-    /** Stores the low 32 bits of the value; see {@link #word}. */
+    @Override
     public void setWord(int index, long value) {
         int at = index * Integer.BYTES;
-        INTS.set(writablePage(at >>> PAGE_SHIFT), at & IN_PAGE, (int) value);
+        Blob page = pageAt(at);
+        if (page != null && !page.isFrozen()) {
+            page.setInt(at & IN_PAGE, (int) value);
+        } else if ((int) word(index) != (int) value) {
+            writablePageAt(at).setInt(at & IN_PAGE, (int) value);
+        }
     }
 
-    /** Returns the first position from {@code from} whose byte is not zero, or the length if there is none. */
+    @Override
+    public long longWord(int index) {
+        int at = index * Long.BYTES;
+        Blob page = pageAt(at);
+        return page == null ? 0 : page.getLong(at & IN_PAGE);
+    }
+
+    @Override
+    public void setLongWord(int index, long value) {
+        int at = index * Long.BYTES;
+        if (longWord(index) != value) {
+            writablePageAt(at).setLong(at & IN_PAGE, value);
+        }
+    }
+
+    @Override
+    public int lastIndexOfWord(int value, int end) {
+        for (int last = (end - 1) * Integer.BYTES; last >= 0; last = (last & ~IN_PAGE) - Integer.BYTES) {
+            Blob page = pageAt(last);
+            if (page == null && value == 0) {
+                return last / Integer.BYTES;
+            }
+            for (int at = last & IN_PAGE; page != null && at >= 0; at -= Integer.BYTES) {
+                if (page.getInt(at) == value) {
+                    return ((last & ~IN_PAGE) + at) / Integer.BYTES;
+                }
+            }
+        }
+        return -1;
+    }
+
+    @Override
     public int nextNonZero(int from) {
-        for (int page = from >>> PAGE_SHIFT, start = from & IN_PAGE; page < pages.length; page++, start = 0) {
-            int end = pageLength(page);
-            int found = pages[page] == ZEROS ? -1 : Arrays.mismatch(pages[page], start, end, ZEROS, start, end);
-            if (found >= 0) {
-                return (page << PAGE_SHIFT) + start + found;
+        for (int index = from >>> PAGE_SHIFT, at = from & IN_PAGE; index < pages.length; index++, at = 0) {
+            Blob page = pages[index];
+            if (page == null) {
+                continue;
+            }
+            while (at <= page.length() - Long.BYTES && page.getLong(at) == 0) {
+                at += Long.BYTES;
+            }
+            for (; at < page.length(); at++) {
+                if (page.get(at) != 0) {
+                    return (index << PAGE_SHIFT) + at;
+                }
             }
         }
         return length;
     }
 
-    /** Returns a copy of a range. */
+    @Override
     public byte[] range(int from, int count) {
         byte[] bytes = new byte[count];
         for (int done = 0; done < count; ) {
             int at = from + done;
             int step = Math.min(count - done, PAGE_BYTES - (at & IN_PAGE));
-            System.arraycopy(pages[at >>> PAGE_SHIFT], at & IN_PAGE, bytes, done, step);
+            Blob page = pageAt(at);
+            if (page != null) {
+                page.read(at & IN_PAGE, bytes, done, step);
+            }
             done += step;
         }
         return bytes;
     }
 
-    /** Overwrites a range. Pages whose content stays the same are not allocated or copied. */
+    @Override
     public void put(int to, byte[] source, int offset, int count) {
         for (int done = 0; done < count; ) {
-            int page = (to + done) >>> PAGE_SHIFT;
-            int start = (to + done) & IN_PAGE;
-            int step = Math.min(count - done, PAGE_BYTES - start);
-            if (!Arrays.equals(pages[page], start, start + step, source, offset + done, offset + done + step)) {
-                System.arraycopy(source, offset + done, writablePage(page), start, step);
+            int at = to + done;
+            int step = Math.min(count - done, PAGE_BYTES - (at & IN_PAGE));
+            if (pageAt(at) != null || !Arrays.equals(ZEROS, 0, step, source, offset + done, offset + done + step)) {
+                writablePageAt(at).write(at & IN_PAGE, source, offset + done, step);
             }
             done += step;
         }
     }
 
-    /** Returns a copy. With {@code sharing}, it shares all pages, and this array must never be modified again. */
-    public PagedBytes copy(boolean sharing) {
-        PagedBytes copy = new PagedBytes(length, pages.clone());
-        for (int page = 0; page < pages.length && !sharing; page++) {
-            if (pages[page] != ZEROS) {
-                copy.writablePage(page);
+    @Override
+    public void moveUp(int from, int to, int count) {
+        for (int left = count; left > 0; ) {
+            int step = Math.min(left, 1 + Math.min((from + left - 1) & IN_PAGE, (to + left - 1) & IN_PAGE));
+            left -= step;
+            // The target comes first, because making it writable may replace the source page.
+            Blob target = writablePageAt(to + left);
+            Blob source = pageAt(from + left);
+            if (source == null) {
+                target.clear((to + left) & IN_PAGE, step);
+            } else {
+                target.write((to + left) & IN_PAGE, source, (from + left) & IN_PAGE, step);
+            }
+        }
+    }
+
+    @Override
+    public SketchBytes copyFor(SketchValue owner) {
+        PagedBytes copy = new PagedBytes(owner.allocator(), length, pages.clone());
+        if (copy.memory != memory) {
+            for (int index = 0; index < pages.length; index++) {
+                Blob page = pages[index];
+                if (page == null) {
+                    copy.memory.reserve(pageLength(index));
+                } else {
+                    copy.pages[index] = copy.memory.copyOf(page, page.length());
+                }
             }
         }
         return copy;
     }
 
+    @Override
+    public void free() {
+        for (int index = 0; index < pages.length; index++) {
+            Blob page = pages[index];
+            if (page == null) {
+                memory.reserve(-pageLength(index));
+            } else {
+                page.free();
+            }
+        }
+    }
+
+    @Override
     public void digest(ValueDigest digest) {
-        for (int page = 0; page < pages.length; page++) {
-            digest.ordered(pages[page], 0, pageLength(page));
+        for (int index = 0; index < pages.length; index++) {
+            Blob page = pages[index];
+            if (page == null) {
+                digest.ordered(ZEROS, 0, pageLength(index));
+            } else {
+                digest.ordered(page, 0, pageLength(index));
+            }
         }
     }
 
-    /** Writes the array as one string field. */
+    @Override
     public void write(ModuleWriter out) throws IOException {
-        if (length <= CONTIGUOUS_BYTES_MAX) {
-            out.string(range(0, length));
-        } else {
-            out.string(pages, length);
-        }
+        out.string(length, sink -> {
+            for (int index = 0; index < pages.length; index++) {
+                Blob page = pages[index];
+                if (page == null) {
+                    sink.write(ZEROS, 0, pageLength(index));
+                } else {
+                    sink.write(page.view(0, pageLength(index)));
+                }
+            }
+        });
     }
 
-    private byte[] writablePage(int page) {
-        if (!writable[page]) {
-            pages[page] = Arrays.copyOf(pages[page], pageLength(page));
-            writable[page] = true;
-        }
-        return pages[page];
+    private @Nullable Blob pageAt(int at) {
+        return pages[at >>> PAGE_SHIFT];
     }
 
-    private int pageLength(int page) {
-        return Math.min(PAGE_BYTES, length - (page << PAGE_SHIFT));
+    private Blob writablePageAt(int at) {
+        int index = at >>> PAGE_SHIFT;
+        Blob page = pages[index];
+        if (page == null) {
+            page = memory.allocate(pageLength(index));
+            memory.reserve(-page.length());
+            pages[index] = page;
+        } else if (page.isFrozen()) {
+            page = page.writable();
+            pages[index] = page;
+        }
+        return page;
+    }
+
+    private int pageLength(int index) {
+        return Math.min(PAGE_BYTES, length - (index << PAGE_SHIFT));
     }
 }

@@ -53,6 +53,16 @@ public final class SketchCalls {
         commit(call);
     }
 
+    /** Like {@link #store}, for a key that may exist. A Redis replica refuses to replace a filter, so it receives a DEL first. */
+    public static void replace(ModuleCall call, Value value) {
+        boolean exists = call.peek(1) != null;
+        store(call, value);
+        if (exists) {
+            call.propagate(ByteText.bytes("DEL"), call.args().bytes(1));
+            propagateUpTo(call, call.argc());
+        }
+    }
+
     /** Reports a change of the key and replies OK. */
     public static void commit(ModuleCall call) {
         modified(call);

@@ -22,10 +22,14 @@ public final class SketchLimits {
     /** Smaller values are covered by the memory check that precedes each command. */
     private static final long MEMORY_CHECK_BYTES = 64 << 10;
 
+    /** That check also leaves space for this much copy-on-write. */
+    private static final long COPY_CHECK_BYTES = 1 << 20;
+
     private SketchLimits() {}
 
     /**
-     * Returns the error that forbids an allocation for the value at argument 1, or null if it is allowed.
+     * Returns the error that forbids an allocation for the value at argument 1, or null if it is allowed. After growing a stored
+     * value, call {@link #trackGrowth}.
      *
      * @param presentBytes the size of the value so far
      */
@@ -37,14 +41,32 @@ public final class SketchLimits {
         if (call.fromMaster() || presentBytes + addedBytes < MEMORY_CHECK_BYTES) {
             return null;
         }
-        if (!call.hasRoomFor((long) addedBytes) || !call.fitsMaxMemory((long) addedBytes)) {
-            return Errors.OOM;
+        return call.hasRoomForValue((long) addedBytes) && call.fitsMaxMemory((long) addedBytes) ? null : Errors.OOM;
+    }
+
+    /**
+     * Returns whether the process has the memory for this many scattered writes to the value at argument 1. Otherwise fails
+     * the call. During a snapshot each write may copy a page, so a short command can copy most of a large value.
+     */
+    public static boolean allowsWrites(ModuleCall call, SketchValue value, double writes) {
+        long copiedBytes = Math.min(value.frozenBytes(), (long) (writes * PagedBytes.PAGE_BYTES));
+        if (copiedBytes < COPY_CHECK_BYTES || call.fromMaster()) {
+            return true;
         }
-        if (presentBytes > 0) {
-            // The checks measured the value. Mark it as modified again, so that its growth is tracked.
-            call.lookupForWrite(1);
+        if (!call.hasRoomForCopy(copiedBytes)) {
+            call.fail(Errors.OOM);
+            return false;
         }
-        return null;
+        trackGrowth(call);
+        return true;
+    }
+
+    /**
+     * Marks the value at argument 1 as modified again, because a memory check has measured it. This also moves a value that
+     * has become large off-heap, before its new pages are written.
+     */
+    public static void trackGrowth(ModuleCall call) {
+        call.lookupForWrite(1);
     }
 
     /** Returns whether a new value of this size is allowed. Otherwise fails the call. */

@@ -16,7 +16,7 @@ public abstract class SketchType implements ModuleType<SketchValue> {
     /** Like {@link #readFields}, for a value of the supported version. A lambda delays loading the value's class. */
     protected interface Reader {
         @Nullable
-        Value read(ModuleReader in) throws IOException;
+        Value read(ModuleReader in, SketchLoader loader) throws IOException;
     }
 
     private final String name;
@@ -53,6 +53,6 @@ public abstract class SketchType implements ModuleType<SketchValue> {
 
     @Override
     public final @Nullable Value readFields(ModuleReader in, Consumer<Value> attach) throws IOException {
-        return in.version() == version ? reader.read(in) : null;
+        return in.version() == version ? reader.read(in, new SketchLoader(in, attach)) : null;
     }
 }

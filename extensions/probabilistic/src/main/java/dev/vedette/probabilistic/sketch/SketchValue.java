@@ -2,6 +2,7 @@ package dev.vedette.probabilistic.sketch;
 
 import dev.vedette.keyspace.MurmurHash;
 import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueMemory;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
@@ -16,6 +17,31 @@ public abstract class SketchValue extends Value {
 
     /** Returns a copy. With {@code sharing}, it may share pages, and this value must never be modified again. */
     protected abstract SketchValue copy(boolean sharing);
+
+    /** Prepares this new value to receive the original's content. Call first in {@link #copy(boolean)}. */
+    protected final void beginCopyOf(SketchValue original, boolean sharing) {
+        if (sharing) {
+            inheritMemory(original);
+        } else {
+            allocateLike(original);
+        }
+    }
+
+    /**
+     * Returns an array of zeros that belongs to this value.
+     *
+     * @param presentBytes the size of the value's other arrays
+     */
+    public final SketchBytes newArray(int length, long presentBytes) {
+        return presentBytes + length <= SmallBytes.LENGTH_MAX
+                ? new SmallBytes(new byte[length])
+                : new PagedBytes(memory(), length);
+    }
+
+    /** Returns the owner of this value's blobs, for the parts of the value. */
+    public final ValueMemory allocator() {
+        return memory();
+    }
 
     /** Writes the fields of the RDB form. */
     protected abstract void write(ModuleWriter out) throws IOException;

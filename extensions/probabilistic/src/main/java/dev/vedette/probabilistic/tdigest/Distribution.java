@@ -6,11 +6,15 @@ import java.util.Arrays;
  * The estimates of a t-digest. Half of a centroid's weight lies on each side of its mean and is spread evenly towards
  * the neighbour. A centroid of weight 1, the minimum and the maximum are exact observations, and are not spread.
  *
+ * <p>The estimates use compressed centroids. Recent observations beside a heavy centroid would otherwise confine its weight
+ * to the narrow range between them.
+ *
  * <p>A rank is a number of observations, from 0 to the digest's weight. Valid until the digest is modified.
  */
 final class Distribution {
 
     private final TDigestValue digest;
+    private final Centroids centroids;
     private final int last;
     private final double total;
     /** The total weight of the centroids before each one, and of all of them. */
@@ -18,11 +22,12 @@ final class Distribution {
 
     Distribution(TDigestValue digest) {
         this.digest = digest;
-        this.last = digest.centroids() - 1;
+        this.centroids = CompressedCentroids.of(digest);
+        this.last = centroids.centroids() - 1;
         this.total = (double) digest.weight();
         this.before = new double[last + 2];
         for (int i = 0; i <= last; i++) {
-            before[i + 1] = before[i] + digest.weight(i);
+            before[i + 1] = before[i] + centroids.weight(i);
         }
     }
 
@@ -51,11 +56,11 @@ final class Distribution {
     }
 
     private double spreadHalf(int centroid) {
-        return digest.weight(centroid) == 1 ? 0 : digest.weight(centroid) / 2.0;
+        return centroids.weight(centroid) == 1 ? 0 : centroids.weight(centroid) / 2.0;
     }
 
     private double value(int centroid) {
-        return centroid < 0 ? digest.min() : centroid > last ? digest.max() : digest.mean(centroid);
+        return centroid < 0 ? digest.min() : centroid > last ? digest.max() : centroids.mean(centroid);
     }
 
     /** Returns the value at a rank, or NaN if the digest is empty. */
@@ -68,8 +73,8 @@ final class Distribution {
         }
         int found = Arrays.binarySearch(before, rank);
         int centroid = found >= 0 ? found : -found - 2;
-        if (digest.weight(centroid) == 1) {
-            return digest.mean(centroid);
+        if (centroids.weight(centroid) == 1) {
+            return centroids.mean(centroid);
         }
         int left = rank < lowerRank(centroid) ? centroid - 1 : centroid;
         double from = upperRank(left);
@@ -85,8 +90,8 @@ final class Distribution {
         if (value < digest.min() || value > digest.max()) {
             return value < digest.min() ? 0 : total;
         }
-        int below = digest.countBelow(value, false, last + 1);
-        int notAbove = digest.countBelow(value, true, last + 1);
+        int below = centroids.countBelow(value, false, last + 1);
+        int notAbove = centroids.countBelow(value, true, last + 1);
         if (notAbove > below) {
             return (before[below] + before[notAbove]) / 2;
         }
@@ -109,7 +114,7 @@ final class Distribution {
         double sum = 0;
         for (int i = 0; i <= last; i++) {
             double included = Math.min(toRank, before[i + 1]) - Math.max(fromRank, before[i]);
-            sum += included > 0 ? digest.mean(i) * (included / divisor) : 0;
+            sum += included > 0 ? centroids.mean(i) * (included / divisor) : 0;
         }
         return sum;
     }

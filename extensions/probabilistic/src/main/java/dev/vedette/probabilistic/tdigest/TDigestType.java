@@ -52,6 +52,6 @@ public final class TDigestType extends SketchType {
                     .runs(call -> TDigestQueries.info(call)));
 
     public TDigestType() {
-        super(NAME, 0, FAMILY, in -> TDigestValue.read(in));
+        super(NAME, 0, FAMILY, (in, loader) -> TDigestValue.read(in, loader));
     }
 }

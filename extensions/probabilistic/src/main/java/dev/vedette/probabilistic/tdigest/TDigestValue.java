@@ -2,6 +2,8 @@ package dev.vedette.probabilistic.tdigest;
 
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.probabilistic.sketch.SketchBytes;
+import dev.vedette.probabilistic.sketch.SketchLoader;
 import dev.vedette.probabilistic.sketch.SketchValue;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
@@ -14,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A merging t-digest (Dunning and Ertl, 2019): centroids, each with a mean and a weight.
  *
  * <p>Invariant: all centroids are sorted by mean, including those added since the last compression. Reads and snapshots
- * therefore never need to compress, and the RDB form holds all state that later commands depend on.
+ * therefore never modify the digest, and the RDB form holds all state that later commands depend on.
  */
-final class TDigestValue extends SketchValue {
+final class TDigestValue extends SketchValue implements Centroids {
 
     /** The RDB form stores weights as doubles, which are exact up to this number. */
     static final long WEIGHT_MAX = 1L << 53;
@@ -30,8 +32,9 @@ final class TDigestValue extends SketchValue {
     private static final double ROUNDING_TOLERANCE = 1e-9;
 
     private int compression;
-    private double[] means = {};
-    private long[] weights = {};
+    /** Two long words per centroid: the mean and the weight. */
+    private SketchBytes nodes = newArray(0, 0);
+
     private int size;
     private long weight;
     private double min = Double.MAX_VALUE;
@@ -55,16 +58,19 @@ final class TDigestValue extends SketchValue {
         return compression;
     }
 
-    int centroids() {
+    @Override
+    public int centroids() {
         return size;
     }
 
-    double mean(int centroid) {
-        return means[centroid];
+    @Override
+    public double mean(int centroid) {
+        return Double.longBitsToDouble(nodes.longWord(2 * centroid));
     }
 
-    long weight(int centroid) {
-        return weights[centroid];
+    @Override
+    public long weight(int centroid) {
+        return nodes.longWord(2 * centroid + 1);
     }
 
     /** Returns the number of observations. */
@@ -99,7 +105,10 @@ final class TDigestValue extends SketchValue {
         for (int from = 0; from < values.length; ) {
             int to = from + reserve(values.length - from);
             Arrays.sort(values, from, to);
-            insert(values, null, from, to);
+            for (int i = to - 1, end = size; i >= from; i--) {
+                end = insert(values[i], 1, end, i - from);
+            }
+            extendRange(values[from], values[to - 1]);
             from = to;
         }
     }
@@ -111,12 +120,14 @@ final class TDigestValue extends SketchValue {
         }
         for (int from = 0; from < source.size; ) {
             int to = from + reserve(source.size - from);
-            insert(source.means, source.weights, from, to);
+            for (int i = to - 1, end = size; i >= from; i--) {
+                end = insert(source.mean(i), source.weight(i), end, i - from);
+            }
+            extendRange(source.mean(from), source.mean(to - 1));
             from = to;
         }
         if (source.size > 0) {
-            min = Math.min(min, source.min);
-            max = Math.max(max, source.max);
+            extendRange(source.min, source.max);
         }
     }
 
@@ -132,90 +143,61 @@ final class TDigestValue extends SketchValue {
     }
 
     private void ensureLength(int length) {
-        if (length > means.length) {
-            int grown = Math.min(capacity(compression), Math.max(length, 2 * means.length));
-            means = Arrays.copyOf(means, grown);
-            weights = Arrays.copyOf(weights, grown);
-        }
-    }
-
-    /** Merges a sorted range into the centroids, from the back. Without {@code newWeights}, each has the weight 1. */
-    private void insert(double[] newMeans, long @Nullable [] newWeights, int from, int to) {
-        int end = size;
-        for (int i = to - 1; i >= from; i--) {
-            int at = countBelow(newMeans[i], true, end);
-            int shift = i - from + 1;
-            System.arraycopy(means, at, means, at + shift, end - at);
-            System.arraycopy(weights, at, weights, at + shift, end - at);
-            long added = newWeights == null ? 1 : newWeights[i];
-            means[at + shift - 1] = newMeans[i];
-            weights[at + shift - 1] = added;
-            weight += added;
-            unmergedWeight += added;
-            end = at;
-        }
-        size += to - from;
-        unmergedSize += to - from;
-        min = Math.min(min, newMeans[from]);
-        max = Math.max(max, newMeans[to - 1]);
-    }
-
-    /** Returns how many of the first {@code end} centroids have a mean below the value, or also equal to it. */
-    int countBelow(double value, boolean orEqual, int end) {
-        int low = 0;
-        int high = end;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (means[middle] < value || (orEqual && means[middle] == value)) {
-                low = middle + 1;
-            } else {
-                high = middle;
+        int present = nodes.length() / CENTROID_BYTES;
+        if (length > present) {
+            SketchBytes grown =
+                    newArray(CENTROID_BYTES * Math.min(capacity(compression), Math.max(length, 2 * present)), 0);
+            for (int word = 0; word < 2 * size; word++) {
+                grown.setLongWord(word, nodes.longWord(word));
             }
+            nodes.free();
+            nodes = grown;
         }
-        return low;
     }
 
-    /** Merges neighbours until at most half of the capacity is in use. */
+    private void set(int centroid, double mean, long observations) {
+        nodes.setLongWord(2 * centroid, Double.doubleToRawLongBits(mean));
+        nodes.setLongWord(2 * centroid + 1, observations);
+    }
+
+    /**
+     * Takes one step of merging sorted centroids from the back, and returns the {@code end} for the next step.
+     *
+     * @param end the number of old centroids that have not been moved yet
+     * @param pending the number of new centroids that are still to be inserted before this one
+     */
+    private int insert(double mean, long observations, int end, int pending) {
+        int at = countBelow(mean, true, end);
+        nodes.moveUp(at * CENTROID_BYTES, (at + pending + 1) * CENTROID_BYTES, (end - at) * CENTROID_BYTES);
+        set(at + pending, mean, observations);
+        weight += observations;
+        unmergedWeight += observations;
+        size++;
+        unmergedSize++;
+        return at;
+    }
+
+    private void extendRange(double low, double high) {
+        min = Math.min(min, low);
+        max = Math.max(max, high);
+    }
+
     private void compress() {
-        if (size > 1) {
-            // StrictMath gives a replica the same result on any CPU.
-            double scale = compression / (2 * Math.PI * weight * StrictMath.log((double) weight));
-            // Only a tiny compression with an enormous weight needs a second pass.
-            do {
-                mergeNeighbours(scale);
-                scale /= 2;
-            } while (size > capacity(compression) / 2);
+        Centroids compressed = CompressedCentroids.of(this);
+        size = compressed.centroids();
+        for (int i = 0; i < size; i++) {
+            set(i, compressed.mean(i), compressed.weight(i));
         }
         unmergedSize = 0;
         unmergedWeight = 0;
         compressions = saturatedSum(compressions, 1);
     }
 
-    /** A centroid at quantile q may have a weight of up to {@code q * (1 - q) / scale}. */
-    private void mergeNeighbours(double scale) {
-        int last = 0;
-        long before = 0;
-        for (int i = 1; i < size; i++) {
-            long merged = weights[last] + weights[i];
-            double left = (double) before / weight;
-            double right = (double) (before + merged) / weight;
-            if (merged * scale <= Math.min(left * (1 - left), right * (1 - right))) {
-                means[last] = Distribution.interpolate(means[last], means[i], (double) weights[i] / merged);
-                weights[last] = merged;
-            } else {
-                before += weights[last++];
-                means[last] = means[i];
-                weights[last] = weights[i];
-            }
-        }
-        size = last + 1;
-    }
-
     /** Replaces all state with a copy of another digest's. */
     void setTo(TDigestValue other) {
         compression = other.compression;
-        means = other.means.clone();
-        weights = other.weights.clone();
+        nodes.free();
+        nodes = other.nodes.copyFor(this);
         size = other.size;
         weight = other.weight;
         min = other.min;
@@ -232,22 +214,30 @@ final class TDigestValue extends SketchValue {
 
     @Override
     public long memoryBytes() {
-        return 112 + (long) CENTROID_BYTES * means.length;
+        return 80 + nodes.memoryBytes();
     }
 
     @Override
     public void digest(ValueDigest digest) {
-        ByteBuffer bytes = ByteBuffer.allocate(CENTROID_BYTES * (size + 2));
-        bytes.putInt(compression).putDouble(min).putDouble(max);
+        // One item: a header, the centroids, and zeros up to a multiple of their size.
+        digest.beginOrdered(CENTROID_BYTES * (size + 2L));
+        ByteBuffer header = ByteBuffer.allocate(2 * CENTROID_BYTES)
+                .putInt(compression)
+                .putDouble(min)
+                .putDouble(max);
+        digest.part(header.array(), 0, header.position());
+        ByteBuffer centroid = ByteBuffer.allocate(CENTROID_BYTES);
         for (int i = 0; i < size; i++) {
-            bytes.putDouble(means[i]).putLong(weights[i]);
+            digest.part(centroid.clear().putDouble(mean(i)).putLong(weight(i)).array(), 0, CENTROID_BYTES);
         }
-        digest.ordered(bytes.array());
+        digest.part(header.array(), header.position(), header.remaining());
+        digest.endOrdered();
     }
 
     @Override
     protected TDigestValue copy(boolean sharing) {
         TDigestValue copy = new TDigestValue(compression);
+        copy.beginCopyOf(this, sharing);
         copy.setTo(this);
         return copy;
     }
@@ -267,15 +257,15 @@ final class TDigestValue extends SketchValue {
         out.doubleValue((double) weight);
         out.doubleValue(0);
         for (int i = 0; i < size; i++) {
-            out.doubleValue(means[i]);
+            out.doubleValue(mean(i));
         }
         for (int i = 0; i < size; i++) {
-            out.doubleValue((double) weights[i]);
+            out.doubleValue((double) weight(i));
         }
     }
 
     /** Returns null for a digest that Redis may store but this class cannot represent. */
-    static @Nullable Value read(ModuleReader in) throws IOException {
+    static @Nullable Value read(ModuleReader in, SketchLoader loader) throws IOException {
         double compression = in.doubleValue();
         double min = in.doubleValue();
         double max = in.doubleValue();
@@ -304,6 +294,7 @@ final class TDigestValue extends SketchValue {
             }
             value.min = min;
             value.max = max;
+            loader.expect(value, merged * CENTROID_BYTES);
             value.readCentroids(in, (int) merged);
         }
         if ((double) value.weight != total) {
@@ -314,22 +305,21 @@ final class TDigestValue extends SketchValue {
 
     private void readCentroids(ModuleReader in, int count) throws IOException {
         double tolerance = ROUNDING_TOLERANCE * Math.max(Math.abs(min), Math.abs(max));
-        for (double previous = min; size < count; previous = means[size++]) {
+        ensureLength(count);
+        for (double previous = min; size < count; previous = mean(size++)) {
             double mean = in.doubleValue();
             if (!Double.isFinite(mean) || mean < previous - tolerance || mean > max + tolerance) {
                 throw in.corrupt("the means are not sorted between the minimum and the maximum");
             }
-            // The arrays grow with the data, so a false count allocates nothing.
-            ensureLength(size + 1);
-            means[size] = mean < previous ? previous : mean > max ? max : mean;
+            set(size, mean < previous ? previous : mean > max ? max : mean, 0);
         }
         for (int i = 0; i < count; i++) {
             double read = in.doubleValue();
             if (read != Math.rint(read) || read < 1 || read > (double) (WEIGHT_MAX - weight)) {
                 throw in.corrupt("invalid weight of centroid " + i);
             }
-            weights[i] = (long) read;
-            weight += weights[i];
+            set(i, mean(i), (long) read);
+            weight += (long) read;
         }
     }
 }

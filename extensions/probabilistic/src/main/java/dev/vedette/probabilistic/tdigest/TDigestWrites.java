@@ -73,8 +73,10 @@ final class TDigestWrites {
             call.fail(OVERFLOW);
             return;
         }
-        digest.add(values);
-        SketchCalls.commit(call);
+        if (SketchLimits.allowsWrites(call, digest, digest.centroids())) {
+            digest.add(values);
+            SketchCalls.commit(call);
+        }
     }
 
     static void reset(ModuleCall call) {

@@ -6,7 +6,6 @@ import dev.vedette.probabilistic.sketch.SketchLimits;
 import dev.vedette.probabilistic.sketch.SketchValue;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.store.extension.ReplyWriter;
-import java.util.List;
 
 /** The handlers of the TOPK commands. */
 final class TopKHandlers {
@@ -74,7 +73,9 @@ final class TopKHandlers {
         }
         if (!SketchLimits.allowsWork(call, steps)
                 || !SketchLimits.allowsHashing(call, sketch.depth)
-                || !allowsItems(call, sketch)) {
+                || !allowsItems(call, sketch)
+                || !SketchLimits.allowsWrites(
+                        call, sketch, (end - 2.0) / step * (sketch.depth + sketch.top.writesPerUpdate()))) {
             return;
         }
         call.out().array((end - 2) / step);
@@ -134,10 +135,10 @@ final class TopKHandlers {
         if (sketch == null) {
             return;
         }
-        List<Integer> ranking = sketch.top.ranking();
-        call.out().array(ranking.size() * (withCounts ? 2L : 1L));
+        int[] ranking = sketch.top.ranking();
+        call.out().array(ranking.length * (withCounts ? 2L : 1L));
         for (int slot : ranking) {
-            call.out().bulk(sketch.top.item(slot));
+            sketch.top.reply(call.out(), sketch, slot);
             if (withCounts) {
                 call.out().integer(sketch.top.count(slot));
             }

@@ -41,6 +41,6 @@ public final class TopKType extends SketchType {
                     .runs(call -> TopKHandlers.info(call)));
 
     public TopKType() {
-        super(NAME, 0, FAMILY, in -> TopKValue.read(in));
+        super(NAME, 0, FAMILY, (in, loader) -> new TopKValue(in, loader));
     }
 }

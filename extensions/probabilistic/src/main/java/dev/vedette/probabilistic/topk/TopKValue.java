@@ -1,9 +1,9 @@
 package dev.vedette.probabilistic.topk;
 
 import dev.vedette.keyspace.MurmurHash;
-import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
-import dev.vedette.probabilistic.sketch.PagedBytes;
+import dev.vedette.probabilistic.sketch.SketchBytes;
+import dev.vedette.probabilistic.sketch.SketchLoader;
 import dev.vedette.probabilistic.sketch.SketchValue;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
@@ -30,19 +30,42 @@ final class TopKValue extends SketchValue {
     final double decay;
     final TopList top;
     /** Two words per bucket: the fingerprint and the count. */
-    private final PagedBytes buckets;
+    private final SketchBytes buckets;
 
     /** Creates an empty sketch. The caller checks its size. */
     TopKValue(int k, int width, int depth, double decay) {
-        this(width, depth, decay, new PagedBytes(width * depth * BUCKET_BYTES), new TopList(k));
-    }
-
-    private TopKValue(int width, int depth, double decay, PagedBytes buckets, TopList top) {
         this.width = width;
         this.depth = depth;
         this.decay = decay;
-        this.buckets = buckets;
-        this.top = top;
+        this.buckets = newArray(width * depth * BUCKET_BYTES, 0);
+        this.top = new TopList(this, k);
+    }
+
+    private TopKValue(TopKValue original, boolean sharing) {
+        beginCopyOf(original, sharing);
+        width = original.width;
+        depth = original.depth;
+        decay = original.decay;
+        buckets = original.buckets.copyFor(this);
+        top = original.top.copyFor(this);
+    }
+
+    /** Reads the RDB form. */
+    TopKValue(ModuleReader in, SketchLoader loader) throws IOException {
+        long k = in.unsigned();
+        long columns = in.unsigned();
+        long rows = in.unsigned();
+        decay = in.doubleValue();
+        if (Double.isNaN(decay) || decay <= 0 || decay > 1) {
+            throw in.corrupt("the decay is not in (0, 1]");
+        }
+        buckets = loader.readArray(this);
+        if (columns <= 0 || rows <= 0 || (double) columns * rows * BUCKET_BYTES != buckets.length()) {
+            throw in.corrupt("the buckets do not match the width and depth");
+        }
+        width = (int) columns;
+        depth = (int) rows;
+        top = TopList.read(in, loader, this, k);
     }
 
     /** Counts an item {@code amount} times. Returns the item that this expels from the top list, if any. */
@@ -134,7 +157,7 @@ final class TopKValue extends SketchValue {
 
     @Override
     public long memoryBytes() {
-        return 48 + PagedBytes.memoryBytes(buckets.length()) + top.memoryBytes();
+        return 48 + buckets.memoryBytes() + top.memoryBytes();
     }
 
     @Override
@@ -147,7 +170,7 @@ final class TopKValue extends SketchValue {
 
     @Override
     protected TopKValue copy(boolean sharing) {
-        return new TopKValue(width, depth, decay, buckets.copy(sharing), top.copy());
+        return new TopKValue(this, sharing);
     }
 
     @Override
@@ -158,20 +181,5 @@ final class TopKValue extends SketchValue {
         out.doubleValue(decay);
         buckets.write(out);
         top.write(out);
-    }
-
-    static Value read(ModuleReader in) throws IOException {
-        long k = in.unsigned();
-        long width = in.unsigned();
-        long depth = in.unsigned();
-        double decay = in.doubleValue();
-        if (Double.isNaN(decay) || decay <= 0 || decay > 1) {
-            throw in.corrupt("the decay is not in (0, 1]");
-        }
-        byte[] buckets = in.string();
-        if (width <= 0 || depth <= 0 || (double) width * depth * BUCKET_BYTES != buckets.length) {
-            throw in.corrupt("the buckets do not match the width and depth");
-        }
-        return new TopKValue((int) width, (int) depth, decay, PagedBytes.of(buckets), TopList.read(in, k));
     }
 }

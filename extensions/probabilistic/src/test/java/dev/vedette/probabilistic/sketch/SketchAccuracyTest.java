@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,5 +141,26 @@ class SketchAccuracyTest {
             assertEquals(SketchServer.OK, server.run("RESTORE copy" + doublings++ + " 0", server.dump("k")));
         } while (!server.run("TDIGEST.MERGE k 1 k").isError());
         assertEquals(51, doublings);
+    }
+
+    /** Redis's mean error on such data is about 0.35 %. The sizes vary the number of observations since the last compression. */
+    @Test
+    void recentObservationsDoNotDistortADigest() {
+        DoubleSummaryStatistics errors = new DoubleSummaryStatistics();
+        for (int key = 0; key < 8; key++) {
+            double[] values = DoubleStream.generate(() -> Math.exp(random.nextGaussian(3, 0.6)))
+                    .limit(20_000 + 137L * key)
+                    .toArray();
+            server.run("TDIGEST.CREATE " + key);
+            server.run("TDIGEST.ADD " + key
+                    + Arrays.stream(values).mapToObj(value -> " " + value).collect(Collectors.joining()));
+            Arrays.sort(values);
+            for (double quantile : new double[] {0.25, 0.5, 0.75, 0.9, 0.95, 0.99}) {
+                double exact = values[(int) (quantile * values.length)];
+                errors.accept(Math.abs(server.number("TDIGEST.QUANTILE " + key + " " + quantile) / exact - 1));
+                assertEquals(quantile, server.number("TDIGEST.CDF " + key + " " + exact), 0.01);
+            }
+        }
+        assertEquals(0, errors.getAverage(), 0.006);
     }
 }

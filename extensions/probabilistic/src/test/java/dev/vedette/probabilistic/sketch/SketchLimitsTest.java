@@ -91,4 +91,25 @@ class SketchLimitsTest {
         assertEquals(SketchValue.COUNTER_MAX, replica.integer("CMS.QUERY c x"));
         assertEquals(2, replica.integer("TOPK.COUNT t x"));
     }
+
+    /** An earlier version accepted such items, so they occur in its AOF and in its replication stream. */
+    @Test
+    void aReplicaAddsItemsBeyondItsOwnLimitOfSubFilters() {
+        master.run("CF.RESERVE k 4");
+        for (int item = 0; item < 20; item++) {
+            master.run("CF.ADD k " + item);
+        }
+        applyOnReplica(master.server.takeChanges());
+        assertEquals(20, replica.ones("CF.MEXISTS k" + SketchServer.items(0, 20)));
+    }
+
+    @Test
+    void aRoundedCapacityIsReplicatedWithinTheRangeOfRedis() {
+        SketchServer unlimited = new SketchServer();
+        assertEquals(SketchServer.OK, unlimited.run("CF.RESERVE k 700000000 BUCKETSIZE 5"));
+        byte[] changes = unlimited.server.takeChanges();
+        assertTrue(ByteText.of(changes).contains("\n1073741824\r"));
+        applyOnReplica(changes);
+        assertEquals(unlimited.run("CF.INFO k"), replica.run("CF.INFO k"));
+    }
 }

@@ -5,11 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.vedette.keyspace.ContentDigest;
 import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.wire.rdb.RdbWriter;
 import dev.vedette.wire.resp.Reply;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -79,5 +85,21 @@ final class SketchServer {
         StringBuilder items = new StringBuilder();
         IntStream.range(from, to).forEach(i -> items.append(' ').append(i));
         return items.toString();
+    }
+
+    /** Returns the RDB form of a value, without compression. */
+    static byte[] serialized(Value value) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        RdbWriter out = new RdbWriter(bytes::write, false, false);
+        DataTypes.of(value).write(value, out);
+        out.flush();
+        return bytes.toByteArray();
+    }
+
+    /** Frees all garbage, and returns the off-heap bytes that remain allocated. */
+    long offHeapBytes() {
+        Keyspace keyspace = server.store.dataset.keyspace;
+        keyspace.defragment(System.nanoTime() + Eventually.LIMIT.toNanos());
+        return keyspace.allocatedBlobBytes();
     }
 }

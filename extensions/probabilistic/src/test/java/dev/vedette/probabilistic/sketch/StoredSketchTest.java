@@ -1,5 +1,6 @@
 package dev.vedette.probabilistic.sketch;
 
+import static dev.vedette.probabilistic.sketch.SketchServer.serialized;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,12 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.Value;
-import dev.vedette.store.type.DataTypes;
+import dev.vedette.keyspace.ValueMemory;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.DumpPayload;
-import dev.vedette.wire.rdb.RdbWriter;
 import dev.vedette.wire.resp.Reply;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -54,14 +53,6 @@ class StoredSketchTest {
         return kind;
     }
 
-    private static byte[] serialized(Value value) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        RdbWriter out = new RdbWriter(bytes::write, false, false);
-        DataTypes.of(value).write(value, out);
-        out.flush();
-        return bytes.toByteArray();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"BF", "CF", "CMS", "TOPK", "TDIGEST"})
     void aRestoredValueContinuesLikeTheOriginal(String family) {
@@ -84,13 +75,15 @@ class StoredSketchTest {
         Kind kind = filled(family);
         Value original = server.value("k");
         byte[] before = serialized(original);
-        for (Value next : List.of(original.copy(), original.successor())) {
-            assertArrayEquals(before, serialized(next));
-            server.server.store.dataset.keyspace.database(0).put(ByteText.bytes("k"), 0, 1, next, -1);
-            server.run(kind.add + SketchServer.items(40, 100));
-            assertFalse(Arrays.equals(before, serialized(next)));
+        server.run("COPY k duplicate");
+        ValueMemory.Pin pin = original.pin();
+        for (String key : List.of("duplicate", "k")) {
+            assertArrayEquals(before, serialized(server.value(key)));
+            server.run(kind.add.replace(" k", " " + key) + SketchServer.items(40, 100));
+            assertFalse(Arrays.equals(before, serialized(server.value(key))));
             assertArrayEquals(before, serialized(original));
         }
+        pin.close();
     }
 
     @ParameterizedTest

@@ -47,16 +47,6 @@ public final class ModuleWriter {
         string(bytes, 0, bytes.length);
     }
 
-    /** Writes one string from the first {@code length} bytes of consecutive pages, without concatenating them. */
-    public void string(byte[][] pages, int length) throws IOException {
-        out.unsigned(RdbFormat.MODULE_STRING);
-        out.bulk(length, sink -> {
-            for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
-                sink.write(pages[page], 0, Math.min(left, pages[page].length));
-            }
-        });
-    }
-
     public void string(MemorySegment string) throws IOException {
         out.unsigned(RdbFormat.MODULE_STRING);
         out.bulk(string);
