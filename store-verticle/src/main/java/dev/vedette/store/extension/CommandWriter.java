@@ -1,5 +1,6 @@
 package dev.vedette.store.extension;
 
+import dev.vedette.keyspace.Value;
 import dev.vedette.wire.rdb.RdbPieces;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -9,6 +10,9 @@ public interface CommandWriter {
 
     /** Writes one whole command. */
     void command(byte[]... arguments) throws IOException;
+
+/** Writes a RESTORE command that creates the value. */
+void restore(byte[] key, Value value) throws IOException;
 
     /**
      * Starts a series of commands, {@code name key element...}, that add {@code count} elements in batches. Each element

@@ -62,7 +62,7 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         if (value == null) {
             command(ByteText.bytes("SET"), name, Entries.stringBytes(entry));
         } else if (!DataTypes.of(value).rewrite(name, value, this)) {
-            restore(name, entry);
+            restore(name, value);
         }
         long expireAt = Entries.expireAt(entry);
         if (expireAt >= 0) {
@@ -147,8 +147,9 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
     }
 
     /** Serializes the value twice, because the payload's length comes first. */
-    private void restore(byte[] name, Object entry) throws IOException {
-        DumpPayload.Encoder payload = new EntryPayloads(style.compression(), style.nowMillis()).encoder(entry);
+    @Override
+public void restore(byte[] name, Value value) throws IOException {
+        DumpPayload.Encoder payload = new EntryPayloads(style.compression(), style.nowMillis()).valueEncoder(value);
         beginElements("RESTORE", name, 1, 2);
         element(NO_TTL, 0, NO_TTL.length);
         argument(payload.length(), payload::writeTo);

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.stream;
 
+import java.lang.foreign.MemorySegment;
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.store.state.session.Replies;
@@ -181,7 +182,13 @@ public final class StreamCursor {
                 : pack.toArray(BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
     }
 
-    /** Writes the current element as a bulk string. A {@code readOnly} command may send it without copying. */
+    /** Returns a {@linkplain Blob#view view} of the current element. */
+MemorySegment elementView() {
+Blob pack = pack();
+return BlobListpack.isInteger(pack, elementAt) ? MemorySegment.ofArray(element()) : pack.view(BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
+}
+
+/** Writes the current element as a bulk string. A {@code readOnly} command may send it without copying. */
     void replyElement(Replies out, boolean readOnly) {
         Blob pack = pack();
         if (BlobListpack.isInteger(pack, elementAt)) {

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.type.spi.DataType;
@@ -59,7 +60,12 @@ public final class StreamType implements DataType<StreamValue> {
         }
     }
 
-    private static RdbIdempotence idempotence(StreamIdempotency state) {
+    @Override
+public boolean rewrite(byte[] key, StreamValue stream, CommandWriter out) throws IOException {
+return StreamRewrite.write(key, stream, out);
+}
+
+private static RdbIdempotence idempotence(StreamIdempotency state) {
         boolean unset = state.durationSeconds() == 0;
         return new RdbIdempotence(
                 unset ? RdbIdempotence.UNUSED.durationSeconds() : state.durationSeconds(),
