@@ -81,6 +81,7 @@ public final class ReplicationVerticle extends VerticleBase {
                 history.changed(change);
                 primary.historyChanged(change.continues(), change.dropReplicas());
             }
+            case ToReplication.LagLimit limit -> primary.setLagLimit(limit.bytes());
             case ToReplication.ReplicaLink link -> primary.attach(link);
             case ToReplication.Follow follow -> {
                 if (follow.term() >= term) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
@@ -143,7 +144,7 @@ class ReplicationVerticleIT {
     @Test
     void servesAReplicaFromTheBacklogAndReportsItsAcknowledgement(VertxTestContext test) {
         int end = INCREMENT.length();
-        send(new ToReplication.ChangeBatch(0, INCREMENT.getBytes(StandardCharsets.US_ASCII), end));
+        send(new ToReplication.ChangeBatch(0, StreamBytes.of(INCREMENT.getBytes(StandardCharsets.US_ASCII))));
         Checkpoint continued = test.checkpoint();
         Checkpoint acknowledged = test.checkpoint();
         next(ToStore.ReplicaProgress.class, replica -> replica.ackOffset() == end)

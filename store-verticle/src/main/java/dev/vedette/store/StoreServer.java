@@ -36,6 +36,7 @@ import dev.vedette.store.family.replication.ReplicationCommands;
 import dev.vedette.store.family.scripting.FunctionCommands;
 import dev.vedette.store.family.scripting.ScriptCommands;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.family.server.BackgroundDigest;
 import dev.vedette.store.family.server.CommandLogCommands;
 import dev.vedette.store.family.server.ConfigCommands;
 import dev.vedette.store.family.server.DebugCommands;
@@ -60,6 +61,7 @@ import dev.vedette.store.replication.control.ControlledStore;
 import dev.vedette.store.replication.role.FailoverPreparation;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.replication.role.ProcessPauseGuard;
+import dev.vedette.store.replication.role.ReplicaLag;
 import dev.vedette.store.replication.role.ReplicaLocalExpiry;
 import dev.vedette.store.replication.role.ReplicasFirst;
 import dev.vedette.store.replication.role.ReplicationOutbox;
@@ -216,7 +218,16 @@ public final class StoreServer {
         PlannedFailover failover =
                 new PlannedFailover(instance, dataset, clients.pauses, roles, new FailoverPreparation(clock, records));
         ReplicationReports replicationReports = new ReplicationReports(
-                instance.log, dataset, clients.registry, stats, dispatcher, records, roles, failover, pauseGuard);
+                instance.log,
+                dataset,
+                clients.registry,
+                stats,
+                dispatcher,
+                records,
+                roles,
+                failover,
+                pauseGuard,
+                new ReplicaLag(instance, dataset, clients, memory, environment::send));
         dataset.appendOnly.progress.onProgress(replicationReports::saved);
         reports = replicationReports;
 
@@ -309,7 +320,7 @@ public final class StoreServer {
         commands.add(DataTypes.commands());
         commands.add(keyFamilies(otherServers, ServerCollation.of(config, environment.locale())));
         commands.add(clientFamilies());
-        commands.add(serverFamilies(facts, otherServers, configSaver, environment::aside));
+        commands.add(serverFamilies(facts, otherServers, configSaver, snapshotEnvironment));
         commands.add(replicationFamilies(failover, siblings));
         for (ConfigLine line : config.renameLines()) {
             String refusal = commands.rename(line.words().get(1), line.words().get(2));
@@ -346,7 +357,7 @@ public final class StoreServer {
 
     /** Returns the commands that administer, inspect and save this server. */
     private List<List<Command>> serverFamilies(
-            NodeFacts facts, OtherServers otherServers, ConfigSaver configSaver, Executor aside) {
+            NodeFacts facts, OtherServers otherServers, ConfigSaver configSaver, SnapshotEnvironment threads) {
         Reload reload = new Reload(instance, dataset, clients.pauses, saving, loader, scripting);
         return List.of(
                 new ServerCommands(dataset, clients, this::flushedAll).family(),
@@ -377,12 +388,15 @@ public final class StoreServer {
                                 shutdown,
                                 scripting,
                                 configSaver,
-                                outbox)
+                                outbox,
+                                new BackgroundDigest(dispatcher.blocked(), threads))
                         .family(),
                 new CommandLogCommands(commandLogs).family(),
                 new HotKeysCommands(instance.clock, stats).family(),
                 new LatencyCommands(instance, latency).family(),
-                new MemoryCommands(instance.config, dataset, clients.registry, memory.usage, scripting, aside).family(),
+                new MemoryCommands(
+                                instance.config, dataset, clients.registry, memory.usage, scripting, threads.workers())
+                        .family(),
                 new MonitorCommands(clients.monitors).family(),
                 new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family());
     }

@@ -106,7 +106,7 @@ public final class MemoryServer {
     /** Returns the bytes that commands have added to the change stream since the last call. */
     public byte[] takeChanges() {
         stream.reset();
-        store.dataset.changes.take((offset, bytes, length) -> stream.write(bytes, 0, length));
+        store.dataset.changes.take((offset, bytes) -> stream.writeBytes(bytes.toArray()));
         return stream.toByteArray();
     }
 

@@ -114,7 +114,7 @@ class StoreVerticleIT {
             assertEquals(opened.result().offset(), batch.startOffset());
             assertEquals(
                     "*2\r\n$6\r\nselect\r\n$1\r\n0\r\n*3\r\n$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\r\n",
-                    new String(batch.bytes(), 0, batch.length(), StandardCharsets.US_ASCII));
+                    new String(batch.bytes().toArray(), StandardCharsets.US_ASCII));
             test.completeNow();
         }));
     }

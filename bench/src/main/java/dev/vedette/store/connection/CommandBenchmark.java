@@ -217,7 +217,7 @@ public class CommandBenchmark {
     public int run() {
         next = (next + 1) % BATCHES;
         int length = run(batches[next]);
-        store.dataset.changes.take((offset, bytes, count) -> {});
+        store.dataset.changes.take((offset, bytes) -> {});
         return length;
     }
 

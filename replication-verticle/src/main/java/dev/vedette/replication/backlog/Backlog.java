@@ -1,7 +1,8 @@
 package dev.vedette.replication.backlog;
 
+import dev.vedette.bus.local.StreamBytes;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,6 @@ public final class Backlog {
 
     public static final int BLOCK_BYTES_MIN = 16 * 1024;
 
-    private static final int BLOCK_BYTES_MAX = 64 * 1024 * 1024;
     /** Blocks are at most 1/BLOCKS_MIN of the backlog size, so that trimming stays close to the configured size. */
     private static final int BLOCKS_MIN = 16;
 
@@ -62,9 +62,6 @@ public final class Backlog {
 
     private @Nullable Block first;
     private @Nullable Block last;
-    /** A trimmed block's buffer, kept for reuse. */
-    private @Nullable ByteBuf spare;
-
     private boolean released;
     private long start;
     private long end;
@@ -120,47 +117,54 @@ public final class Backlog {
         return offset > start && offset <= end + 1;
     }
 
-    /** Appends the first {@code length} bytes of the array, which must be complete commands. */
-    public void append(byte[] bytes, int length) {
-        int from = 0;
-        while (from < length) {
-            Block tail = last;
-            if (tail == null || tail.used == tail.capacity) {
-                tail = grow(length - from);
+    /** Appends complete commands. Whole chunks become blocks without a copy. */
+    public void append(StreamBytes commands) {
+        long boundary = end;
+        for (ByteBuf part : commands.parts()) {
+            if (part.readableBytes() == StreamBytes.CHUNK_BYTES && StreamBytes.CHUNK_BYTES <= blockLimit()) {
+                fill(link(new Block(end, part.retainedSlice())), StreamBytes.CHUNK_BYTES, boundary);
+            } else {
+                copy(part, boundary);
             }
-            if (from == 0 && tail.firstCommand < 0) {
-                tail.firstCommand = end;
-            }
-            int count = Math.min(length - from, tail.capacity - tail.used);
-            tail.bytes.setBytes(tail.used, bytes, from, count);
-            tail.used += count;
-            end += count;
+        }
+    }
+
+    private void copy(ByteBuf part, long boundary) {
+        for (int from = part.readerIndex(); from < part.writerIndex(); ) {
+            Block tail = last == null || last.used == last.capacity ? grow() : last;
+            int count = Math.min(part.writerIndex() - from, tail.capacity - tail.used);
+            tail.bytes.setBytes(tail.used, part, from, count);
+            fill(tail, count, boundary);
             from += count;
         }
     }
 
-    private Block grow(int wanted) {
-        int capacity = (int) Math.min(Math.max(wanted, BLOCK_BYTES_MIN), blockLimit());
-        ByteBuf free = spare;
-        spare = null;
-        if (free != null && free.capacity() != capacity) {
-            free.release();
-            free = null;
+    private void fill(Block tail, int count, long boundary) {
+        if (end == boundary && tail.firstCommand < 0) {
+            tail.firstCommand = end;
         }
-        Block block = new Block(end, free == null ? Unpooled.directBuffer(capacity, capacity) : free);
+        tail.used += count;
+        end += count;
+    }
+
+    private Block grow() {
+        return link(new Block(end, ByteBufAllocator.DEFAULT.directBuffer(BLOCK_BYTES_MIN, BLOCK_BYTES_MIN)));
+    }
+
+    private Block link(Block block) {
         if (last == null) {
             first = block;
         } else {
             last.next = block;
         }
         last = block;
-        memoryBytes += capacity;
+        memoryBytes += block.capacity;
         return block;
     }
 
     /** Returns the maximum size of a new block. */
     private long blockLimit() {
-        return Math.min(Math.max(sizeBytes / BLOCKS_MIN, BLOCK_BYTES_MIN), BLOCK_BYTES_MAX);
+        return Math.clamp(sizeBytes / BLOCKS_MIN, BLOCK_BYTES_MIN, StreamBytes.CHUNK_BYTES);
     }
 
     /** Returns the earliest known command boundary in the backlog, or {@link #end} if no boundary is known. */
@@ -210,11 +214,7 @@ public final class Backlog {
             first = head.next;
             start = head.end();
             memoryBytes -= head.capacity;
-            if (spare == null && head.bytes.refCnt() == 1) {
-                spare = head.bytes;
-            } else {
-                head.bytes.release();
-            }
+            head.bytes.release();
         }
     }
 
@@ -226,10 +226,6 @@ public final class Backlog {
         released = true;
         for (Block block = first; block != null; block = block.next) {
             block.bytes.release();
-        }
-        if (spare != null) {
-            spare.release();
-            spare = null;
         }
         first = null;
         last = null;

@@ -126,7 +126,7 @@ public final class ReplicationHistory {
     }
 
     /**
-     * Appends a batch to the backlog.
+     * Appends a batch to the backlog, and releases it.
      *
      * @return false if the batch is not contiguous with the backlog. The backlog then restarts at the batch, and
      *     replicas must not continue across the gap
@@ -143,7 +143,8 @@ public final class ReplicationHistory {
             to = new Backlog(batch.startOffset(), sizeBytes);
         }
         backlog = to;
-        to.append(batch.bytes(), batch.length());
+        to.append(batch.bytes());
+        batch.bytes().release();
         offset = batch.endOffset();
         return joins;
     }

@@ -253,6 +253,11 @@ public final class Primary {
         masterLinkUp = up;
     }
 
+    /** See {@link dev.vedette.bus.local.ToReplication.LagLimit}. */
+    public void setLagLimit(long bytes) {
+        stream.setLagLimit(bytes);
+    }
+
     /** Applies new settings. */
     public void configure(ReplicationConfig newConfig) {
         config = newConfig;
@@ -359,7 +364,7 @@ public final class Primary {
         stream.enforceLimits();
         backlogs.trim();
         for (ServedReplica replica : replicas.all()) {
-            if (replica.state().hasData()) {
+            if (replica.state().hasData() || replica.link.counted()) {
                 replicas.report(replica);
             }
         }

@@ -26,6 +26,8 @@ final class StreamSender {
     /** The backlog's end position at the last check of the output limits. */
     private long limitedEnd;
 
+    private long lagLimitBytes;
+
     StreamSender(NodeServices node, Replicas replicas, Compatibility compatibility, ReplicationConfig config) {
         this.compatibility = compatibility;
         this.node = node;
@@ -35,6 +37,10 @@ final class StreamSender {
 
     void configure(ReplicationConfig newConfig) {
         config = newConfig;
+    }
+
+    void setLagLimit(long bytes) {
+        lagLimitBytes = bytes;
     }
 
     /** Sends new backlog bytes to all replicas and checks their output limits. */
@@ -155,6 +161,9 @@ final class StreamSender {
     }
 
     private boolean isOver(ServedReplica replica, long pending) {
+        if (lagLimitBytes > 0 && replica.link.counted()) {
+            return pending >= lagLimitBytes;
+        }
         // A limit below the backlog size would disconnect a replica right after its partial resync was accepted.
         long hard = Math.max(config.replicaBufferHardBytes(), config.backlogSizeBytes());
         boolean over = config.replicaBufferHardBytes() > 0 && pending >= hard;

@@ -188,6 +188,11 @@ final class MasterLink implements FullSync.Link {
         }
 
         @Override
+        public boolean consumesAtOnce() {
+            return state == LinkState.CONNECTED && held == null && stream.isDirect();
+        }
+
+        @Override
         public void broken(String reason) {
             FullSync current = sync;
             if (current == null || !current.hasAll()) { // a complete snapshot is loaded before reconnecting

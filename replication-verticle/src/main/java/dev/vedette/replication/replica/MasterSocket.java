@@ -5,7 +5,12 @@ import static dev.vedette.replication.node.NodeServices.reason;
 import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.bus.ReplicationConfig;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -23,12 +28,21 @@ final class MasterSocket {
 
         void read(Buffer bytes);
 
+        /** Returns whether {@link #read} would now consume all bytes before it returns, so that they need no heap copy. */
+        default boolean consumesAtOnce() {
+            return false;
+        }
+
         void broken(String reason);
     }
 
     private final Vertx vertx;
     private @Nullable Client client;
     private @Nullable NetSocket socket;
+    private @Nullable Listener reader;
+    /** The bytes that Vert.x has received but not yet passed to the listener. */
+    private long queuedBytes;
+
     private boolean paused;
     private boolean closed;
 
@@ -53,6 +67,8 @@ final class MasterSocket {
             } else if (connected.failed()) {
                 listener.notConnected(reason(connected.cause()));
             } else {
+                ChannelHandlerContext last = VertxInternals.handlerContext(connected.result());
+                last.pipeline().addBefore(last.name(), null, new DirectReads());
                 listen(connected.result(), listener);
                 listener.connected();
             }
@@ -66,14 +82,37 @@ final class MasterSocket {
 
     private void listen(NetSocket connected, Listener listener) {
         socket = connected;
+        reader = listener;
         connected
                 .handler(bytes -> {
+                    queuedBytes -= bytes.length();
                     if (!closed) {
                         listener.read(bytes);
                     }
                 })
                 .exceptionHandler(failure -> broken(listener, reason(failure)))
                 .closeHandler(end -> broken(listener, "connection lost"));
+    }
+
+    /** Bypasses Vert.x, which copies every read to the heap, as long as that cannot reorder the bytes. */
+    private final class DirectReads extends ChannelInboundHandlerAdapter {
+        private final Context context = vertx.getOrCreateContext();
+
+        @Override
+        public void channelRead(ChannelHandlerContext pipeline, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            Listener listener = reader;
+            if (queuedBytes != 0 || paused || closed || listener == null || !listener.consumesAtOnce()) {
+                queuedBytes += bytes.readableBytes();
+                pipeline.fireChannelRead(bytes);
+                return;
+            }
+            try {
+                VertxInternals.dispatch(context, VertxInternals.buffer(bytes.slice()), listener::read);
+            } finally {
+                bytes.release();
+            }
+        }
     }
 
     private void broken(Listener listener, String reason) {

@@ -58,6 +58,11 @@ final class MasterStream {
         }
     }
 
+    /** Returns whether {@link #take} applies the bytes before it returns. */
+    boolean isDirect() {
+        return feed != null && feed.isReady();
+    }
+
     /** Returns true if too many bytes are in flight, so that the socket should be paused. */
     boolean isFull() {
         return inFlightBytes > IN_FLIGHT_BYTES_MAX || (beforeFeed != null && beforeFeed.length() > IN_FLIGHT_BYTES_MAX);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.StreamBytes;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
@@ -36,7 +37,7 @@ class BacklogTest {
     }
 
     private static void append(Backlog backlog, byte[] bytes) {
-        backlog.append(bytes, bytes.length);
+        backlog.append(StreamBytes.of(bytes));
     }
 
     private static long check(ByteBuf slice, long position) {
@@ -259,5 +260,24 @@ class BacklogTest {
         assertEquals(Buffer.buffer(bytes).slice(100, bytes.length - 7), all);
         assertEquals(List.of(), backlog.slices(5, 5));
         assertThrows(IllegalArgumentException.class, () -> backlog.slices(5, bytes.length + 1));
+    }
+
+    @Test
+    void sharesAWholeChunkUntilItIsReleased() {
+        Backlog backlog = new Backlog(0, 1 << 20);
+        append(backlog, stream(0, 100));
+        StreamBytes chunk = StreamBytes.of(stream(100, StreamBytes.CHUNK_BYTES));
+        backlog.append(chunk);
+        chunk.release();
+        append(backlog, stream(backlog.end(), 100));
+
+        long position = 0;
+        for (ByteBuf slice : backlog.slices(0, backlog.end())) {
+            position = check(slice, position);
+        }
+        assertEquals(200 + StreamBytes.CHUNK_BYTES, position);
+        assertEquals(1, chunk.parts().getFirst().refCnt());
+        backlog.release();
+        assertEquals(0, chunk.parts().getFirst().refCnt());
     }
 }

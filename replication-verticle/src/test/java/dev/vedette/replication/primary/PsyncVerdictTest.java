@@ -2,6 +2,7 @@ package dev.vedette.replication.primary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.replication.backlog.Backlog;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class PsyncVerdictTest {
     })
     void decidesAsRedisDoes(String who, long offset, PsyncVerdict expected) {
         Backlog backlog = new Backlog(500, 16384);
-        backlog.append(new byte[500], 500);
+        backlog.append(StreamBytes.of(new byte[500]));
         StreamIdentity mine = new StreamIdentity(A, B, 801, 1000);
         String replid = who.equals("?") ? "?" : who.repeat(40);
         assertEquals(expected, PsyncVerdict.of(mine, backlog, replid, offset));

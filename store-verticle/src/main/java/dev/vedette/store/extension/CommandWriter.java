@@ -11,8 +11,8 @@ public interface CommandWriter {
     /** Writes one whole command. */
     void command(byte[]... arguments) throws IOException;
 
-/** Writes a RESTORE command that creates the value. */
-void restore(byte[] key, Value value) throws IOException;
+    /** Writes a RESTORE command that creates the value. */
+    void restore(byte[] key, Value value) throws IOException;
 
     /**
      * Starts a series of commands, {@code name key element...}, that add {@code count} elements in batches. Each element

@@ -101,14 +101,15 @@ class ReplyGatePropertyTest {
             server.new Peer(line -> {}).send("SET n 0", "SETRANGE big " + (BIG_BYTES - 1) + " x");
             server.runTasks();
             changes.recordTo(
-                    (bytes, length, streamBytes) -> {
-                        recorded += increments(bytes, length);
+                    (bytes, streamBytes) -> {
+                        recorded += increments(bytes.toArray());
                         Mark mark = new Mark(changes.offset(), changes.sequence(), recorded);
                         unsynced.add(mark);
                         uncommitted.add(mark);
                     },
                     () -> 0);
-            server.onReplicated = batch -> replicated += increments(batch.bytes(), batch.length());
+            server.onReplicated =
+                    batch -> replicated += increments(batch.bytes().toArray());
             if (hasDisk) {
                 server.disk.start();
                 server.syncAll();
@@ -125,8 +126,8 @@ class ReplyGatePropertyTest {
             }
         }
 
-        private static int increments(byte[] bytes, int length) {
-            return new String(bytes, 0, length, ISO_8859_1).split("INCR", -1).length - 1;
+        private static int increments(byte[] bytes) {
+            return new String(bytes, ISO_8859_1).split("INCR", -1).length - 1;
         }
 
         private void step() {

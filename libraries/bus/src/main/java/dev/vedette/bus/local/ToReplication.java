@@ -26,14 +26,12 @@ public sealed interface ToReplication {
      * they were applied, so its end is the offset to acknowledge.
      *
      * @param startOffset the stream position before the first byte
-     * @param bytes complete RESP-encoded commands; not modified after sending
-     * @param length the number of valid bytes in the array
+     * @param bytes complete RESP-encoded commands; the receiver must release them
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared, and too frequent to copy
-    record ChangeBatch(long startOffset, byte[] bytes, int length) implements ToReplication {
+    record ChangeBatch(long startOffset, StreamBytes bytes) implements ToReplication {
         /** Returns the stream position after the last byte. */
         public long endOffset() {
-            return startOffset + length;
+            return startOffset + bytes.length();
         }
     }
 
@@ -179,4 +177,7 @@ public sealed interface ToReplication {
 
     /** The node is shutting down: flush the remaining stream to the replicas, then close all links. */
     record Closing() implements ToReplication {}
+
+    /** Replaces the output limits of {@linkplain ReplicaLink#counted counted} replicas with one hard limit; 0 restores them. */
+    record LagLimit(long bytes) implements ToReplication {}
 }

@@ -20,7 +20,7 @@ public abstract class CommandFeed implements SessionTransport {
 
     private static final byte[] NONE = new byte[0];
     /** An empty buffer larger than this is released. */
-    private static final int KEPT_BYTES_MAX = 1 << 20;
+    private static final int KEPT_BYTES_MAX = 4 << 20;
 
     private final Keyspace keyspace;
     private final Dispatcher dispatcher;
@@ -70,14 +70,6 @@ public abstract class CommandFeed implements SessionTransport {
 
     /** Called with a byte range that has been applied: a command, a transaction or ignorable input. */
     protected abstract void ran(byte[] bytes, int from, int to);
-
-    /**
-     * Zero-copy alternative to {@link #ran} for the first {@code count} bytes. Returns true if it took ownership of the
-     * array.
-     */
-    protected boolean takesOver(byte[] bytes, int count) {
-        return false;
-    }
 
     /** Returns the error with which the feed stops before this command, or null to run it. */
     protected @Nullable String refusal(Args args) {
@@ -197,14 +189,7 @@ public abstract class CommandFeed implements SessionTransport {
 
     /** Reports the applied bytes, except inside a transaction, which is reported as a whole after EXEC. */
     private void passOn() {
-        if (session().inTransaction()) {
-            return;
-        }
-        if (ranUpTo == 0 && parsed == length && takesOver(pending, length)) {
-            pending = NONE;
-            length = 0;
-            parsed = 0;
-        } else {
+        if (!session().inTransaction()) {
             ran(pending, ranUpTo, parsed);
             ranUpTo = parsed;
         }

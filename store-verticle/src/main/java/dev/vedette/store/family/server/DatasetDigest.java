@@ -14,6 +14,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Computes DEBUG DIGEST. Equal data gives the same digest on every node, including a real redis-server, regardless of
@@ -33,7 +35,9 @@ final class DatasetDigest {
     private final MessageDigest sha1;
     private final byte[] hash = new byte[BYTES];
 
-    private DatasetDigest() {
+    private final SortedMap<Integer, byte[]> databases = new TreeMap<>();
+
+    DatasetDigest() {
         try {
             sha1 = MessageDigest.getInstance("SHA-1");
         } catch (NoSuchAlgorithmException e) {
@@ -44,19 +48,28 @@ final class DatasetDigest {
     /** Returns the digest of all databases, or 40 zeros if there are no keys. */
     static String of(Keyspace keyspace) {
         DatasetDigest digest = new DatasetDigest();
-        byte[] all = new byte[BYTES];
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             Database database = keyspace.database(i);
-            if (database.size() > 0) {
-                digest.mixInt(all, i);
-                database.forEach(entry -> {
-                    byte[] one = new byte[BYTES];
-                    digest.mix(one, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry));
-                    digest.mixEntry(one, entry);
-                    digest.add(all, one, 0, BYTES);
-                });
-            }
+            database.forEach(entry -> digest.addEntry(database.number(), entry));
         }
+        return digest.result();
+    }
+
+    /** Adds a key and its value. The order of the calls does not matter. */
+    void addEntry(int database, Object entry) {
+        byte[] one = new byte[BYTES];
+        mix(one, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry));
+        mixEntry(one, entry);
+        add(databases.computeIfAbsent(database, _ -> new byte[BYTES]), one, 0, BYTES);
+    }
+
+    /** Returns the digest of the added entries. */
+    String result() {
+        byte[] all = new byte[BYTES];
+        databases.forEach((number, entries) -> {
+            mixInt(all, number);
+            xor(all, entries);
+        });
         return HexFormat.of().formatHex(all);
     }
 
@@ -89,8 +102,12 @@ final class DatasetDigest {
     /** Adds the item that was fed to {@link #sha1}. */
     private void addFed(byte[] to) {
         finish(hash);
+        xor(to, hash);
+    }
+
+    private static void xor(byte[] to, byte[] from) {
         for (int i = 0; i < BYTES; i++) {
-            to[i] ^= hash[i];
+            to[i] ^= from[i];
         }
     }
 

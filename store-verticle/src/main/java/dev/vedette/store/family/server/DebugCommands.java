@@ -126,14 +126,15 @@ public final class DebugCommands {
             Shutdown shutdown,
             Scripting scripting,
             ConfigSaver configSaver,
-            ReplicationOutbox outbox) {
+            ReplicationOutbox outbox,
+            BackgroundDigest digest) {
         this.instance = instance;
         this.dataset = dataset;
         this.watches = watches;
         this.shutdown = shutdown;
         int any = Integer.MAX_VALUE;
         sub("help", 2, 2, call -> Help.write(call.out(), "debug", HELP));
-        sub("digest", 2, 2, call -> call.out().simple(DatasetDigest.of(call.keyspace())));
+        sub("digest", 2, 2, digest::run);
         sub("digest-value", 2, any, DebugCommands::digestValue);
         sub("error", 3, 3, DebugCommands::error);
         sub("htstats", 3, 3, DebugCommands::tableStats);

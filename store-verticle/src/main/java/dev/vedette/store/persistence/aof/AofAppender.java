@@ -3,6 +3,7 @@ package dev.vedette.store.persistence.aof;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.file.FileErrors;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AofAppender implements ChangeStream.Recorder {
 
-    private static final byte[] NONE = {};
     /** The disk counts as late once a change has waited this long. */
     private static final long LATE_MILLIS = 1500;
 
@@ -154,18 +154,18 @@ final class AofAppender implements ChangeStream.Recorder {
     }
 
     @Override
-    public void record(byte[] bytes, int length, int streamBytes) {
+    public void record(StreamBytes bytes, long streamBytes) {
         AofWriter running = writer;
         if (running == null || !appending) {
             return;
         }
         submittedHistory = history.current();
         submittedSequence = changes.sequence();
-        status.appended(length);
+        status.appended(bytes.length());
         if (waitingSinceMillis == 0) {
             waitingSinceMillis = now();
         }
-        running.write(new AofWriter.Batch(submittedHistory, StreamMark.endOf(changes), bytes, length, streamBytes));
+        running.write(new AofWriter.Batch(submittedHistory, StreamMark.endOf(changes), bytes.retain(), streamBytes));
         if ((late || appendError != null) && running.pendingBytes() > PENDING_BYTES_MAX) {
             closeIncrement();
             onLost.accept(appendError != null ? appendError : directory() + ": the disk is too slow");
@@ -269,7 +269,7 @@ final class AofAppender implements ChangeStream.Recorder {
         flushChanges.run();
         history.updateReplicas(config.getBool("aof-recover-tail"), now());
         if (!Objects.equals(history.current(), submittedHistory)) {
-            record(NONE, 0, 0);
+            record(StreamBytes.EMPTY, 0);
         }
     }
 

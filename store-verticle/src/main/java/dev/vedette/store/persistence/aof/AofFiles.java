@@ -218,18 +218,21 @@ final class AofFiles {
             states.add(last.plus(Checksum.of(stream.slice(at, count)), count));
             at += count;
         }
-        append(stream, states);
+        append(List.of(stream), states);
     }
 
     /** Appends bytes of which only {@code streamBytes} belong to the replication stream. */
-    void appendMixed(ByteBuffer bytes, int streamBytes) throws IOException {
-        append(bytes, List.of(written, written.plus(Checksum.of(bytes), streamBytes)));
+    void appendMixed(List<ByteBuffer> parts, long streamBytes) throws IOException {
+        Checksum checksum = parts.stream().map(Checksum::of).reduce(Checksum.EMPTY, Checksum::plus);
+        append(parts, List.of(written, written.plus(checksum, streamBytes)));
     }
 
-    private void append(ByteBuffer bytes, List<Checkpoint> states) throws IOException {
+    private void append(List<ByteBuffer> parts, List<Checkpoint> states) throws IOException {
         updateManifest();
         record(states);
-        out().append(bytes);
+        for (ByteBuffer part : parts) {
+            out().append(part);
+        }
         written = states.getLast();
     }
 

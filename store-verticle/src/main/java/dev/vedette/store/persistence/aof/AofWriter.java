@@ -1,10 +1,12 @@
 package dev.vedette.store.persistence.aof;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.file.FileErrors;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.store.state.disk.DiskProgress.Policy;
 import dev.vedette.store.state.disk.StreamMark;
 import dev.vedette.syntax.ByteText;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,14 +57,18 @@ final class AofWriter implements Runnable {
     }
 
     /**
-     * Changes to append. The array must not be modified afterwards. An empty batch only updates the history.
+     * Changes to append. The writer releases the bytes. An empty batch only updates the history.
      *
      * @param streamBytes how many of the bytes belong to the replication stream
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Batch(@Nullable AofHistory history, StreamMark end, byte[] bytes, int length, int streamBytes) {
+    record Batch(@Nullable AofHistory history, StreamMark end, StreamBytes bytes, long streamBytes) {
+
+        long length() {
+            return bytes.length();
+        }
+
         boolean isMixed() {
-            return streamBytes != length;
+            return streamBytes != length();
         }
     }
 
@@ -236,6 +242,7 @@ final class AofWriter implements Runnable {
                 }
             }
         } finally {
+            drop(unwritten);
             stopped.countDown();
         }
     }
@@ -297,6 +304,7 @@ final class AofWriter implements Runnable {
         long bytes = 0;
         for (Batch batch : batches) {
             bytes += batch.length();
+            batch.bytes().release();
         }
         batches.clear();
         unwrittenBytes -= bytes;
@@ -365,10 +373,10 @@ final class AofWriter implements Runnable {
         delay();
         long second = timestamps ? System.currentTimeMillis() / 1000 : stampedSecond;
         if (second != stampedSecond) {
-            files.appendMixed(ByteBuffer.wrap(ByteText.bytes("#TS:" + second + "\r\n")), 0);
+            files.appendMixed(List.of(ByteBuffer.wrap(ByteText.bytes("#TS:" + second + "\r\n"))), 0);
         }
         if (first.isMixed()) {
-            files.appendMixed(ByteBuffer.wrap(first.bytes(), 0, first.length()), first.streamBytes());
+            files.appendMixed(first.bytes().views(), first.streamBytes());
         } else {
             writeStream(group);
         }
@@ -386,19 +394,23 @@ final class AofWriter implements Runnable {
     private void writeStream(List<Batch> group) throws IOException {
         buffer.clear();
         for (Batch batch : group) {
-            int at = 0;
-            while (at < batch.length()) {
-                int count = Math.min(buffer.remaining(), batch.length() - at);
-                buffer.put(batch.bytes(), at, count);
-                at += count;
-                if (!buffer.hasRemaining()) {
-                    files.append(buffer.flip());
-                    buffer.clear();
-                }
+            for (ByteBuf part : batch.bytes().parts()) {
+                gather(part.nioBuffer());
             }
         }
         if (buffer.position() > 0) {
             files.append(buffer.flip());
+        }
+    }
+
+    /** Collects bytes into large appends, because each append also writes a checkpoint record. */
+    private void gather(ByteBuffer bytes) throws IOException {
+        for (int end = bytes.limit(); bytes.position() < end; ) {
+            buffer.put(bytes.limit(Math.min(end, bytes.position() + buffer.remaining())));
+            if (!buffer.hasRemaining()) {
+                files.append(buffer.flip());
+                buffer.clear();
+            }
         }
     }
 

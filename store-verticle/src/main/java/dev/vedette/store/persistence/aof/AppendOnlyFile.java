@@ -2,6 +2,7 @@ package dev.vedette.store.persistence.aof;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.file.FileErrors;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
@@ -112,8 +113,8 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     }
 
     @Override
-    public void record(byte[] bytes, int length, int streamBytes) {
-        appender.record(bytes, length, streamBytes);
+    public void record(StreamBytes bytes, long streamBytes) {
+        appender.record(bytes, streamBytes);
     }
 
     private long now() {

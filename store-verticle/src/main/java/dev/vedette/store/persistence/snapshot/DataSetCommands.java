@@ -148,7 +148,7 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     /** Serializes the value twice, because the payload's length comes first. */
     @Override
-public void restore(byte[] name, Value value) throws IOException {
+    public void restore(byte[] name, Value value) throws IOException {
         DumpPayload.Encoder payload = new EntryPayloads(style.compression(), style.nowMillis()).valueEncoder(value);
         beginElements("RESTORE", name, 1, 2);
         element(NO_TTL, 0, NO_TTL.length);

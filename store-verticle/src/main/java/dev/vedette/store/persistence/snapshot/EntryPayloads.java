@@ -1,9 +1,9 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.type.DataTypes;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.hash.HashType;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DataFeature;
@@ -45,11 +45,12 @@ public final class EntryPayloads {
     }
 
     DumpPayload.Encoder valueEncoder(Value value) {
-RdbVersion version = RdbVersion.oldestFor(DatasetFeatures.of(value, nowMillis));
-return new DumpPayload.Encoder(compression, version, out -> DataTypes.of(value).write(value, out));
-}
+        RdbVersion version = RdbVersion.oldestFor(DatasetFeatures.of(value, nowMillis));
+        return new DumpPayload.Encoder(
+                compression, version, out -> DataTypes.of(value).write(value, out));
+    }
 
-/** Like {@link #of}, but with Valkey's encoding of field TTLs. */
+    /** Like {@link #of}, but with Valkey's encoding of field TTLs. */
     public byte[] forValkey(Object entry) {
         return features(entry).contains(DataFeature.FIELD_TTL)
                 ? encoder(entry, RdbVersion.VALKEY_9).toArray()

@@ -39,9 +39,9 @@ public final class ReplicationOutbox {
         this.changes = changes;
         this.out = out;
         this.isAhead = isAhead;
-        this.sendBatch = (start, bytes, length) -> {
+        this.sendBatch = (start, bytes) -> {
             if (replication.isStreamKept()) {
-                held.add(new ToReplication.ChangeBatch(start, bytes, length));
+                held.add(new ToReplication.ChangeBatch(start, bytes.retain()));
             }
         };
     }

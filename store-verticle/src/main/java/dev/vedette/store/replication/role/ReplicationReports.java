@@ -38,6 +38,7 @@ public final class ReplicationReports {
     private final Roles roles;
     private final PlannedFailover failover;
     private final ProcessPauseGuard pauseGuard;
+    private final ReplicaLag lag;
     private ReplicaListener listener = new ReplicaListener() {};
     private long toldSaved = -1;
 
@@ -50,7 +51,8 @@ public final class ReplicationReports {
             ReplicationOutbox outbox,
             Roles roles,
             PlannedFailover failover,
-            ProcessPauseGuard pauseGuard) {
+            ProcessPauseGuard pauseGuard,
+            ReplicaLag lag) {
         this.log = log;
         this.dataset = dataset;
         this.registry = registry;
@@ -60,6 +62,7 @@ public final class ReplicationReports {
         this.roles = roles;
         this.failover = failover;
         this.pauseGuard = pauseGuard;
+        this.lag = lag;
     }
 
     public void listen(ReplicaListener newListener) {
@@ -78,6 +81,7 @@ public final class ReplicationReports {
                 if (session != null) {
                     dispatcher.forget(session);
                 }
+                lag.gone(gone.clientId());
                 listener.gone(gone.clientId());
                 failover.replicaMoved();
             }
@@ -137,6 +141,9 @@ public final class ReplicationReports {
             session.touch(Math.max(session.lastInteractionMillis(), progress.ackMillis()));
             if (progress.ackOffset() > 0) {
                 session.noteCommand("replconf");
+            }
+            if (session.replica.identity() != null) {
+                lag.progressed(progress, session.replica.identity());
             }
         }
         listener.progressed(progress);

@@ -96,11 +96,6 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     }
 
     @Override
-    protected boolean takesOver(byte[] bytes, int count) {
-        return dataset.changes.takeOver(bytes, count);
-    }
-
-    @Override
     protected boolean tolerates(FailedCommand failure) {
         stats.increment(Counter.UNEXPECTED_ERROR_REPLIES);
         String name = failure.isUnknown() ? "<unknown>" : failure.name().toLowerCase(Locale.ROOT);

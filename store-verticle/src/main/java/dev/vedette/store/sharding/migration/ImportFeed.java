@@ -73,11 +73,6 @@ final class ImportFeed extends CommandFeed {
     }
 
     @Override
-    protected boolean takesOver(byte[] bytes, int count) {
-        return dataset.changes.takeOver(bytes, count);
-    }
-
-    @Override
     protected boolean tolerates(FailedCommand failed) {
         return false;
     }

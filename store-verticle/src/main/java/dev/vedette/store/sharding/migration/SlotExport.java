@@ -1,6 +1,7 @@
 package dev.vedette.store.sharding.migration;
 
 import dev.vedette.store.persistence.snapshot.SlotSnapshot;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -35,7 +36,7 @@ final class SlotExport {
     private final MigrationHost host;
     private final Runnable onPhase;
     private final Endpoint target;
-    private final ChangeBacklog backlog = new ChangeBacklog();
+    private final ByteQueue backlog = new ByteQueue();
     private SourceRules.Phase phase = SourceRules.Phase.OPENING;
     private @Nullable PeerLink link;
     private @Nullable SlotSnapshot snapshot;
@@ -170,12 +171,12 @@ final class SlotExport {
     /** Records a command of the change stream that writes to the slots. */
     void changed(byte[] array, int from, int to) {
         long limit = host.instance().config.outputLimits().replica().hardBytes();
-        if (limit > 0 && backlog.bytes() + to - from > limit) {
+        if (limit > 0 && backlog.size() + to - from > limit) {
             fail("the unsent changes exceed the hard limit of 'client-output-buffer-limit replica'");
             return;
         }
-        backlog.add(array, from, to);
-        task.backlogBytes = backlog.bytes() + bytesInFlight;
+        backlog.add(array, from, to - from);
+        task.backlogBytes = backlog.size() + bytesInFlight;
         if (phase == SourceRules.Phase.CATCHING_UP && !sendScheduled) {
             sendScheduled = true;
             host.soon(() -> {
@@ -187,9 +188,9 @@ final class SlotExport {
 
     private void sendChanges() {
         while (phase == SourceRules.Phase.CATCHING_UP
-                && backlog.bytes() > 0
+                && backlog.size() > 0
                 && bytesInFlight < (long) SlotSnapshot.CHUNKS_AHEAD * SlotSnapshot.CHUNK_BYTES) {
-            sendData(backlog.take(), this::sendChanges);
+            sendData(backlog.take(SlotSnapshot.CHUNK_BYTES), this::sendChanges);
         }
     }
 
@@ -213,15 +214,15 @@ final class SlotExport {
 
     /** A MIGRATE in progress would delete its keys while the slots are held. */
     private boolean mayHold() {
-        return backlog.bytes() + bytesInFlight <= HOLD_BACKLOG_BYTES
+        return backlog.size() + bytesInFlight <= HOLD_BACKLOG_BYTES
                 && host.clients().migrations.isIdle();
     }
 
     /** Keys that expire or are evicted from here on are not reported; the target expires or evicts them itself. */
     private void finish() {
         heldSinceMillis = now();
-        while (backlog.bytes() > 0) {
-            sendData(backlog.take(), () -> {});
+        while (backlog.size() > 0) {
+            sendData(backlog.take(SlotSnapshot.CHUNK_BYTES), () -> {});
         }
         importRequest("FINISH", reply -> {
             if (reply instanceof Reply.Int(long offset)) {
@@ -272,7 +273,7 @@ final class SlotExport {
         bytesInFlight += chunk.length;
         Consumer<Reply> then = reply -> {
             bytesInFlight -= chunk.length;
-            task.backlogBytes = backlog.bytes() + bytesInFlight;
+            task.backlogBytes = backlog.size() + bytesInFlight;
             applied.run();
         };
         request(

@@ -1,5 +1,6 @@
 package dev.vedette.store.state.change;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.commands.Args;
 import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
@@ -18,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeStream {
 
-    /** Receives one iteration's batch: the first {@code length} bytes of an array that is never modified again. */
+    /** Receives one iteration's batch. A reader that keeps the bytes must retain them. */
     @FunctionalInterface
     public interface Reader {
-        void batch(long startOffset, byte[] bytes, int length);
+        void batch(long startOffset, StreamBytes bytes);
     }
 
-    /** Receives each batch for the AOF. When it is called, the batch ends at the stream's current offset and sequence. */
+    /** Like {@link Reader}, for the AOF. When it is called, the batch ends at the stream's current offset and sequence. */
     @FunctionalInterface
     public interface Recorder {
         /** @param streamBytes how many of the bytes belong to the replication stream; the rest are local to a replica */
-        void record(byte[] bytes, int length, int streamBytes);
+        void record(StreamBytes bytes, long streamBytes);
     }
 
     /** Receives each command of a master's own changes, even while the stream is closed. The array is only lent. */
@@ -39,19 +40,19 @@ public final class ChangeStream {
 
     private static final byte[] MULTI = "*1\r\n$5\r\nMULTI\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] EXEC = "*1\r\n$4\r\nEXEC\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CRLF = {'\r', '\n'};
     private static final byte[] NONE = new byte[0];
-    private static final int UNIT_BYTES_MIN = 1024;
-    private static final int KEPT_BYTES_MAX = 256 * 1024;
+    private static final int TAPPED_BYTES_KEPT = 4 << 20;
 
     private boolean open;
     private long offset;
     private int selected = -1;
 
-    private byte[] batch = new byte[4096];
-    private int batchLength;
+    private final ByteQueue batch = new ByteQueue();
     private final Runnable onFirst;
     private @Nullable Recorder recorder;
     private @Nullable Tap tap;
+    private byte[] tapped = NONE;
     private IntSupplier masterDatabase = () -> 0;
 
     private boolean muted;
@@ -67,9 +68,9 @@ public final class ChangeStream {
 
     private final LocalWrites local = new LocalWrites();
 
-    private byte[] unit = NONE;
-    private int unitLength;
-    private int[] ends = new int[8];
+    private final ByteQueue unit = new ByteQueue();
+    private final byte[] line = new byte[Decimals.LENGTH_MAX + 3];
+    private long[] ends = new long[8];
     private int[] databases = new int[8];
     private int count;
     private boolean held;
@@ -94,6 +95,7 @@ public final class ChangeStream {
     /** Sets or removes the tap. Set one only between commands. */
     public void setTap(@Nullable Tap newTap) {
         tap = newTap;
+        tapped = NONE;
     }
 
     /** On a replica, units are local writes: they go to the AOF but not into the replication stream. */
@@ -150,15 +152,15 @@ public final class ChangeStream {
         offset = atOffset;
         open = true;
         selected = -1;
-        batchLength = 0;
-        local.take();
+        batch.clear();
+        local.take().release();
     }
 
     /** Stops recording writes. The offset is kept. */
     public void close() {
         open = false;
-        batchLength = 0;
-        unitLength = 0;
+        batch.clear();
+        unit.clear();
         count = 0;
     }
 
@@ -184,9 +186,7 @@ public final class ChangeStream {
         if (!collects()) {
             return;
         }
-        ensureUnit(length);
-        System.arraycopy(resp, from, unit, unitLength, length);
-        unitLength += length;
+        unit.add(resp, from, length);
         end(database);
     }
 
@@ -225,20 +225,14 @@ public final class ChangeStream {
     /** Appends an argument to the started command. */
     public void word(byte[] array, int from, int length) {
         header('$', length);
-        ensureUnit(length + 2);
-        System.arraycopy(array, from, unit, unitLength, length);
-        unitLength += length;
-        unit[unitLength++] = '\r';
-        unit[unitLength++] = '\n';
+        unit.add(array, from, length);
+        unit.add(CRLF, 0, CRLF.length);
     }
 
     /** Appends an integer argument, in decimal, to the started command. */
     public void word(long number) {
         header('$', Decimals.length(number));
-        ensureUnit(Decimals.LENGTH_MAX + 2);
-        unitLength = Decimals.write(number, unit, unitLength);
-        unit[unitLength++] = '\r';
-        unit[unitLength++] = '\n';
+        endLine(Decimals.write(number, line, 0));
     }
 
     /** Finishes the started command. */
@@ -251,23 +245,19 @@ public final class ChangeStream {
             ends = Arrays.copyOf(ends, count * 2);
             databases = Arrays.copyOf(databases, count * 2);
         }
-        ends[count] = unitLength;
+        ends[count] = unit.size();
         databases[count++] = database;
     }
 
     private void header(char type, int number) {
-        ensureUnit(3 + Decimals.LENGTH_MAX);
-        unit[unitLength++] = (byte) type;
-        unitLength = Decimals.write(number, unit, unitLength);
-        unit[unitLength++] = '\r';
-        unit[unitLength++] = '\n';
+        line[0] = (byte) type;
+        endLine(Decimals.write(number, line, 1));
     }
 
-    private void ensureUnit(int more) {
-        if (unit.length - unitLength < more) {
-            int wanted = Math.max(UNIT_BYTES_MIN, Math.addExact(unitLength, more));
-            unit = Arrays.copyOf(unit, (int) Math.max(wanted, Math.min(unit.length * 2L, Integer.MAX_VALUE - 16)));
-        }
+    private void endLine(int length) {
+        line[length] = '\r';
+        line[length + 1] = '\n';
+        unit.add(line, 0, length + 2);
     }
 
     /**
@@ -285,17 +275,26 @@ public final class ChangeStream {
             endStreamUnit(atomic && count > 1);
         }
         count = 0;
-        unitLength = 0;
-        if (unit.length > KEPT_BYTES_MAX) {
-            unit = NONE;
-        }
+        unit.clear();
+    }
+
+    private long commandBytes(int index) {
+        return ends[index] - (index == 0 ? 0 : ends[index - 1]);
+    }
+
+    /** Passes the unit's first remaining command to the tap. */
+    private void passTo(Tap receiver, int length) {
+        byte[] array = length <= tapped.length ? tapped : new byte[length];
+        tapped = length <= TAPPED_BYTES_KEPT ? array : tapped;
+        unit.copyTo(array, length);
+        receiver.command(array, 0, length);
     }
 
     private void endStreamUnit(boolean wrap) {
         for (int i = 0; i < count; i++) {
-            int start = i == 0 ? 0 : ends[i - 1];
+            long length = commandBytes(i);
             if (tap != null) {
-                tap.command(unit, start, ends[i]);
+                passTo(tap, Math.toIntExact(length));
             }
             if (databases[i] != selected) {
                 select(databases[i]);
@@ -303,10 +302,13 @@ public final class ChangeStream {
             if (wrap && i == 0) {
                 append(MULTI, 0, MULTI.length);
             }
-            if (count == 1 && takeOver(unit, unitLength)) {
-                unit = NONE;
+            if (isOpen()) {
+                scheduleTake();
+                local.addStream(unit, length);
+                unit.moveTo(batch, length);
+                offset += length;
             } else {
-                append(unit, start, ends[i] - start);
+                unit.skip(length);
             }
         }
         if (wrap) {
@@ -325,8 +327,7 @@ public final class ChangeStream {
             if (wrap && i == 0) {
                 appendLocal(MULTI);
             }
-            int start = i == 0 ? 0 : ends[i - 1];
-            appendLocal(unit, start, ends[i] - start);
+            unit.moveTo(localQueue(commandBytes(i)), commandBytes(i));
         }
         if (wrap) {
             appendLocal(EXEC);
@@ -337,25 +338,29 @@ public final class ChangeStream {
     }
 
     /** Adds an annotation line to the AOF, before the next appended bytes. */
-    public void annotate(byte[] line) {
-        appendLocal(line);
+    public void annotate(byte[] annotation) {
+        appendLocal(annotation);
     }
 
     private void appendLocal(byte[] bytes) {
-        appendLocal(bytes, 0, bytes.length);
+        localQueue(bytes.length).add(bytes, 0, bytes.length);
     }
 
-    private void appendLocal(byte[] bytes, int from, int length) {
+    /** Counts a local write of this length, and returns the queue to add it to. */
+    private ByteQueue localQueue(long length) {
+        scheduleTake();
+        sequenceShift += length;
+        return local.queueAfter(batch, deferringLocal);
+    }
+
+    private void scheduleTake() {
         if (isEmpty()) {
             onFirst.run();
         }
-        local.begin(batch, batchLength);
-        local.addLocal(bytes, from, length, deferringLocal);
-        sequenceShift += length;
     }
 
     private boolean isEmpty() {
-        return batchLength == 0 && local.isEmpty();
+        return batch.size() == 0 && local.isEmpty();
     }
 
     /** Returns the SELECT command for the database that the master's stream has selected. */
@@ -386,31 +391,10 @@ public final class ChangeStream {
         if (!isOpen() || length == 0) {
             return;
         }
-        if (isEmpty()) {
-            onFirst.run();
-        }
+        scheduleTake();
         local.addStream(bytes, from, length);
-        if (batch.length - batchLength < length) {
-            batch = Arrays.copyOf(batch, Math.max(batch.length * 2, Math.addExact(batchLength, length)));
-        }
-        System.arraycopy(bytes, from, batch, batchLength, length);
-        batchLength += length;
+        batch.add(bytes, from, length);
         offset += length;
-    }
-
-    /**
-     * Zero-copy form of {@link #append} for a large array at the start of a batch. If it returns true, the caller must
-     * not use the array again; otherwise the caller must call {@link #append}.
-     */
-    public boolean takeOver(byte[] bytes, int length) {
-        if (!isOpen() || length <= KEPT_BYTES_MAX || !isEmpty()) {
-            return false;
-        }
-        onFirst.run();
-        batch = bytes;
-        batchLength = length;
-        offset += length;
-        return true;
     }
 
     /** Passes the changes accumulated since the last call to the reader. */
@@ -418,22 +402,18 @@ public final class ChangeStream {
         if (isEmpty()) {
             return;
         }
-        int length = batchLength;
-        batchLength = 0;
-        byte[] bytes = batch;
-        if (bytes.length > KEPT_BYTES_MAX) {
-            batch = new byte[4096];
-        } else {
-            bytes = Arrays.copyOf(batch, length);
-        }
-        byte[] merged = local.take();
-        if (recorder != null && merged != null) {
-            recorder.record(merged, merged.length, length);
-        } else if (recorder != null) {
-            recorder.record(bytes, length, length);
-        }
-        if (length > 0) {
-            reader.batch(offset - length, bytes, length);
+        StreamBytes stream = batch.takeAll();
+        StreamBytes recorded = local.isEmpty() ? stream.retain() : local.take();
+        try {
+            if (recorder != null) {
+                recorder.record(recorded, stream.length());
+            }
+            if (stream.length() > 0) {
+                reader.batch(offset - stream.length(), stream);
+            }
+        } finally {
+            recorded.release();
+            stream.release();
         }
     }
 }

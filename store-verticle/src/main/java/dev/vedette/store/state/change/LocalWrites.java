@@ -1,7 +1,6 @@
 package dev.vedette.store.state.change;
 
-import java.io.ByteArrayOutputStream;
-import org.jspecify.annotations.Nullable;
+import dev.vedette.bus.local.StreamBytes;
 
 /**
  * Interleaves a replica's local writes with the master's stream, for the AOF only. The replication stream must stay a
@@ -9,43 +8,45 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalWrites {
 
-    /** This iteration's bytes for the AOF; null while they equal the replication stream. */
-    private @Nullable ByteArrayOutputStream merged;
-
+    /** This iteration's bytes for the AOF; empty while they equal the replication stream. */
+    private final ByteQueue merged = new ByteQueue();
     /** Local writes that a master's command caused. They belong after that command, which is appended once it has run. */
-    private final ByteArrayOutputStream deferred = new ByteArrayOutputStream(0);
+    private final ByteQueue deferred = new ByteQueue();
 
     boolean isEmpty() {
-        return merged == null;
+        return merged.size() == 0 && deferred.size() == 0;
     }
 
-    /** Starts merging if necessary, given the stream bytes that this iteration has produced so far. */
-    void begin(byte[] stream, int length) {
-        if (merged == null) {
-            merged = new ByteArrayOutputStream();
-            merged.write(stream, 0, length);
+    /** Returns the queue to which the caller must add a local write, given this iteration's stream bytes so far. */
+    ByteQueue queueAfter(ByteQueue stream, boolean defer) {
+        if (isEmpty()) {
+            stream.copyTo(merged, stream.size());
         }
-    }
-
-    void addLocal(byte[] bytes, int from, int length, boolean defer) {
-        if (merged != null) {
-            (defer ? deferred : merged).write(bytes, from, length);
-        }
+        return defer ? deferred : merged;
     }
 
     void addStream(byte[] bytes, int from, int length) {
-        if (merged != null) {
-            merged.write(bytes, from, length);
-            merged.writeBytes(deferred.toByteArray());
-            deferred.reset();
+        if (!isEmpty()) {
+            merged.add(bytes, from, length);
+            addDeferred();
         }
     }
 
-    /** Returns the merged bytes and starts over. Returns null if there was no local write. */
-    byte @Nullable [] take() {
-        addStream(new byte[0], 0, 0);
-        ByteArrayOutputStream taken = merged;
-        merged = null;
-        return taken == null ? null : taken.toByteArray();
+    /** Adds the oldest bytes of the source, without removing them. */
+    void addStream(ByteQueue source, long length) {
+        if (!isEmpty()) {
+            source.copyTo(merged, length);
+            addDeferred();
+        }
+    }
+
+    private void addDeferred() {
+        deferred.moveTo(merged, deferred.size());
+    }
+
+    /** Returns the merged bytes, which the caller must release, and starts over. */
+    StreamBytes take() {
+        addDeferred();
+        return merged.takeAll();
     }
 }

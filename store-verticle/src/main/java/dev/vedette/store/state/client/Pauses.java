@@ -27,6 +27,8 @@ public final class Pauses {
         /** The server has just started and is creating its first AOF. */
         FIRST_FILE,
         RELOAD,
+        /** A full sync cannot keep up with the writes. */
+        REPLICA_LAG,
         /** The server was a master, and waits for the map to give it a role. */
         NO_ROLE
     }

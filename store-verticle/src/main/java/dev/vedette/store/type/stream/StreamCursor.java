@@ -1,10 +1,10 @@
 package dev.vedette.store.type.stream;
 
-import java.lang.foreign.MemorySegment;
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.Decimals;
+import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -183,12 +183,14 @@ public final class StreamCursor {
     }
 
     /** Returns a {@linkplain Blob#view view} of the current element. */
-MemorySegment elementView() {
-Blob pack = pack();
-return BlobListpack.isInteger(pack, elementAt) ? MemorySegment.ofArray(element()) : pack.view(BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
-}
+    MemorySegment elementView() {
+        Blob pack = pack();
+        return BlobListpack.isInteger(pack, elementAt)
+                ? MemorySegment.ofArray(element())
+                : pack.view(BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
+    }
 
-/** Writes the current element as a bulk string. A {@code readOnly} command may send it without copying. */
+    /** Writes the current element as a bulk string. A {@code readOnly} command may send it without copying. */
     void replyElement(Replies out, boolean readOnly) {
         Blob pack = pack();
         if (BlobListpack.isInteger(pack, elementAt)) {

@@ -1,8 +1,8 @@
 package dev.vedette.store.type.stream;
 
-import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.RdbIdempotence;
@@ -61,11 +61,11 @@ public final class StreamType implements DataType<StreamValue> {
     }
 
     @Override
-public boolean rewrite(byte[] key, StreamValue stream, CommandWriter out) throws IOException {
-return StreamRewrite.write(key, stream, out);
-}
+    public boolean rewrite(byte[] key, StreamValue stream, CommandWriter out) throws IOException {
+        return StreamRewrite.write(key, stream, out);
+    }
 
-private static RdbIdempotence idempotence(StreamIdempotency state) {
+    private static RdbIdempotence idempotence(StreamIdempotency state) {
         boolean unset = state.durationSeconds() == 0;
         return new RdbIdempotence(
                 unset ? RdbIdempotence.UNUSED.durationSeconds() : state.durationSeconds(),

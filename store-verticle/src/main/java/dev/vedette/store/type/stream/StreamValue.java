@@ -109,14 +109,14 @@ public final class StreamValue extends Value {
     }
 
     /** Returns a read-only view of the groups and the idempotency state, as a stream that has never had an entry. */
-StreamValue withoutEntries() {
-StreamValue view = new StreamValue();
-view.groups = groups;
-view.idempotency = idempotency;
-return view;
-}
+    StreamValue withoutEntries() {
+        StreamValue view = new StreamValue();
+        view.groups = groups;
+        view.idempotency = idempotency;
+        return view;
+    }
 
-private StreamValue copyTo(StreamValue copy) {
+    private StreamValue copyTo(StreamValue copy) {
         copy.blocks = blocks.copy(memory(), copy.memory());
         copy.length = length;
         copy.lastId = lastId;

@@ -3,6 +3,7 @@ package dev.vedette.store.persistence.aof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.store.state.disk.DiskProgress.Policy;
 import dev.vedette.store.state.disk.StreamMark;
 import java.io.IOException;
@@ -157,7 +158,7 @@ class PowerCutTest {
                 history = new AofHistory("p" + (changes - count), false, List.of());
                 promotions.add(changes - count);
             }
-            thread.write(new AofWriter.Batch(history, end(), array, array.length, array.length));
+            thread.write(new AofWriter.Batch(history, end(), StreamBytes.of(array), array.length));
         }
 
         private StreamMark end() {

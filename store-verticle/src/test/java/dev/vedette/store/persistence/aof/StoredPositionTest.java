@@ -105,7 +105,7 @@ class StoredPositionTest {
     void localWritesAndAnnotationsDoNotMoveTheOffset() throws IOException {
         append(100);
         files.setHistory(new AofHistory("id", true, List.of()));
-        files.appendMixed(ByteBuffer.wrap(bytes(70)), 20);
+        files.appendMixed(List.of(ByteBuffer.wrap(bytes(70))), 20);
         append(5);
         assertEquals(new StoredPosition.Point("id", START + 125, true, 5), point());
         files.close();
