@@ -15,7 +15,7 @@ endif
 PRINT_SEEDS = $(if $(SEED),,@echo "$@: seeds start at $(FIRST_SEED). Repeat with 'make $@ FIRST_SEED=$(FIRST_SEED)', or replay one with 'make $@ SEED=N'.")
 SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_SEED))
 
-.PHONY: test-jobs test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
+.PHONY: test-jobs test-large-quorum test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: test-load jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times coverage
@@ -101,7 +101,7 @@ test-long: ## Run all targets of this group but test-release with new seeds, eve
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
 	$(MAKE) -j1 --keep-going test-history sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
-		test-jobs test-load test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
+		test-large-quorum test-jobs test-load test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	$(TOOLS) bench/check_history.py $(ARGS)
@@ -137,6 +137,9 @@ test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a w
 test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
 	$(PRINT_SEEDS)
 	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),$(FIRST_SEED))"
+
+test-large-quorum: ## Take a quorum group with 3 GB per server through a full sync, an AOF rewrite and a failover. Needs 20 GB of memory and 60 GB of disk.
+	@$(MAKE) test-one T=LargeQuorumIT ARGS=-Dvedette.quorum.megabytes=3072
 
 test-jobs: ## Run Lettuce, BullMQ and Celery job queues through failovers and rolling restarts. Needs root to install Celery; 4 min.
 	@/usr/bin/python3 -c 'import celery, redis' 2> /dev/null \
