@@ -177,6 +177,7 @@ public final class CommandRunner {
         setExpiryMode(session, command);
         recorder.starting(session, command, args);
         int before = session.replies().length();
+        long position = session.replies().position();
         long errors = session.replies().errors() - errorsCounted;
         if (depth == suspendedDepth + 1) {
             session.replies().beginReply();
@@ -221,7 +222,7 @@ public final class CommandRunner {
             recorder.answered(session, command, args, nanos, encoded == null ? args.encodedLength() : length);
         } else if (session.caller() == null) {
             recorder.answeredInTransaction(
-                    command, args, nanos, Math.max(0, session.replies().length() - before));
+                    command, args, nanos, Math.max(0, session.replies().position() - position));
         }
     }
 

@@ -8,10 +8,12 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.store.state.stats.Counter;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.ReferenceCountUtil;
@@ -79,6 +81,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     // ------------------------------------------------------------------ reading
+
+    /** Enables large reads for long commands. Call before the first read. */
+    void sizeReads(ChannelConfig config) {
+        MaxMessagesRecvByteBufAllocator usual = config.getRecvByteBufAllocator();
+        config.setRecvByteBufAllocator(input.readSizes.maxMessagesPerRead(usual.maxMessagesPerRead()));
+    }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
@@ -367,7 +375,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
 
     /** Releases the buffers of an idle client. */
     void releaseBuffers() {
-        input.releaseBuffer();
+
         if (session.replies().length() == 0) {
             session.replies().release();
         }

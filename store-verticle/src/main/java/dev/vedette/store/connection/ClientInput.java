@@ -18,13 +18,20 @@ import org.jspecify.annotations.Nullable;
  * Thread: the store's event loop.
  *
  * <p>Input is parsed in the shared read buffer. Only leftovers, such as an incomplete command or commands behind a
- * blocked one, are copied to a per-client array.
+ * blocked one, are copied to an array from {@link InputArrays}.
  */
 final class ClientInput {
 
     private static final byte[] NONE = new byte[0];
     /** While a pipeline runs, its replies are written to the channel whenever this many bytes have accumulated. */
     private static final int GATHERED_BYTES = 64 * 1024;
+
+    private static final int LONG_COMMAND_BYTES = 32 * 1024;
+
+    /** Spare capacity for the arguments that follow a long one, such as EX 3600. */
+    private static final int OPTIONS_BYTES = 256;
+
+    final ReadSizes readSizes;
 
     private final Clients clients;
     private final ClientConnection connection;
@@ -37,6 +44,9 @@ final class ClientInput {
     private int inputLength;
     /** Input received by nested event-loop iterations while one of this client's commands is running. */
     private byte[] nestedInput = NONE;
+
+    /** The part of the current read that follows the batch. */
+    private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
     /** The batch being run and the position in it, so that a socket handover can take the unprocessed rest. */
     private byte[] batch = NONE;
@@ -60,6 +70,7 @@ final class ClientInput {
         this.connection = connection;
         this.client = client;
         this.output = output;
+        this.readSizes = new ReadSizes(clients.readBuffers);
         this.limits = new Limits(clients, client);
         this.parser = new RequestParser(limits);
     }
@@ -70,6 +81,11 @@ final class ClientInput {
         @Override
         public long bulkBytesMax() {
             return clients.instance.settings().protoMaxBulkLen;
+        }
+
+        @Override
+        public int contiguousBytesMax() {
+            return InputArrays.ARRAY_BYTES_MAX;
         }
 
         @Override
@@ -87,16 +103,8 @@ final class ClientInput {
 
     /** Handles bytes read on the store's own loop. */
     void received(ByteBuf bytes) {
-        int length = bytes.readableBytes();
-        if (!admits(length)) {
-            return;
-        }
-        if (inputLength == 0 && !isHeldUp()) {
-            byte[] scratch = clients.scratch(length);
-            bytes.readBytes(scratch, 0, length);
-            run(scratch, 0, length, null);
-        } else {
-            append(bytes);
+        if (admits(bytes.readableBytes())) {
+            consume(bytes);
         }
     }
 
@@ -110,7 +118,7 @@ final class ClientInput {
         if (inputLength == 0 && !isHeldUp()) {
             run(read.array(), read.from(), read.end(), read);
         } else {
-            append(Unpooled.wrappedBuffer(read.array(), read.from(), length));
+            consume(Unpooled.wrappedBuffer(read.array(), read.from(), length));
         }
         output.flush();
     }
@@ -127,7 +135,7 @@ final class ClientInput {
         client.traffic.received(length);
         clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
         long total = (long) inputLength + nestedInput.length + length;
-        if (total + parser.heldBytes() > clients.instance.settings().queryBufferLimitBytes
+        if (total - parser.scannedBytes() + parser.heldBytes() > clients.instance.settings().queryBufferLimitBytes
                 || total > Integer.MAX_VALUE - 16) {
             clients.stats.increment(Counter.INPUT_LIMIT_DISCONNECTIONS);
             clients.log(
@@ -140,22 +148,54 @@ final class ClientInput {
         return true;
     }
 
-    /** Appends bytes to the pending input, and runs it if possible. */
-    private void append(ByteBuf bytes) {
-        int length = bytes.readableBytes();
+    /** Runs the commands in the bytes, and keeps the rest. Most of a long command is copied straight to its own array. */
+    private void consume(ByteBuf bytes) {
         if (running) {
-            int held = nestedInput.length;
-            nestedInput = Arrays.copyOf(nestedInput, held + length);
-            bytes.readBytes(nestedInput, held, length);
+            nestedInput = joined(joined(nestedInput, unread), bytes);
             return;
         }
-        int total = inputLength + length;
-        if (input.length < total) {
-            input = Arrays.copyOf(input, (int) Math.max(total, Math.min(Integer.MAX_VALUE - 16, input.length * 2L)));
+        unread = bytes;
+        try {
+            while (bytes.isReadable() && !ended && !client.isClosing()) {
+                if (inputLength == 0 && !isHeldUp()) {
+                    int count = Math.min(bytes.readableBytes(), clients.scratch.length);
+                    bytes.readBytes(clients.scratch, 0, count);
+                    run(clients.scratch, 0, count, null);
+                } else {
+                    append(bytes);
+                    runInput();
+                }
+            }
+        } finally {
+            unread = Unpooled.EMPTY_BUFFER;
         }
-        bytes.readBytes(input, inputLength, length);
-        inputLength = total;
-        runInput();
+    }
+
+    private static byte[] joined(byte[] first, ByteBuf second) {
+        byte[] both = Arrays.copyOf(first, first.length + second.readableBytes());
+        second.readBytes(both, first.length, second.readableBytes());
+        return both;
+    }
+
+    /** Appends as many bytes to the pending input as fit, after growing its array if that is full. */
+    private void append(ByteBuf bytes) {
+        if (inputLength == input.length) {
+            long wanted = Math.max(
+                    capacityFor(inputLength), (long) inputLength + Math.max(inputLength, bytes.readableBytes()));
+            byte[] full = input;
+            input = clients.inputArrays.take((int) Math.min(wanted, Integer.MAX_VALUE - 16));
+            System.arraycopy(full, 0, input, 0, inputLength);
+            clients.inputArrays.giveBack(full);
+        }
+        int count = Math.min(bytes.readableBytes(), input.length - inputLength);
+        bytes.readBytes(input, inputLength, count);
+        inputLength += count;
+    }
+
+    /** Returns the array length for pending input. Only a long argument gets capacity in advance. */
+    private int capacityFor(int length) {
+        int wanted = parser.capacityWanted(length);
+        return wanted > length && wanted > LONG_COMMAND_BYTES ? wanted + OPTIONS_BYTES : length;
     }
 
     private void runInput() {
@@ -165,6 +205,9 @@ final class ClientInput {
             input = NONE;
             inputLength = 0;
             run(held, 0, length, null);
+            if (input != held) {
+                clients.inputArrays.giveBack(held);
+            }
         }
     }
 
@@ -193,8 +236,10 @@ final class ClientInput {
         }
         Lookahead ahead = clients.borrowLookahead();
         clients.dispatcher.runner().beginRun();
+        int commands = 0;
         try {
             while (!ended && !client.isClosing() && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
+                commands++;
                 if (client.replies().length() > GATHERED_BYTES
                         || !client.replies().lent().isEmpty()) {
                     output.send();
@@ -204,7 +249,7 @@ final class ClientInput {
             running = false;
             batch = NONE;
             clients.dispatcher.runner().endRun();
-            ahead.clear(read == null ? clients.scratch(0) : bytes);
+            ahead.clear(read == null ? clients.scratch : bytes);
             clients.giveBack(ahead);
             // Write now: the transport may read from many other connections before it calls channelReadComplete for
             // this one.
@@ -214,6 +259,7 @@ final class ClientInput {
         if (ended) {
             return;
         }
+        readSizes.received(end - from, Math.max(1, commands));
         keep(bytes, batchAt, end);
         output.resumeReading();
     }
@@ -291,9 +337,13 @@ final class ClientInput {
 
     private void keep(byte[] bytes, int from, int end) {
         if (from < end) {
-            boolean own = bytes != clients.scratch(0);
-            input = own && from == 0 ? bytes : Arrays.copyOfRange(bytes, from, end);
             inputLength = end - from;
+            if (from == 0 && bytes != clients.scratch) {
+                input = bytes;
+            } else {
+                input = clients.inputArrays.take(capacityFor(inputLength));
+                System.arraycopy(bytes, from, input, 0, inputLength);
+            }
         }
         if (nestedInput.length > 0) {
             byte[] more = nestedInput;
@@ -374,7 +424,7 @@ final class ClientInput {
     /** Stops running commands and returns the input that follows the current one. */
     byte[] handOver() {
         ended = true;
-        return Arrays.copyOfRange(batch, batchAt, batchEnd);
+        return joined(Arrays.copyOfRange(batch, batchAt, batchEnd), unread);
     }
 
     void close() {
@@ -386,12 +436,6 @@ final class ClientInput {
     }
 
     // ------------------------------------------------------------------ memory
-
-    void releaseBuffer() {
-        if (inputLength == 0) {
-            input = NONE;
-        }
-    }
 
     long pendingBytes() {
         return inputLength + nestedInput.length + parser.heldBytes();

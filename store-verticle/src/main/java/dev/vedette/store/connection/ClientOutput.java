@@ -8,7 +8,6 @@ import dev.vedette.store.state.stats.Counter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -102,6 +101,8 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
     void close() {
         closed = true;
         held.close();
+        client.replies().stopLending();
+        pieces.forEach(ByteBuf::release);
         pieces.clear();
         piecesBytes = 0;
     }
@@ -232,11 +233,11 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
             replies.clear();
             wrote = true;
         } else {
-            if (lent.isEmpty() && length > PIECE_BYTES) {
-                addPieces(replies.buffer(), length, lent);
+            if (length > Replies.PART_BYTES) {
+                addPieces(replies.buffer(), length, lent, true);
                 replies.release();
             } else {
-                addPieces(Arrays.copyOf(replies.buffer(), length), length, lent);
+                addPieces(replies.buffer(), length, lent, false);
                 replies.clear();
             }
             held.submit(ranCommands);
@@ -262,23 +263,39 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         return true;
     }
 
-    /** Queues the array's content, interleaved with the zero-copy parts. Takes ownership of the array. */
-    private void addPieces(byte[] array, int length, List<Replies.Lent> lent) {
+    /**
+     * Queues the array's content, interleaved with the zero-copy parts.
+     *
+     * @param owned whether the array may be kept instead of being copied
+     */
+    private void addPieces(byte[] array, int length, List<Replies.Lent> lent, boolean owned) {
         int from = 0;
         for (Replies.Lent part : lent) {
-            held.add(Unpooled.wrappedBuffer(array, from, part.at() - from));
-            held.add(Unpooled.wrappedBuffer(part.array(), part.offset(), part.count()));
-            clients.stats.add(Counter.NET_OUTPUT_BYTES, part.count());
+            addRange(array, from, part.at(), owned);
+            clients.stats.add(Counter.NET_OUTPUT_BYTES, part.bytes().readableBytes());
+            held.add(part.bytes().retainedSlice());
             from = part.at();
         }
-        held.add(Unpooled.wrappedBuffer(array, from, length - from));
+        addRange(array, from, length, owned);
+    }
+
+    private void addRange(byte[] array, int from, int end, boolean owned) {
+        int at = from;
+        while (!owned && end - at > DirectPath.BUFFER_BYTES / 2) {
+            int count = Math.min(end - at, DirectPath.BUFFER_BYTES);
+            held.add(clients.writeBuffers.take().writeBytes(array, at, count));
+            at += count;
+        }
+        if (at < end) {
+            held.add(owned ? Unpooled.wrappedBuffer(array, at, end - at) : Unpooled.copiedBuffer(array, at, end - at));
+        }
     }
 
     @Override
     public void take(byte[] array, int length, List<Replies.Lent> lent) {
         clients.stats.add(Counter.NET_OUTPUT_BYTES, length);
         takenBytes += length;
-        addPieces(array, length, lent);
+        addPieces(array, length, lent, true);
     }
 
     /** Called during a command. A client that exceeds its limit is closed after the command. */
@@ -301,10 +318,11 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
             ByteBuf first = pieces.getFirst();
             int count = Math.min(PIECE_BYTES, first.readableBytes());
             piecesBytes -= count;
-            if (count == first.readableBytes()) {
-                pieces.removeFirst();
+            ByteBuf piece = first.readRetainedSlice(count);
+            if (!first.isReadable()) {
+                pieces.removeFirst().release();
             }
-            path.write(first, count);
+            path.write(piece);
             wrote = true;
             if (inFlightBytes() >= IN_FLIGHT_BYTES_MAX) {
                 path.flush();

@@ -204,5 +204,6 @@ public final class ClientServer {
             }
         }
         clients.writeBuffers.close();
+        clients.readBuffers.close();
     }
 }

@@ -14,6 +14,7 @@ import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Clients {
 
-    private static final int SCRATCH_BYTES = 64 * 1024;
+    private static final int SCRATCH_BYTES = 128 * 1024;
     private static final int REPLY_BYTES = 128 * 1024;
     private static final long IDLE_MILLIS = 2000;
 
@@ -60,10 +61,16 @@ final class Clients {
     private final Executor loop;
     final Users users;
     final IoThreads ioThreads;
-    final WriteBuffers writeBuffers = new WriteBuffers();
+    final DirectBuffers writeBuffers = new DirectBuffers(DirectPath.BUFFER_BYTES);
+    final DirectBuffers readBuffers = new DirectBuffers(ReadSizes.LARGE_BYTES);
+    final InputArrays inputArrays = new InputArrays();
+
+    /** The array in which all connections parse their input. */
+    final byte[] scratch = new byte[SCRATCH_BYTES];
+
     private byte @Nullable [] replyArray;
     private @Nullable Lookahead lookahead = new Lookahead();
-    private byte[] scratch = new byte[SCRATCH_BYTES];
+
     private List<ClientOutput> toFlush = new ArrayList<>();
     private List<ClientOutput> flushing = new ArrayList<>();
     private final Runnable flushAll = this::flushAll;
@@ -108,8 +115,8 @@ final class Clients {
     }
 
     void giveBack(byte[] borrowedReplyArray) {
-        // Do not keep a buffer that a large reply has enlarged.
-        if (borrowedReplyArray.length == REPLY_BYTES) {
+        // An array that a long reply has enlarged is kept until everySecond().
+        if (borrowedReplyArray.length >= REPLY_BYTES && borrowedReplyArray.length <= Replies.PART_BYTES) {
             replyArray = borrowedReplyArray;
         }
     }
@@ -123,14 +130,6 @@ final class Clients {
 
     void giveBack(Lookahead borrowed) {
         lookahead = borrowed;
-    }
-
-    /** Returns the read buffer that all connections share, grown to at least {@code length}. */
-    byte[] scratch(int length) {
-        if (scratch.length < length) {
-            scratch = new byte[Integer.highestOneBit(length) * 2];
-        }
-        return scratch;
     }
 
     void later(Runnable task) {
@@ -184,6 +183,9 @@ final class Clients {
         users.resetToDefaultUser(session);
         registry.add(session);
         stats.increment(Counter.CONNECTIONS_RECEIVED);
+        if (encryption == null) {
+            connection.sizeReads(channel.config()); // TLS would hold a large buffer for each incomplete record
+        }
         channel.pipeline().addFirst("resp", connection);
         socket.shutdownHandler(elsewhere -> {}); // keep the client when its listening socket closes
         log(Level.DEBUG, "Accepted " + remote);
@@ -263,6 +265,8 @@ final class Clients {
      */
     void everySecond() {
         writeBuffers.freeUnused();
+        readBuffers.freeUnused();
+        inputArrays.dropUnused();
         long now = instance.clock.nowMillis();
         long timeoutMillis = instance.settings().timeoutSeconds * 1000L;
         for (Session session : new ArrayList<>(registry.all())) {
@@ -286,8 +290,8 @@ final class Clients {
             }
             connection.checkOutputLimits();
         }
-        if (scratch.length > SCRATCH_BYTES) {
-            scratch = new byte[SCRATCH_BYTES];
+        if (replyArray != null && replyArray.length > REPLY_BYTES) {
+            replyArray = null;
         }
     }
 }

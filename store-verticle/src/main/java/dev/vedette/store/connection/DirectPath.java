@@ -10,7 +10,13 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.net.NetSocket;
 
 /** The path to a socket on the store's own event loop. */
-record DirectPath(NetSocket socket, ChannelHandlerContext context, WriteBuffers buffers) implements SocketPath {
+record DirectPath(NetSocket socket, ChannelHandlerContext context, DirectBuffers buffers) implements SocketPath {
+
+    /** The size of the pooled buffers for long writes. */
+    static final int BUFFER_BYTES = 64 * 1024;
+
+    /** Writes up to this length use Netty's allocator, which pools these sizes. */
+    private static final int SHORT_BYTES_MAX = 16 * 1024;
 
     /** Returns the bytes pending in the channel's outbound buffer. Thread-safe. */
     static long unsentBytesOf(Channel channel) {
@@ -20,22 +26,30 @@ record DirectPath(NetSocket socket, ChannelHandlerContext context, WriteBuffers 
 
     @Override
     public void write(byte[] bytes, int length) {
-        for (int at = 0; at < length; at += WriteBuffers.BUFFER_BYTES) {
-            int count = Math.min(length - at, WriteBuffers.BUFFER_BYTES);
+        for (int at = 0; at < length; at += BUFFER_BYTES) {
+            int count = Math.min(length - at, BUFFER_BYTES);
             context.write(bufferFor(count).writeBytes(bytes, at, count), context.voidPromise());
         }
     }
 
     @Override
-    public void write(ByteBuf piece, int length) {
-        for (int at = 0; at < length; at += WriteBuffers.BUFFER_BYTES) {
-            int count = Math.min(length - at, WriteBuffers.BUFFER_BYTES);
-            context.write(bufferFor(count).writeBytes(piece, count), context.voidPromise());
+    public void write(ByteBuf piece) {
+        if (piece.isDirect()) {
+            context.write(piece, context.voidPromise());
+            return;
+        }
+        try {
+            while (piece.isReadable()) {
+                int count = Math.min(piece.readableBytes(), BUFFER_BYTES);
+                context.write(bufferFor(count).writeBytes(piece, count), context.voidPromise());
+            }
+        } finally {
+            piece.release();
         }
     }
 
     private ByteBuf bufferFor(int bytes) {
-        return bytes <= WriteBuffers.SHORT_BYTES_MAX ? context.alloc().directBuffer(bytes) : buffers.take();
+        return bytes <= SHORT_BYTES_MAX ? context.alloc().directBuffer(bytes) : buffers.take();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.vedette.store.connection;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,14 +23,22 @@ final class HeldPath implements SocketPath {
 
     @Override
     public void write(byte[] bytes, int length) {
-        write(Unpooled.copiedBuffer(bytes, 0, length), length);
+        hold(Arrays.copyOf(bytes, length));
     }
 
+    /** Copies the piece, because the calls are never replayed if the socket closes during its move. */
     @Override
-    public void write(ByteBuf piece, int length) {
-        ByteBuf slice = piece.readSlice(length);
-        heldBytes += length;
-        calls.add(path -> path.write(slice, length));
+    public void write(ByteBuf piece) {
+        try {
+            hold(ByteBufUtil.getBytes(piece));
+        } finally {
+            piece.release();
+        }
+    }
+
+    private void hold(byte[] bytes) {
+        heldBytes += bytes.length;
+        calls.add(path -> path.write(Unpooled.wrappedBuffer(bytes)));
     }
 
     @Override

@@ -87,7 +87,7 @@ final class IoLoop {
                 socket.fail(failure);
             }
         } else if (kind == Mail.WRITE_PIECE) {
-            orders.detach(ByteBuf.class); // discard: the socket has already closed
+            orders.detach(ByteBuf.class).release(); // the socket has already closed
         }
     }
 

@@ -76,8 +76,18 @@ final class LoopSocket extends ChannelInboundHandlerAdapter {
         gather(length).writeBytes(bytes, from, length);
     }
 
+    /** See {@link SocketPath#write(ByteBuf)}. */
     void write(ByteBuf piece) {
-        gather(piece.readableBytes()).writeBytes(piece);
+        if (piece.isDirect()) {
+            queueGathered();
+            queue(piece);
+            return;
+        }
+        try {
+            gather(piece.readableBytes()).writeBytes(piece);
+        } finally {
+            piece.release();
+        }
     }
 
     void writePush(byte[] message) {
@@ -98,10 +108,14 @@ final class LoopSocket extends ChannelInboundHandlerAdapter {
         ByteBuf bytes = gathered;
         if (bytes != null) {
             gathered = null;
-            long queued = queuedBytes + bytes.readableBytes();
-            out.write(bytes, out.voidPromise());
-            queuedBytes = queued;
+            queue(bytes);
         }
+    }
+
+    private void queue(ByteBuf bytes) {
+        long queued = queuedBytes + bytes.readableBytes();
+        out.write(bytes, out.voidPromise());
+        queuedBytes = queued;
     }
 
     void flush() {

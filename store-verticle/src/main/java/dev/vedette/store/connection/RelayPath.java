@@ -39,9 +39,9 @@ final class RelayPath implements SocketPath {
     }
 
     @Override
-    public void write(ByteBuf piece, int length) {
-        link.orders().attach(Mail.WRITE_PIECE, slot, piece.readSlice(length));
-        writtenBytes += length;
+    public void write(ByteBuf piece) {
+        writtenBytes += piece.readableBytes();
+        link.orders().attach(Mail.WRITE_PIECE, slot, piece);
     }
 
     /**

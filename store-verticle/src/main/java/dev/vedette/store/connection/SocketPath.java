@@ -11,8 +11,8 @@ sealed interface SocketPath permits DirectPath, RelayPath, HeldPath {
     /** Queues a copy of the first {@code length} bytes. Nothing is sent before {@link #flush}. */
     void write(byte[] bytes, int length);
 
-    /** Queues the next {@code length} bytes of an immutable heap buffer. */
-    void write(ByteBuf piece, int length);
+    /** Queues an immutable buffer and takes ownership of it. A direct buffer is sent without a copy. */
+    void write(ByteBuf piece);
 
     void flush();
 

@@ -35,7 +35,7 @@ final class GatedServer implements ServerEnvironment {
     Consumer<ToReplication.ChangeBatch> onReplicated = batch -> {};
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final Clients clients;
+    final Clients clients;
     private boolean takingChanges;
 
     GatedServer() throws FatalConfigException {
@@ -72,6 +72,7 @@ final class GatedServer implements ServerEnvironment {
                 clients, stub(NetSocketInternal.class, this::socketCall), "127.0.0.1:1", "127.0.0.1:2");
         private final StringBuilder partial = new StringBuilder();
         private final Consumer<String> onLine;
+        private boolean stalled;
 
         /** @param onLine receives each line of output, except the headers of arrays and bulk strings */
         Peer(Consumer<String> onLine) {
@@ -100,8 +101,24 @@ final class GatedServer implements ServerEnvironment {
             channel.pipeline().fireChannelReadComplete();
         }
 
+        /** Leaves all further output in the channel, like a client that has stopped reading. */
+        void stall() {
+            stalled = true;
+        }
+
+        @Override
+        public void flush(ChannelHandlerContext context) {
+            if (!stalled) {
+                context.flush();
+            }
+        }
+
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            if (stalled) {
+                context.write(message, promise);
+                return;
+            }
             ByteBuf bytes = (ByteBuf) message;
             int searched = partial.length();
             partial.append(bytes.toString(ISO_8859_1));

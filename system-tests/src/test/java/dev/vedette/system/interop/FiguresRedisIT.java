@@ -89,6 +89,7 @@ class FiguresRedisIT {
             "java_version",
             "warm_up",
             "mem_replication_retained",
+            "mem_large_values",
             "jvm_gc_pause_seconds",
             "jvm_gc_pauses",
             "jvm_heap_committed",

@@ -114,7 +114,8 @@ class TlsIT {
         }
         try (Jedis jedis = jedis(port);
                 TestClient client = node.connect()) {
-            assertEquals(large, jedis.get("large"));
+            assertEquals(large, jedis.getDel("large"));
+            Eventually.equal("unpinned", "0", () -> client.info("memory", "mem_large_values"));
 
             certificates.issue("another");
             String failed = client.call(

@@ -122,6 +122,32 @@ class IoThreadsIT {
         }
 
         @Test
+        void aDeletedValueIsFreedAfterItsLastSlowReader() throws IOException {
+            String value = MEGABYTE.repeat(3);
+            int pieces = 10;
+            for (int i = 0; i < pieces; i++) {
+                admin.text("APPEND", "pinned", value);
+            }
+            TestClient reading = connect();
+            TestClient leaving = connect();
+            for (TestClient slow : List.of(reading, leaving)) {
+                String id = slow.text("CLIENT", "ID");
+                slow.send("GET", "pinned");
+                Eventually.match("the reply waits", () -> unsentBytes(id), unsent -> unsent > 0);
+            }
+            admin.text("SETRANGE", "pinned", Integer.toString(value.length() * (pieces - 1)), "changed");
+            admin.text("DEL", "pinned");
+            assertTrue(value.repeat(pieces).equals(reading.read().text()), "the value as it was");
+            long held = largeValueBytes();
+            leaving.close();
+            Eventually.match("freed", this::largeValueBytes, left -> held - left >= (long) pieces * value.length());
+        }
+
+        private long largeValueBytes() throws IOException {
+            return Long.parseLong(admin.info("memory", "mem_large_values"));
+        }
+
+        @Test
         void commandsWaitWhileRepliesAreUnread() throws IOException {
             TestClient slow = connect();
             String id = slow.text("CLIENT", "ID");

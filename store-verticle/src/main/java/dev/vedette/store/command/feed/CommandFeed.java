@@ -49,6 +49,12 @@ public abstract class CommandFeed implements SessionTransport {
             return Integer.MAX_VALUE - 64;
         }
 
+        /** The feed keeps a command in one array anyway, until it has been applied. */
+        @Override
+        public int contiguousBytesMax() {
+            return Integer.MAX_VALUE - 64;
+        }
+
         @Override
         public boolean isUnauthenticated() {
             return false;
@@ -104,7 +110,9 @@ public abstract class CommandFeed implements SessionTransport {
         if (pending.length - length < more) {
             // Grow geometrically or straight to the expected size, because a 512 MB command arrives in thousands of
             // reads.
-            long wanted = Math.max(Math.addExact(length, more) + parser.missingBytes(), pending.length * 3L / 2);
+            long expected = (long) parsed + parser.capacityWanted(Math.addExact(length, more) - parsed);
+            // The read that completes the command may also hold the next ones.
+            long wanted = Math.max(expected + Math.min(expected, KEPT_BYTES_MAX / 4), pending.length * 3L / 2);
             pending = Arrays.copyOf(pending, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
         }
     }

@@ -49,6 +49,10 @@ public final class Lookahead {
 
     private int count;
     private int at = -1;
+
+    /** The highest {@link #count} of the earlier batches since {@link #clear}. */
+    private int peakCount;
+
     /** Accumulates prefetched values so that the JIT cannot eliminate the loads. Never read. */
     private int unusedSum;
 
@@ -75,6 +79,7 @@ public final class Lookahead {
      *     details.
      */
     public RequestParser.Found fill(RequestParser parser, byte[] bytes, int from, int end) {
+        peakCount = Math.max(peakCount, count);
         count = 0;
         at = -1;
         prepared = false;
@@ -97,6 +102,7 @@ public final class Lookahead {
 
     /** Loads the next commands that an I/O loop has parsed. There must be at least one, starting at {@code from}. */
     public RequestParser.Found fill(ParsedRead read, int from) {
+        peakCount = Math.max(peakCount, count);
         at = -1;
         prepared = true;
         for (count = 0; count < COMMANDS_MAX && read.hasCommand(); count++) {
@@ -232,13 +238,17 @@ public final class Lookahead {
 
     /** Discards the commands and drops all references to input arrays, except to the long-lived {@code shared}. */
     public void clear(byte[] shared) {
-        for (int i = 0; i < count; i++) {
+        // An incomplete command leaves references in the element after the batch.
+        int used = Math.min(COMMANDS_MAX, Math.max(peakCount, count) + 1);
+        for (int i = 0; i < used; i++) {
             if (commands[i] != parsed[i]) {
                 commands[i] = parsed[i];
-            } else if (parsed[i].array(0) != shared) {
+            }
+            if (parsed[i].array(0) != null && parsed[i].array(0) != shared) {
                 parsed[i].forget();
             }
         }
+        peakCount = 0;
         count = 0;
         at = -1;
     }

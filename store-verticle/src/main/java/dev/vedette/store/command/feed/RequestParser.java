@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  *   GET k\r\n                                 an inline command, quoted as in redis-cli
  * </pre>
  *
- * <p>A small incomplete command is reparsed from the start when more input arrives. For a large one, the parser copies
- * the complete arguments and collects the large argument in its own array, which grows only as data actually arrives.
+ * <p>An incomplete command stays in the caller's input, which must start with it again in the next call. Beyond {@link
+ * Limits#contiguousBytesMax}, the parser copies the complete arguments instead, and collects a large argument in its own
+ * array, which grows only as data arrives.
  * Limits and error messages match Redis's networking.c.
  */
 public final class RequestParser {
@@ -49,6 +50,11 @@ public final class RequestParser {
             return false;
         }
 
+        /** Returns the length up to which the caller buffers an incomplete command, so that its arguments need no copy. */
+        default int contiguousBytesMax() {
+            return LINE_BYTES_MAX;
+        }
+
         /** Returns whether there is enough memory for an argument of this length. */
         default boolean hasRoomFor(long bytes) {
             return true;
@@ -60,15 +66,12 @@ public final class RequestParser {
     private static final int UNAUTHENTICATED_BULK_BYTES_MAX = 16 * 1024;
     /** An incomplete argument of at least this size is collected in its own array. */
     private static final int LARGE_BYTES = 32 * 1024;
-    /** An incomplete command up to this size is reparsed from the start instead of being copied. */
-    private static final int REPARSE_BYTES_MAX = 64 * 1024;
-
     /** Approximate heap overhead per argument. */
     private static final int ARGUMENT_BYTES = 36;
 
     private static final int FIRST_LARGE_BYTES = 1024 * 1024;
     /** Once this much of an argument has arrived, its full declared length is allocated. */
-    private static final int TRUSTED_BYTES = 64 * 1024 * 1024;
+    private static final int TRUSTED_BYTES = 32 * 1024 * 1024;
 
     private final Limits limits;
     /** The arguments of the last command if it was assembled from several reads, otherwise null. */
@@ -78,6 +81,15 @@ public final class RequestParser {
     private boolean canonical;
     private String error = "";
     private @Nullable Partial partial;
+
+    /** The number of arguments that an incomplete command in the caller's input lacks, or 0. */
+    private int unscanned;
+
+    /** The offset in that command of its first incomplete argument. */
+    private int scanned;
+
+    /** The offset in that command at which this argument ends, as far as is known. */
+    private int needed;
 
     // Results of line().
     private int lineEnd;
@@ -146,17 +158,34 @@ public final class RequestParser {
         return held == null ? 0 : held.argumentBytes + (held.large == null ? 0 : held.large.length);
     }
 
-    /** Returns how many bytes of the current large argument are still expected, up to its allocated capacity. */
-    long missingBytes() {
-        Partial held = partial;
-        return held == null || held.large == null
-                ? 0
-                : (long) Math.min(held.large.length, held.largeLength) - held.filled;
+    /** Returns the length of the complete arguments of an incomplete command in the caller's input. */
+    public int scannedBytes() {
+        return unscanned == 0 ? 0 : scanned;
+    }
+
+    /**
+     * Returns the capacity to provide for the incomplete command in the caller's input, of which {@code received} bytes have
+     * arrived. A declared length is trusted only in proportion to these bytes.
+     */
+    public int capacityWanted(int received) {
+        return unscanned == 0 ? received : Math.max(received, trusted(needed, received));
+    }
+
+    private static int trusted(int declared, int received) {
+        if (received >= TRUSTED_BYTES) {
+            return declared;
+        }
+        int bytes = 2 * FIRST_LARGE_BYTES;
+        while (bytes <= received) {
+            bytes *= 4;
+        }
+        return Math.min(declared, bytes);
     }
 
     /** Discards any incomplete command. */
     public void reset() {
         partial = null;
+        unscanned = 0;
     }
 
     /** Parses the next command from the byte range, storing its arguments in {@code into}. */
@@ -165,10 +194,10 @@ public final class RequestParser {
         if (partial != null) {
             return resume(partial, in, from, end);
         }
-        if (from == end) {
+        gathered = null;
+        if (from == end || unscanned > 0 && isStillIncomplete(in, from, end)) {
             return Found.MORE;
         }
-        gathered = null;
         into.clear();
         if (in[from] == '*') {
             return array(in, from, end, into);
@@ -211,12 +240,14 @@ public final class RequestParser {
             long length = number;
             boolean whole = header == Found.COMMAND && end - lineEnd >= length + 2;
             if (!whole) {
-                boolean large = header == Found.COMMAND && length >= LARGE_BYTES;
-                if (large || end - from > REPARSE_BYTES_MAX) {
-                    partial = new Partial(args.copy(), count - i);
-                    return resume(partial, in, at, end);
+                if (!canonical && limits.isFile() && end - from > LINE_BYTES_MAX) {
+                    return broken("expected CRLF after a bulk string");
                 }
-                return Found.MORE;
+                if (awaits(header, from, at, end, count - i)) {
+                    return Found.MORE;
+                }
+                partial = new Partial(args.copy(), count - i);
+                return resume(partial, in, at, end);
             }
             args.add(in, lineEnd, (int) length);
             at = lineEnd + (int) length;
@@ -225,6 +256,36 @@ public final class RequestParser {
         }
         next = at;
         return canonical || !limits.isFile() ? Found.COMMAND : broken("expected CRLF after a bulk string");
+    }
+
+    /** Scans only the new part of an incomplete command, so that many reads take linear time. */
+    private boolean isStillIncomplete(byte[] in, int from, int end) {
+        int at = from + scanned;
+        int missing = unscanned;
+        unscanned = 0;
+        for (; missing > 0; missing--) {
+            Found header = bulkHeader(in, at, end);
+            if (header != Found.COMMAND || end - lineEnd < number + 2) {
+                return header != Found.BROKEN && awaits(header, from, at, end, missing);
+            }
+            at = lineEnd + (int) number + 2;
+            if (!isEnded(in, at - 2)) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    /** Leaves a command whose argument at {@code at} is incomplete in the input. Returns false if it is too long for that. */
+    private boolean awaits(Found header, int from, int at, int end, int missing) {
+        long bytes = (header == Found.COMMAND ? lineEnd + number + 2 : end) - from;
+        if (bytes > limits.contiguousBytesMax() || bytes > 2L * FIRST_LARGE_BYTES && !limits.hasRoomFor(bytes)) {
+            return false;
+        }
+        unscanned = missing;
+        scanned = at - from;
+        needed = (int) bytes;
+        return true;
     }
 
     /** Parses a {@code $length} header. Returns COMMAND if it is complete and valid. */
@@ -328,9 +389,7 @@ public final class RequestParser {
         int count = Math.min(end - from, part.largeLength - part.filled);
         if (part.filled + count > large.length) {
             int wanted = part.filled + count;
-            int room = wanted >= TRUSTED_BYTES
-                    ? part.largeLength
-                    : (int) Math.min(part.largeLength, Math.max(4L * large.length, wanted));
+            int room = trusted(part.largeLength, wanted);
             if (!limits.hasRoomFor(room)) {
                 return -1;
             }

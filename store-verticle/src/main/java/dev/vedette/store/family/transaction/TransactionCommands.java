@@ -121,7 +121,7 @@ public final class TransactionCommands {
         if (session.waiting() instanceof DeferredExec wait
                 && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0
                 && out.takenBytes() == taken
-                && out.lent().isEmpty()) {
+                && out.position() - taken <= Replies.PART_BYTES) {
             wait.holdExecReply(out, start);
         }
         watches.endTransaction(session);

@@ -19,7 +19,7 @@ public final class HeldReplies {
 
     /** The connection behind the gate. */
     public interface Outlet {
-        /** Receives the next bytes that have passed. Must only queue them. */
+        /** Receives the next bytes that have passed, and takes ownership of them. Must only queue them. */
         void passed(ByteBuf piece);
 
         /** Called after bytes that had to wait have passed. May be called during any command. */
@@ -87,7 +87,9 @@ public final class HeldReplies {
 
     /** Adds bytes to the next batch, and takes ownership of them. */
     public void add(ByteBuf piece) {
-        if (!closed) {
+        if (closed) {
+            piece.release();
+        } else {
             pieces.add(piece);
             piecesBytes += piece.readableBytes();
         }
@@ -201,7 +203,9 @@ public final class HeldReplies {
     /** Drops all held output, now and in future. */
     public void close() {
         closed = true;
+        batches.forEach(batch -> batch.pieces.forEach(ByteBuf::release));
         batches.clear();
+        pieces.forEach(ByteBuf::release);
         pieces.clear();
         batchedBytes = 0;
         piecesBytes = 0;

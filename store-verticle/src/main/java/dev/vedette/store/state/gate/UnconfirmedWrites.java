@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.Consumer;
 
 /**
  * Remembers where a batch of output holds replies to writes, so that they can be replaced with errors if the writes fail.
@@ -44,8 +45,8 @@ final class UnconfirmedWrites {
         for (int i = 0; i < length; i += FIELDS) {
             String error = gate.failure(writes[i]);
             if (error != null) {
-                move(output, writes[i + 1] - position, result);
-                move(output, writes[i + 2] - writes[i + 1], new ArrayDeque<>());
+                move(output, writes[i + 1] - position, result::add);
+                move(output, writes[i + 2] - writes[i + 1], ByteBuf::release);
                 result.add(Unpooled.wrappedBuffer(("-" + error + "\r\n").getBytes(StandardCharsets.UTF_8)));
                 position = writes[i + 2];
             }
@@ -53,14 +54,14 @@ final class UnconfirmedWrites {
         result.reversed().forEach(output::addFirst);
     }
 
-    private static void move(Deque<ByteBuf> from, long bytes, Deque<ByteBuf> to) {
+    private static void move(Deque<ByteBuf> from, long bytes, Consumer<ByteBuf> to) {
         for (long left = bytes; left > 0; ) {
             ByteBuf first = from.getFirst();
             int count = (int) Math.min(left, first.readableBytes());
-            to.add(first.readSlice(count));
+            to.accept(first.readRetainedSlice(count));
             left -= count;
             if (!first.isReadable()) {
-                from.removeFirst();
+                from.removeFirst().release();
             }
         }
     }

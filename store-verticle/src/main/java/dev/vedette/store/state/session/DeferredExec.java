@@ -1,6 +1,5 @@
 package dev.vedette.store.state.session;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A wait that a queued command may begin inside EXEC. It can hold back the reply of the whole transaction. */
@@ -8,9 +7,9 @@ public abstract class DeferredExec implements Session.Wait {
 
     private byte @Nullable [] execReply;
 
-    /** Takes the bytes from {@code start} on out of the buffer. None of them may be {@linkplain Replies#lent lent}. */
+    /** Takes the bytes from {@code start} on out of the buffer. */
     public final void holdExecReply(Replies out, int start) {
-        execReply = Arrays.copyOfRange(out.buffer(), start, out.length());
+        execReply = out.copyFrom(start);
         out.truncate(start);
     }
 

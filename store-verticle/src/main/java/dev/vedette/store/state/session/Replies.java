@@ -10,6 +10,10 @@ import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Doubles;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
@@ -40,13 +44,16 @@ public final class Replies implements ReplyWriter {
     private static final byte[] NONE = new byte[0];
     private static final int FIRST_BYTES = 1024;
     /** Strings of at least this length are added to a reply by reference instead of being copied. */
-    static final int LENT_BYTES_MIN = 256 * 1024;
+    static final int LENT_BYTES_MIN = 64 * 1024;
+
+    /** The same for an element of a collection. It is higher, because a write to a pinned collection copies its index. */
+    private static final int LENT_ELEMENT_BYTES_MIN = 256 * 1024;
     /**
      * Once the buffer holds this many bytes, each attempt to grow it first checks with the outlet whether to continue.
      */
     static final int OUTLET_CHECK_BYTES_MIN = 16 * 1024;
     /** The approximate size of the parts in which a long reply is passed to the outlet. */
-    static final int PART_BYTES = 4 * 1024 * 1024;
+    public static final int PART_BYTES = 4 * 1024 * 1024;
 
     private static final int PART_BYTES_MIN = PART_BYTES / 2;
 
@@ -80,14 +87,16 @@ public final class Replies implements ReplyWriter {
     private boolean dropped;
 
     private List<Lent> lent = List.of();
+    private long lentBytes;
+    private boolean lending;
 
     /**
      * A zero-copy reference to bytes that are part of the output.
      *
      * @param at the offset in {@link #buffer} before which the bytes are inserted
+     * @param bytes released when the buffer is emptied, so a receiver must retain them
      */
-    @SuppressWarnings("ArrayRecordComponent") // Shared deliberately to avoid copying a large array.
-    public record Lent(int at, byte[] array, int offset, int count) {}
+    public record Lent(int at, ByteBuf bytes) {}
 
     /** The destination of replies. It receives a long reply in parts while the reply is still being written. */
     public interface Outlet {
@@ -104,6 +113,13 @@ public final class Replies implements ReplyWriter {
     /** Sets the outlet, which enables streaming of long replies and zero-copy strings. */
     public void setOutlet(Outlet newOutlet) {
         outlet = newOutlet;
+        lending = true;
+    }
+
+    /** Discards the zero-copy parts, which unpins their values, and adds no more. Call when the connection closes. */
+    public void stopLending() {
+        lending = false;
+        releaseLent(-1);
     }
 
     /** Sets the protocol version for subsequent replies: 2 or 3 (HELLO). */
@@ -148,14 +164,9 @@ public final class Replies implements ReplyWriter {
         return buffer;
     }
 
-    /** Returns the heap used by the buffers and by zero-copy strings. */
+    /** Returns the memory used by the buffers and by zero-copy strings. */
     public long heldBytes() {
-        long bytes = messages.length;
-        bytes += borrowing ? length : buffer.length;
-        for (int i = 0; i < lent.size(); i++) {
-            bytes += lent.get(i).count;
-        }
-        return bytes;
+        return lentBytes + messages.length + (borrowing ? length : buffer.length);
     }
 
     /** Returns the highest buffer usage since {@link #resetPeak}. */
@@ -183,7 +194,7 @@ public final class Replies implements ReplyWriter {
         peakLength = Math.max(peakLength, length);
         takenBytes = position();
         length = 0;
-        lent = List.of();
+        releaseLent(-1);
         if (buffer.length > 64 * 1024 && !borrowing) {
             buffer = NONE;
         }
@@ -194,7 +205,7 @@ public final class Replies implements ReplyWriter {
         peakLength = Math.max(peakLength, length);
         takenBytes = position();
         length = 0;
-        lent = List.of();
+        releaseLent(-1);
         buffer = NONE;
         borrowing = false;
     }
@@ -231,9 +242,44 @@ public final class Replies implements ReplyWriter {
     /** Discards everything from {@code position} onwards. */
     public void truncate(int position) {
         length = Math.min(position, length);
-        if (!lent.isEmpty()) {
-            lent.removeIf(part -> part.at > position);
+        releaseLent(position);
+    }
+
+    private void addLent(ByteBuf bytes) {
+        lent = lent.isEmpty() ? new ArrayList<>() : lent;
+        lent.add(new Lent(length, bytes));
+        lentBytes += bytes.readableBytes();
+    }
+
+    /** Discards the zero-copy parts after an offset. */
+    private void releaseLent(int after) {
+        while (lentBytes > 0 && lent.getLast().at > after) {
+            ByteBuf bytes = lent.removeLast().bytes;
+            lentBytes -= bytes.readableBytes();
+            bytes.release();
         }
+    }
+
+    /** Moves the zero-copy parts after an offset at which {@code count} bytes were inserted. */
+    private void shiftLent(int after, int count) {
+        for (int i = lent.size() - 1; i >= 0 && lent.get(i).at > after; i--) {
+            lent.set(i, new Lent(lent.get(i).at + count, lent.get(i).bytes));
+        }
+    }
+
+    /** Returns a copy of the output from an offset of the buffer on, including the zero-copy parts. */
+    byte[] copyFrom(int start) {
+        ByteArrayOutputStream copy = new ByteArrayOutputStream();
+        int from = start;
+        for (Lent part : lent) {
+            if (part.at > start) {
+                copy.write(buffer, from, part.at - from);
+                copy.writeBytes(ByteBufUtil.getBytes(part.bytes));
+                from = part.at;
+            }
+        }
+        copy.write(buffer, from, length - from);
+        return copy.toByteArray();
     }
 
     /** Returns a copy of the buffered bytes. */
@@ -260,7 +306,7 @@ public final class Replies implements ReplyWriter {
             dropped = true;
             muted = true;
             length = 0;
-            lent = List.of();
+            stopLending();
         } else if (length >= PART_BYTES_MIN && openAt < 0) {
             to.take(buffer, length, lent);
             release();
@@ -336,12 +382,8 @@ public final class Replies implements ReplyWriter {
     }
 
     /** Returns the number of bytes written since the start, including those passed by reference. */
-    private long position() {
-        long position = takenBytes + length;
-        for (int i = 0; i < lent.size(); i++) {
-            position += lent.get(i).count;
-        }
-        return position;
+    public long position() {
+        return takenBytes + length + lentBytes;
     }
 
     /** Returns the number of bytes that have left the buffer since the start. */
@@ -372,11 +414,7 @@ public final class Replies implements ReplyWriter {
             System.arraycopy(buffer, at, buffer, at + messagesLength, length - at);
             System.arraycopy(messages, 0, buffer, at, messagesLength);
             length += messagesLength;
-            if (!lent.isEmpty()) {
-                int shift = messagesLength;
-                lent.replaceAll(
-                        part -> part.at <= at ? part : new Lent(part.at + shift, part.array, part.offset, part.count));
-            }
+            shiftLent(at, messagesLength);
             messagesLength = 0;
             messages = NONE;
         }
@@ -401,7 +439,7 @@ public final class Replies implements ReplyWriter {
         }
         int at;
         byte[] to;
-        if (!replying && outlet != null && count >= LENT_BYTES_MIN) {
+        if (!replying && lending && count >= LENT_BYTES_MIN) {
             lend(array, offset, count, asPush);
             return;
         }
@@ -426,8 +464,7 @@ public final class Replies implements ReplyWriter {
     private void lend(byte[] array, int offset, int count, boolean asPush) {
         ensure(1);
         buffer[length++] = asPush ? (byte) '>' : array[offset];
-        lent = lent.isEmpty() ? new ArrayList<>() : lent;
-        lent.add(new Lent(length, array, offset + 1, count - 1));
+        addLent(Unpooled.wrappedBuffer(array, offset + 1, count - 1));
     }
 
     // ------------------------------------------------------------------ simple replies
@@ -561,7 +598,11 @@ public final class Replies implements ReplyWriter {
             return;
         }
         ensure(count + 2);
-        blob.read(at, buffer, length, count);
+        if (count <= Long.BYTES && at <= blob.length() - Long.BYTES && length <= buffer.length - Long.BYTES) {
+            LONGS.set(buffer, length, blob.getLong(at)); // the excess bytes are overwritten later
+        } else {
+            blob.read(at, buffer, length, count);
+        }
         length += count;
         buffer[length++] = '\r';
         buffer[length++] = '\n';
@@ -569,7 +610,15 @@ public final class Replies implements ReplyWriter {
 
     @Override
     public void bulk(Value owner, Blob blob, int at, int count) {
-        bulk(blob, at, count);
+        if (count < LENT_ELEMENT_BYTES_MIN || !lending || muted) {
+            bulk(blob, at, count);
+            return;
+        }
+        header('$', count);
+        if (lending) { // the header may have exceeded an output limit
+            addLent(new PinnedBytes(owner, List.of(blob.view(at, count))));
+        }
+        endBulk();
     }
 
     @Override
@@ -609,9 +658,8 @@ public final class Replies implements ReplyWriter {
             return;
         }
         header('$', count);
-        if (outlet != null && count >= LENT_BYTES_MIN && Entries.value(entry) instanceof StringValue string) {
-            lent = lent.isEmpty() ? new ArrayList<>() : lent;
-            lent.add(new Lent(length, string.toArray(from, count), 0, count));
+        if (count >= LENT_BYTES_MIN && lending && Entries.value(entry) instanceof StringValue string) {
+            addLent(new PinnedBytes(string, string.views(from, count)));
             ensure(2);
         } else {
             ensure(count + 2);
@@ -778,6 +826,7 @@ public final class Replies implements ReplyWriter {
         int more = 5 + Decimals.length(bytes.length) + bytes.length;
         grow(more);
         System.arraycopy(buffer, mark, buffer, mark + more, length - mark);
+        shiftLent(mark, more);
         int end = length + more;
         length = mark;
         bulk(bytes);
@@ -794,6 +843,7 @@ public final class Replies implements ReplyWriter {
         int headerLength = 3 + Decimals.length(count);
         grow(headerLength);
         System.arraycopy(buffer, mark, buffer, mark + headerLength, length - mark);
+        shiftLent(mark, headerLength);
         int end = length + headerLength;
         length = mark;
         header(type, count);

@@ -27,6 +27,7 @@ class InfoRedisIT {
             "warm_up",
             "aof_write_overdue",
             "mem_replication_retained",
+            "mem_large_values",
             "maxmemory_effective",
             "process_memory_limit",
             "jvm_heap_used",

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Keyspace;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -94,6 +96,24 @@ class RepliesTest {
         writeMuch(inParts, seed);
         assertTrue(taker.parts >= 2, () -> taker.parts + " parts");
         assertArrayEquals(whole.toBytes(), taker.all(inParts));
+    }
+
+    @Test
+    void aZeroCopyPartMovesWhenHeadersAreInserted() {
+        Database database = Keyspace.of(1).database(0);
+        byte[] key = {'k'};
+        Object entry = database.stringForChange(key, 0, 1, Replies.LENT_BYTES_MIN);
+        Replies replies = by(new Taker(Long.MAX_VALUE));
+        Replies whole = new Replies();
+        for (Replies out : List.of(replies, whole)) {
+            out.bulkOf(entry);
+            int mark = out.open();
+            out.bulkOf(entry);
+            out.insertBulk(mark, key);
+            out.closeArray(mark, 2);
+        }
+        assertEquals(2, replies.lent().size());
+        assertArrayEquals(whole.toBytes(), replies.copyFrom(0));
     }
 
     @Test

@@ -1,11 +1,15 @@
 package dev.vedette.store.type.string;
 
+import dev.vedette.keyspace.StringValue;
 import dev.vedette.store.RandomCommands;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,6 +98,26 @@ class RandomCommandsRedisIT {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void repliesAndDataAreTheSame(long seed) throws Exception {
         new RandomCommands(COMMANDS_TO_CHOOSE, this::argument, Set.of()).compare(folder, seed, COMMANDS);
+    }
+
+    @Test
+    void stringsOfSeveralPagesAreTheSame() throws Exception {
+        List<String> commands = COMMANDS_TO_CHOOSE.stream()
+                .filter(command -> !command.startsWith("LCS"))
+                .collect(Collectors.toCollection(ArrayList::new));
+        commands.add("PFDEBUG TODENSE sketch");
+        new RandomCommands(commands, this::argumentNearPageEnd, Set.of()).compare(folder, 7, COMMANDS / 4);
+    }
+
+    private byte[] argumentNearPageEnd(String kind, Random chance) {
+        random = chance;
+        int offset = Math.abs(random.nextInt(3) * StringValue.PAGE_BYTES + random.nextInt(16) - 8);
+        return switch (kind) {
+            case "index", "offset" -> latin(String.valueOf(offset));
+            case "bit" -> latin(String.valueOf(8 * offset + random.nextInt(8)));
+            case "value" -> random.nextInt(8) == 0 ? bytes(offset) : value();
+            default -> argument(kind);
+        };
     }
 
     private byte[] argument(String kind, Random chance) {

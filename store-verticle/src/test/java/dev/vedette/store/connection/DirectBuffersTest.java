@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class WriteBuffersTest {
+class DirectBuffersTest {
 
-    private final WriteBuffers buffers = new WriteBuffers();
+    private final DirectBuffers buffers = new DirectBuffers(DirectPath.BUFFER_BYTES);
 
     @AfterEach
     void close() {
@@ -37,7 +37,7 @@ class WriteBuffersTest {
         ByteBuf again = buffers.take();
         assertSame(first, again);
         assertEquals(0, again.readerIndex());
-        assertEquals(WriteBuffers.BUFFER_BYTES, again.writableBytes());
+        assertEquals(DirectPath.BUFFER_BYTES, again.writableBytes());
         assertEquals(1, again.refCnt());
         again.release();
         second.release();

@@ -6,34 +6,39 @@ import io.netty.buffer.UnpooledDirectByteBuf;
 import java.util.ArrayDeque;
 
 /**
- * A pool of direct buffers for long replies. Buffers are reused while such replies continue, and freed afterwards.
+ * A pool of direct buffers of one size, for long requests or replies. They are reused while these continue, and freed afterwards.
  *
- * <p>With io_uring, all replies of one event-loop iteration are in flight together. Netty's allocator keeps four chunks
+ * <p>With io_uring, all reads and writes of one event-loop iteration are in flight together. Netty's allocator keeps four chunks
  * permanently, and would return the rest to the OS after each iteration only to page-fault them in again.
  *
  * <p>Thread-safe, because a socket may move to another loop while writes are in flight.
  */
-final class WriteBuffers {
+final class DirectBuffers {
 
-    static final int BUFFER_BYTES = 64 * 1024;
-    /** Writes up to this length use Netty's allocator, which pools these sizes. */
-    static final int SHORT_BYTES_MAX = 16 * 1024;
+    private final int bufferBytes;
 
     /** The free buffers, most recently returned first. */
     private final ArrayDeque<Buffer> spare = new ArrayDeque<>(0);
     /** The number of buffers that have not been needed since the last {@link #freeUnused}. */
     private int unused;
 
+    private int taken;
     private boolean closed;
 
-    /** Returns an empty buffer of {@link #BUFFER_BYTES}. Releasing it returns it to the pool. */
+    DirectBuffers(int bufferBytes) {
+        this.bufferBytes = bufferBytes;
+    }
+
+    /** Returns an empty buffer of the fixed size. Releasing it returns it to the pool. */
     synchronized ByteBuf take() {
+        taken++;
         Buffer buffer = spare.pollFirst();
         unused = Math.min(unused, spare.size());
         return buffer == null ? new Buffer() : buffer.renew();
     }
 
     private synchronized void giveBack(Buffer buffer) {
+        taken--;
         if (closed) {
             buffer.free();
         } else {
@@ -56,6 +61,10 @@ final class WriteBuffers {
         freeUnused();
     }
 
+    synchronized int takenCount() {
+        return taken;
+    }
+
     synchronized int spareCount() {
         return spare.size();
     }
@@ -63,7 +72,7 @@ final class WriteBuffers {
     private final class Buffer extends UnpooledDirectByteBuf {
 
         Buffer() {
-            super(UnpooledByteBufAllocator.DEFAULT, BUFFER_BYTES, BUFFER_BYTES);
+            super(UnpooledByteBufAllocator.DEFAULT, bufferBytes, bufferBytes);
         }
 
         ByteBuf renew() {

@@ -1,0 +1,180 @@
+package dev.vedette.store.connection;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.store.config.FatalConfigException;
+import io.netty.buffer.Unpooled;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Long strings on their way through a connection. Freed memory is poisoned, and every test ends with a leak check. */
+class LongStringTest {
+
+    private final GatedServer server = new GatedServer();
+    private final Keyspace keyspace = server.store.dataset.keyspace;
+    private final Random random = new Random(1);
+    private final List<String> lines = new ArrayList<>();
+    private final GatedServer.Peer client = server.new Peer(lines::add);
+
+    LongStringTest() throws FatalConfigException {}
+
+    @AfterEach
+    void nothingLeaks() {
+        server.syncAll();
+        keyspace.database(0).clear();
+        assertEquals(0, allocatedBytes());
+        assertEquals(0, server.clients.writeBuffers.takenCount());
+        assertEquals(0, client.connection.heldInputBytes());
+    }
+
+    @Test
+    void pipelinesSurviveAnySplitIntoReads() {
+        for (int round = 0; round < 40; round++) {
+            String a = text(1 + random.nextInt(1 << random.nextInt(21)));
+            String b = text(1 + random.nextInt(1 << random.nextInt(21)));
+            send(command("MSET", "a", a, "b", b) + "MULTI\r\n" + command("GETSET", "a", b) + command("GETSET", "b", a)
+                    + "EXEC\r\n" + command("APPEND", "a", a) + "MGET a b\r\n");
+            expect("+OK", "+OK", "+QUEUED", "+QUEUED", a, b, ":" + (a.length() + b.length()), b + a, a);
+        }
+    }
+
+    @Test
+    void aCommandMayOutgrowThePooledArrays() {
+        String value = text(InputArrays.ARRAY_BYTES_MAX / 2);
+        send(command("MSET", "a", value, "b", value + "b") + "MGET a b\r\n");
+        expect("+OK", value, value + "b");
+    }
+
+    @Test
+    void aPausedCommandKeepsItsBytes() {
+        String value = text(300_000);
+        GatedServer.Peer other = server.new Peer(_ -> {});
+        other.send("CLIENT PAUSE 100000 WRITE");
+        send(command("SET", "a", value) + "GET a\r\n");
+        other.send(command("ECHO", text(300_000)));
+        expect();
+        other.send("CLIENT UNPAUSE");
+        server.runTasks();
+        expect("+OK", value);
+    }
+
+    @Test
+    void receivingAllocatesNoArray() {
+        byte[] request = command("SETNX", "a", text(600_000)).getBytes(ISO_8859_1);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long allocated = 0;
+        for (int i = 0; i < 4; i++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            client.channel.writeInbound(Unpooled.wrappedBuffer(request));
+            allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+        expect(":1", ":0", ":0", ":0");
+        assertTrue(allocated < 30_000, allocated + " bytes");
+    }
+
+    @Test
+    void unusedArraysAreDropped() {
+        InputArrays arrays = new InputArrays();
+        byte[] array = arrays.take(100_000);
+        arrays.giveBack(array);
+        arrays.dropUnused();
+        assertSame(array, arrays.take(90_000));
+        arrays.giveBack(array);
+        arrays.dropUnused();
+        arrays.dropUnused();
+        assertNotSame(array, arrays.take(100_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeldReplyKeepsADeletedValue(boolean closes) {
+        String value = text(600_000);
+        send(command("SET", "a", value));
+        expect("+OK");
+        server.disk.start();
+        client.send("GETDEL a");
+        assertEquals(value.length(), allocatedBytes());
+        expect();
+        if (closes) {
+            client.channel.close();
+        } else {
+            server.syncAll();
+            expect(value);
+        }
+    }
+
+    @Test
+    void aStalledReaderPinsUntilItCloses() {
+        send(command("SET", "a", text(3_000_000)));
+        GatedServer.Peer slow = server.new Peer(lines::add);
+        slow.stall();
+        slow.send("GET a", "GETRANGE a 0 50000", "GET a");
+        client.send("DEL a");
+        assertEquals(3_000_000, allocatedBytes());
+        slow.channel.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CLIENT REPLY OFF", "CONFIG SET client-output-buffer-limit 'normal 100kb 0 0'"})
+    void aDiscardedReplyLeavesNoPin(String setup) {
+        send(command("MSET", "a", text(600_000), "b", text(60_000)));
+        client.send(setup);
+        lines.clear();
+        client.send("MGET a b b b b b b a");
+        expect();
+    }
+
+    private long allocatedBytes() {
+        keyspace.defragment(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+        return keyspace.allocatedBlobBytes();
+    }
+
+    private void send(String commands) {
+        byte[] bytes = commands.getBytes(ISO_8859_1);
+        for (int at = 0; at < bytes.length; ) {
+            int count = Math.min(bytes.length - at, 1 + random.nextInt(1 << random.nextInt(20)));
+            client.channel.writeInbound(Unpooled.wrappedBuffer(bytes, at, count));
+            at += count;
+        }
+        server.runTasks();
+    }
+
+    private void expect(String... replies) {
+        assertTrue(
+                lines.equals(List.of(replies)),
+                () -> "received lengths " + lines.stream().map(String::length).toList());
+        lines.clear();
+    }
+
+    private String text(int length) {
+        byte[] bytes = new byte[length / 2 + 1];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes).substring(0, length);
+    }
+
+    private static String command(String... arguments) {
+        StringBuilder resp = new StringBuilder("*" + arguments.length + "\r\n");
+        for (String argument : arguments) {
+            resp.append('$')
+                    .append(argument.length())
+                    .append("\r\n")
+                    .append(argument)
+                    .append("\r\n");
+        }
+        return resp.toString();
+    }
+}
