@@ -112,4 +112,18 @@ class SketchLimitsTest {
         applyOnReplica(changes);
         assertEquals(unlimited.run("CF.INFO k"), replica.run("CF.INFO k"));
     }
+
+    /** Redis refuses a header chunk for an existing filter. */
+    @ParameterizedTest
+    @ValueSource(strings = {"BF", "CF"})
+    void aReplacedFilterIsDeletedOnReplicasFirst(String family) {
+        master.run(family + ".ADD k x");
+        byte[] header =
+                ((Reply.Bulk) master.run(family + ".SCANDUMP k 0").elements().getLast()).bytes();
+        assertEquals(SketchServer.OK, master.run(family + ".LOADCHUNK k 1", header));
+        byte[] changes = master.server.takeChanges();
+        assertTrue(ByteText.of(changes).contains("DEL\r\n$1\r\nk\r\n*4\r\n$12\r\n" + family + ".LOADCHUNK"));
+        applyOnReplica(changes);
+        assertEquals(master.digest("k"), replica.digest("k"));
+    }
 }
