@@ -230,8 +230,13 @@ public final class Keyspace {
     /** Returns whether unused off-heap memory is piling up faster than {@link #defragment} returns it. */
     public boolean isFragmented() {
         long unused = blobs.allocator.gapBytes()
-                + (isSnapshotActive() ? 0 : sum(Database::freeCellBytes) + allocatedBlobBytes() - blobs.liveBytes());
+                + (isSnapshotActive() ? 0 : sum(Database::freeCellBytes) + obsoleteBlobBytes());
         return unused > FRAGMENTED_BYTES_MIN + (packedBytes() + blobs.liveBytes()) / FRAGMENTED_DIVISOR;
+    }
+
+    /** Returns the part of {@link #allocatedBlobBytes} that no current value uses. */
+    public long obsoleteBlobBytes() {
+        return allocatedBlobBytes() - blobs.liveBytes();
     }
 
     /** Returns the length of all off-heap blobs, including those that wait for a pinned reader or for {@link #defragment}. */

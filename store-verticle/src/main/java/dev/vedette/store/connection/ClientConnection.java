@@ -418,6 +418,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     @Override
+    public long pinnedOutputBytes() {
+        return output.pinnedBytes();
+    }
+
+    @Override
     public long pendingInputBytes() {
         return input.pendingBytes();
     }

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.store.state.gate.HeldReplies;
+import dev.vedette.store.state.session.PinnedBytes;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
@@ -412,5 +413,9 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         return connection.isHandedOver()
                 ? 0
                 : inFlightBytes() + piecesBytes + held.bytes(); // a replica's output is counted with the backlog
+    }
+
+    long pinnedBytes() {
+        return PinnedBytes.in(pieces) + held.pinnedBytes();
     }
 }

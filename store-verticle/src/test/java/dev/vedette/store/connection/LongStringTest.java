@@ -2,6 +2,7 @@ package dev.vedette.store.connection;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -126,6 +127,21 @@ class LongStringTest {
         client.send("DEL a");
         assertEquals(3_000_000, allocatedBytes());
         slow.channel.close();
+    }
+
+    @Test
+    void repliesThatShareCurrentDataMayExceedTheClientsShareOfTheHeap() {
+        int length = 8 << 20;
+        client.send("SETRANGE a " + (length - 1) + " x");
+        long budget = server.store.memory.headroom.clientBytesMax();
+        GatedServer.Peer slow = server.new Peer(lines::add);
+        slow.stall();
+        slow.send("MGET" + " a".repeat((int) (budget / length) + 2));
+        server.store.memory.clients.evict();
+        assertTrue(slow.connection.pinnedOutputBytes() > budget);
+        client.send("CONFIG SET maxmemory-clients 1mb");
+        server.store.memory.clients.evict();
+        assertFalse(slow.channel.isOpen());
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.vedette.store.state.gate;
 
 import dev.vedette.store.state.gate.ReplyGate.Position;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
+import dev.vedette.store.state.session.PinnedBytes;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import io.netty.buffer.ByteBuf;
@@ -223,5 +224,13 @@ public final class HeldReplies {
 
     public long bytes() {
         return batchedBytes + piecesBytes;
+    }
+
+    /** Returns the part of {@link #bytes} that is {@link PinnedBytes}. */
+    public long pinnedBytes() {
+        return PinnedBytes.in(pieces)
+                + batches.stream()
+                        .mapToLong(batch -> PinnedBytes.in(batch.pieces))
+                        .sum();
     }
 }

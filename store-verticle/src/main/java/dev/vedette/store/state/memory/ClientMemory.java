@@ -1,5 +1,6 @@
 package dev.vedette.store.state.memory;
 
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
@@ -33,15 +34,23 @@ public final class ClientMemory {
     private final MemoryHeadroom room;
     private final Instance instance;
     private final ServerStats stats;
+    private final Keyspace keyspace;
     /** Whether the next check must run eviction even if its client's usage is unchanged. */
     private boolean evictionDue;
 
-    ClientMemory(ClientRegistry clients, ClientBytes bytes, MemoryHeadroom room, Instance instance, ServerStats stats) {
+    ClientMemory(
+            ClientRegistry clients,
+            ClientBytes bytes,
+            MemoryHeadroom room,
+            Instance instance,
+            ServerStats stats,
+            Keyspace keyspace) {
         this.clients = clients;
         this.bytes = bytes;
         this.room = room;
         this.instance = instance;
         this.stats = stats;
+        this.keyspace = keyspace;
     }
 
     /** Called when maxmemory or maxmemory-clients changes. */
@@ -105,7 +114,17 @@ public final class ClientMemory {
 
     /** Returns whether there is enough memory to receive an argument of this length. */
     public boolean hasRoomFor(long length) {
-        return bytes.total() + length <= room.clientBytesMax() && room.hasRoomFor(length);
+        long excess = bytes.total() + length - room.clientBytesMax();
+        return (excess <= 0 || excess <= sharedBytes()) && room.hasRoomFor(length);
+    }
+
+    /** Returns a lower bound on the output that takes no memory of its own, because it is part of the current data. */
+    private long sharedBytes() {
+        long pinned = 0;
+        for (Session session : clients.all()) {
+            pinned += session.connection().pinnedOutputBytes();
+        }
+        return Math.max(0, pinned - keyspace.obsoleteBlobBytes());
     }
 
     // ------------------------------------------------------------------ eviction
@@ -122,7 +141,7 @@ public final class ClientMemory {
         }
         // A full heap would kill the server, so CLIENT NO-EVICT is honored only if evicting the other clients frees
         // enough.
-        long heap = room.clientBytesMax();
+        long heap = room.clientBytesMax() + sharedBytes();
         boolean othersHoldEnough = evictableBytes() >= bytes.total() - heap;
         evict(heap, !othersHoldEnough);
         evict(heap, othersHoldEnough);

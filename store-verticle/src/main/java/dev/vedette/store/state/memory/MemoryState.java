@@ -20,7 +20,7 @@ public final class MemoryState {
         ClientBytes bytes = new ClientBytes(registry, instance.clock);
         usage = new MemoryUse(dataset, bytes, instance.config);
         headroom = new MemoryHeadroom(usage, instance.clock, instance.log);
-        clients = new ClientMemory(registry, bytes, headroom, instance, stats);
+        clients = new ClientMemory(registry, bytes, headroom, instance, stats, dataset.keyspace);
     }
 
     public void onOutOfMemory(Consumer<OutOfMemoryError> listener) {
