@@ -195,7 +195,8 @@ public final class Replies implements ReplyWriter {
         takenBytes = position();
         length = 0;
         releaseLent(-1);
-        if (buffer.length > 64 * 1024 && !borrowing) {
+        // A long array may have been passed to message(), which keeps it.
+        if (buffer.length >= LENT_BYTES_MIN && !borrowing) {
             buffer = NONE;
         }
     }

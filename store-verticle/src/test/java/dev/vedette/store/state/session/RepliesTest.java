@@ -117,6 +117,18 @@ class RepliesTest {
     }
 
     @Test
+    void aLongMessageSurvivesTheReuseOfItsEncoder() {
+        byte[] message = new byte[Replies.LENT_BYTES_MIN];
+        Replies encoder = new Replies();
+        encoder.raw(message, 0, message.length);
+        Replies replies = by(new Taker(Long.MAX_VALUE));
+        replies.message(encoder.buffer(), 0, encoder.length());
+        encoder.clear();
+        encoder.ok();
+        assertArrayEquals(message, replies.copyFrom(0));
+    }
+
+    @Test
     void whatIsStillToGetItsHeaderStays() {
         Taker taker = new Taker(Long.MAX_VALUE);
         Replies replies = by(taker);
