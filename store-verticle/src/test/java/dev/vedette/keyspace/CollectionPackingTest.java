@@ -327,7 +327,10 @@ class CollectionPackingTest {
                 hash.forEach((field, value, expireAt) -> parts.add(text(field.array(), field.offset(), field.length())
                         + "=" + text(value.array(), value.offset(), value.length()) + "@" + expireAt));
             case SortedSetValue sorted ->
-                sorted.forEach((array, at, length, score) -> parts.add(text(array, at, length) + "=" + score));
+                sorted.scan(
+                        0,
+                        Long.MAX_VALUE,
+                        (array, at, length, score) -> parts.add(text(array, at, length) + "=" + score));
             case null, default -> parts.add(Arrays.toString(Entries.stringBytes(entry)));
         }
         Collections.sort(parts);

@@ -27,7 +27,6 @@ import dev.vedette.store.type.set.SetValue;
 import dev.vedette.store.type.sortedset.SortedSetValue;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.HashSlot;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -188,7 +187,7 @@ public final class SortCommands {
                                 ByteText.bytes("RPUSH"),
                                 keyArg);
             }
-            call.propagation().arg(Arrays.copyOfRange(at.array(), at.offset(), at.offset() + at.length()));
+            call.propagation().arg(at.toArray());
         }
     }
 }

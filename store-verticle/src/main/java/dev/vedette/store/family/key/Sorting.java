@@ -7,6 +7,7 @@ import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;
+import dev.vedette.store.type.sortedset.MemberCursor;
 import dev.vedette.store.type.sortedset.SortedSetValue;
 import dev.vedette.syntax.Doubles;
 import java.util.ArrayList;
@@ -18,20 +19,17 @@ import org.jspecify.annotations.Nullable;
 /** One execution of SORT: its options, elements and result. */
 final class Sorting {
 
-    /** A slice that holds an element, with the element's sort key. */
+    /** An element with its sort key. */
     private static final class Element {
         final byte[] array;
-        final int offset;
-        final int length;
+
         double score;
         byte @Nullable [] weight;
         /** The weight's index in {@link Collation.Texts}. */
         int number;
 
-        Element(byte[] array, int offset, int length) {
+        Element(byte[] array) {
             this.array = array;
-            this.offset = offset;
-            this.length = length;
         }
     }
 
@@ -129,7 +127,7 @@ final class Sorting {
             case ListValue list -> {
                 ListValue.Cursor cursor = down ? list.backward(first) : list.forward(first);
                 while (elements.size() < count && cursor.next()) {
-                    elements.add(new Element(cursor.array(), cursor.offset(), cursor.length()));
+                    elements.add(new Element(cursor.toArray()));
                 }
             }
             case SetValue set -> {
@@ -138,13 +136,13 @@ final class Sorting {
                     members.next();
                 }
                 while (elements.size() < count && members.next()) {
-                    elements.add(new Element(Arrays.copyOf(members.array(), members.length()), 0, members.length()));
+                    elements.add(new Element(Arrays.copyOf(members.array(), members.length())));
                 }
             }
             case SortedSetValue sorted -> {
-                SortedSetValue.Ranked ranked = sorted.ranked(first, down);
+                MemberCursor ranked = sorted.ranked(first, down);
                 while (elements.size() < count && ranked.next()) {
-                    elements.add(new Element(ranked.array(), ranked.offset(), ranked.length()));
+                    elements.add(new Element(ranked.toArray()));
                 }
             }
             default -> throw new IllegalArgumentException("cannot sort a value of type: " + value.type());
@@ -155,9 +153,8 @@ final class Sorting {
     private boolean computeSortKeys() {
         for (Element element : elements) {
             SortPattern pattern = by;
-            byte[] weight = pattern == null
-                    ? Arrays.copyOfRange(element.array, element.offset, element.offset + element.length)
-                    : pattern.value(call, element.array, element.offset, element.length);
+            byte[] weight =
+                    pattern == null ? element.array : pattern.value(call, element.array, 0, element.array.length);
             if (alphabetical) {
                 element.weight = weight;
             } else if (weight != null) {
@@ -193,10 +190,7 @@ final class Sorting {
 
     private static int compareScores(Element a, Element b) {
         int order = a.score < b.score ? -1 : a.score > b.score ? 1 : 0;
-        return order != 0
-                ? order
-                : Arrays.compareUnsigned(
-                        a.array, a.offset, a.offset + a.length, b.array, b.offset, b.offset + b.length);
+        return order != 0 ? order : Arrays.compareUnsigned(a.array, b.array);
     }
 
     private static int compareWeights(Element a, Element b) {
@@ -225,6 +219,7 @@ final class Sorting {
     /** Returns the result as a list for STORE. Missing values become empty strings. */
     ListValue toList(int listMaxListpackSize) {
         ListValue list = new ListValue(listMaxListpackSize);
+        call.keyspace().attach(list);
         byte[] nothing = new byte[0];
         forEach((array, offset, length) -> list.pushLast(array == null ? nothing : array, offset, length));
         return list;
@@ -233,10 +228,10 @@ final class Sorting {
     private void forEach(Sink sink) {
         for (Element element : elements) {
             if (gets.isEmpty()) {
-                sink.accept(element.array, element.offset, element.length);
+                sink.accept(element.array, 0, element.array.length);
             }
             for (SortPattern pattern : gets) {
-                byte[] value = pattern.value(call, element.array, element.offset, element.length);
+                byte[] value = pattern.value(call, element.array, 0, element.array.length);
                 sink.accept(value, 0, value == null ? 0 : value.length);
             }
         }

@@ -1,98 +1,61 @@
 package dev.vedette.store.type.list;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
+import dev.vedette.keyspace.Blob;
+import dev.vedette.store.type.table.BlobCollection;
 
 /**
- * Static accessors for a chunk: consecutive list elements stored in a plain byte array, with no wrapper object.
+ * Static accessors for a chunk: consecutive list elements stored in one blob.
  *
  * <pre>
- *   0      4    8      12     13       start                              end
- *   start  end  count  flags  (spare)  element element ...                (spare)
+ *   0      4    8      12       start                              end
+ *   start  end  count  (spare)  element element ...                (spare)
  *
  *   element shorter than 255 bytes:   length  bytes  length
  *   any other:                        0xff length(4)  bytes  length(4) 0xff
  * </pre>
  *
  * <p>Each element has its length at both ends, so a chunk can be traversed in either direction. Spare capacity is kept
- * at the end that receives pushes. A chunk flagged {@link #SHARED} is also referenced by a copy of the list and is
- * immutable.
+ * at the end that receives pushes.
  */
 final class ListChunk {
 
-    static final byte[] NONE = new byte[0];
-    static final int HEADER_BYTES = 13;
+    static final Blob NONE = BlobCollection.EMPTY;
+    static final int HEADER_BYTES = 12;
 
     private static final int START = 0;
     private static final int END = 4;
     private static final int COUNT = 8;
-    private static final int FLAGS = 12;
-    private static final byte SHARED = 1;
-    private static final int LONG = 0xff;
 
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final int LONG = 0xff;
 
     private ListChunk() {}
 
-    /**
-     * Returns an empty chunk for {@code capacity} bytes of elements, with {@code room} spare bytes before its start.
-     */
-    static byte[] allocate(int capacity, int room) {
-        byte[] chunk = new byte[Math.addExact(HEADER_BYTES, capacity)];
-        INTS.set(chunk, START, HEADER_BYTES + room);
-        INTS.set(chunk, END, HEADER_BYTES + room);
-        return chunk;
-    }
-
     // ------------------------------------------------------------------ header
 
-    static int start(byte[] chunk) {
-        return (int) INTS.get(chunk, START);
+    static int start(Blob chunk) {
+        return chunk.getInt(START);
     }
 
-    static int end(byte[] chunk) {
-        return (int) INTS.get(chunk, END);
+    static int end(Blob chunk) {
+        return chunk.getInt(END);
     }
 
-    static int count(byte[] chunk) {
-        return (int) INTS.get(chunk, COUNT);
+    static int count(Blob chunk) {
+        return chunk.getInt(COUNT);
     }
 
-    static int used(byte[] chunk) {
+    static int used(Blob chunk) {
         return end(chunk) - start(chunk);
     }
 
-    static void set(byte[] chunk, int start, int end, int count) {
-        INTS.set(chunk, START, start);
-        INTS.set(chunk, END, end);
-        INTS.set(chunk, COUNT, count);
+    static int capacity(Blob chunk) {
+        return chunk.length() - HEADER_BYTES;
     }
 
-    /**
-     * Formats an array as a chunk with {@code bytes} of elements centered in it. Returns the offset of the elements.
-     */
-    static int format(byte[] array, int bytes, int count) {
-        int start = HEADER_BYTES + (array.length - HEADER_BYTES - bytes) / 2;
-        array[FLAGS] = 0;
-        set(array, start, start + bytes, count);
-        return start;
-    }
-
-    static boolean isShared(byte[] chunk) {
-        return (chunk[FLAGS] & SHARED) != 0;
-    }
-
-    static void share(byte[] chunk) {
-        chunk[FLAGS] |= SHARED;
-    }
-
-    /** Returns a writable copy of the chunk. */
-    static byte[] unshared(byte[] chunk) {
-        byte[] own = chunk.clone();
-        own[FLAGS] = 0;
-        return own;
+    static void set(Blob chunk, int start, int end, int count) {
+        chunk.setInt(START, start);
+        chunk.setInt(END, end);
+        chunk.setInt(COUNT, count);
     }
 
     // ------------------------------------------------------------------ elements
@@ -103,30 +66,30 @@ final class ListChunk {
     }
 
     /** Returns the offset of the content of the element at {@code at}. */
-    static int offset(byte[] chunk, int at) {
-        return chunk[at] == (byte) LONG ? at + 5 : at + 1;
+    static int offset(Blob chunk, int at) {
+        return chunk.get(at) == (byte) LONG ? at + 5 : at + 1;
     }
 
     /** Returns the content length of the element at {@code at}. */
-    static int length(byte[] chunk, int at) {
-        int length = chunk[at] & 0xff;
-        return length == LONG ? (int) INTS.get(chunk, at + 1) : length;
+    static int length(Blob chunk, int at) {
+        int length = chunk.get(at) & 0xff;
+        return length == LONG ? chunk.getInt(at + 1) : length;
     }
 
     /** Returns the offset of the element after the one at {@code at}. */
-    static int next(byte[] chunk, int at) {
-        int length = chunk[at] & 0xff;
-        return length == LONG ? at + 10 + (int) INTS.get(chunk, at + 1) : at + 2 + length;
+    static int next(Blob chunk, int at) {
+        int length = chunk.get(at) & 0xff;
+        return length == LONG ? at + 10 + chunk.getInt(at + 1) : at + 2 + length;
     }
 
     /** Returns the offset of the element that ends at {@code at}. */
-    static int previous(byte[] chunk, int at) {
-        int length = chunk[at - 1] & 0xff;
-        return length == LONG ? at - 10 - (int) INTS.get(chunk, at - 5) : at - 2 - length;
+    static int previous(Blob chunk, int at) {
+        int length = chunk.get(at - 1) & 0xff;
+        return length == LONG ? at - 10 - chunk.getInt(at - 5) : at - 2 - length;
     }
 
     /** Returns the offset of the element with the index, from 0 to count - 1. */
-    static int seek(byte[] chunk, int index) {
+    static int seek(Blob chunk, int index) {
         int count = count(chunk);
         if (index <= count >>> 1) {
             int at = start(chunk);
@@ -142,62 +105,89 @@ final class ListChunk {
         return at;
     }
 
-    /** Writes an element at {@code at}. The caller must ensure capacity and update the header. */
-    static void write(byte[] chunk, int at, byte[] array, int offset, int length) {
+    /** Writes an element's two lengths, and returns the offset for its content. The caller updates the header. */
+    static int frame(Blob chunk, int at, int length) {
         if (length < LONG) {
-            chunk[at] = (byte) length;
-            System.arraycopy(array, offset, chunk, at + 1, length);
-            chunk[at + 1 + length] = (byte) length;
-        } else {
-            chunk[at] = (byte) LONG;
-            INTS.set(chunk, at + 1, length);
-            System.arraycopy(array, offset, chunk, at + 5, length);
-            INTS.set(chunk, at + 5 + length, length);
-            chunk[at + 9 + length] = (byte) LONG;
+            chunk.set(at, (byte) length);
+            chunk.set(at + 1 + length, (byte) length);
+            return at + 1;
         }
+        chunk.set(at, (byte) LONG);
+        chunk.setInt(at + 1, length);
+        chunk.setInt(at + 5 + length, length);
+        chunk.set(at + 9 + length, (byte) LONG);
+        return at + 5;
     }
 
-    static boolean same(byte[] chunk, int at, byte[] array, int offset, int length) {
+    static boolean same(Blob chunk, int at, byte[] array, int offset, int length) {
         if (length(chunk, at) != length) {
             return false;
         }
-        int from = offset(chunk, at);
-        return Arrays.equals(chunk, from, from + length, array, offset, offset + length);
+        return chunk.compare(offset(chunk, at), length, array, offset, length) == 0;
     }
 
-    /** Copies the elements between two byte offsets into a new, exactly sized chunk. */
-    static byte[] slice(byte[] chunk, int from, int to, int count) {
-        byte[] slice = allocate(to - from, 0);
-        System.arraycopy(chunk, from, slice, HEADER_BYTES, to - from);
-        set(slice, HEADER_BYTES, HEADER_BYTES + to - from, count);
-        return slice;
+    /** Appends {@code count} elements, which lie between two offsets of another chunk. */
+    static void append(Blob chunk, Blob source, int from, int to, int count) {
+        chunk.write(end(chunk), source, from, to - from);
+        set(chunk, start(chunk), end(chunk) + to - from, count(chunk) + count);
     }
 
-    /**
-     * Moves the elements so that {@code room} spare bytes precede them. Reuses the array if it already has the
-     * requested capacity, and returns the resulting chunk.
-     */
-    static byte[] moved(byte[] chunk, int capacity, int room) {
-        int start = start(chunk);
-        int used = end(chunk) - start;
-        int count = count(chunk);
-        byte[] to = chunk.length == HEADER_BYTES + capacity ? chunk : new byte[HEADER_BYTES + capacity];
-        System.arraycopy(chunk, start, to, HEADER_BYTES + room, used);
-        set(to, HEADER_BYTES + room, HEADER_BYTES + room + used, count);
-        return to;
+    static void append(Blob chunk, Blob source) {
+        append(chunk, source, start(source), end(source), count(source));
+    }
+
+    /** Moves the elements so that {@code spare} bytes precede them. */
+    static void shift(Blob chunk, int spare) {
+        int used = used(chunk);
+        chunk.write(HEADER_BYTES + spare, chunk, start(chunk), used);
+        set(chunk, HEADER_BYTES + spare, HEADER_BYTES + spare + used, count(chunk));
     }
 
     /** Removes the elements between two byte offsets, closing the gap from the shorter side. */
-    static void cut(byte[] chunk, int from, int to, int elements) {
+    static void cut(Blob chunk, int from, int to, int elements) {
         int start = start(chunk);
         int end = end(chunk);
         int count = count(chunk) - elements;
         if (from - start < end - to) {
-            System.arraycopy(chunk, start, chunk, start + to - from, from - start);
+            chunk.write(start + to - from, chunk, start, from - start);
             set(chunk, start + to - from, end, count);
         } else {
-            System.arraycopy(chunk, to, chunk, from, end - to);
+            chunk.write(from, chunk, to, end - to);
             set(chunk, start, end - (to - from), count);
         }
+    }
+
+    static int countEqual(Blob chunk, byte[] array, int offset, int length) {
+        int matches = 0;
+        int end = end(chunk);
+        for (int at = start(chunk); at < end; at = next(chunk, at)) {
+            if (same(chunk, at, array, offset, length)) {
+                matches++;
+            }
+        }
+        return matches;
+    }
+
+    /** Skips {@code skip} matches, then removes {@code take} matches, compacting the chunk in a single pass. */
+    static void dropEqual(Blob chunk, byte[] array, int offset, int length, int skip, int take) {
+        int end = end(chunk);
+        int to = start(chunk);
+        int seen = 0;
+        int at = to;
+        while (at < end) {
+            int next = next(chunk, at);
+            boolean match = seen < skip + take && same(chunk, at, array, offset, length);
+            if (match) {
+                seen++;
+            }
+            if (!match || seen <= skip) {
+                if (to != at) {
+                    chunk.write(to, chunk, at, next - at);
+                }
+                to += next - at;
+            }
+            at = next;
+        }
+        set(chunk, start(chunk), to, count(chunk) - take);
     }
 }

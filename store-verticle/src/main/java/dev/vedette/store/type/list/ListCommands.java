@@ -153,6 +153,7 @@ final class ListCommands {
         }
         ListValue list = existing == null ? newList(call) : existing;
         Args args = call.args();
+        list.expect(args, call.keyspace());
         int end = args.count();
         for (int i = 2; i < end; i++) {
             side.push(list, args.array(i), args.offset(i), args.length(i));
@@ -203,7 +204,7 @@ final class ListCommands {
 
     /** Replies with the element at the given end of the list. */
     static void replyEnd(Replies out, ListValue list, Side side) {
-        out.bulk(list.array(side), list.offset(side), list.length(side));
+        out.bulk(list.blob(side), list.offset(side), list.length(side));
     }
 
     /** Replies with up to {@code count} elements in pop order, without removing them. */
@@ -212,7 +213,7 @@ final class ListCommands {
         out.array(taken);
         ListValue.Cursor cursor = side.from(list);
         for (int i = 0; i < taken && cursor.next(); i++) {
-            out.bulk(cursor.array(), cursor.offset(), cursor.length());
+            cursor.writeTo(out);
         }
     }
 
@@ -288,7 +289,17 @@ final class ListCommands {
         }
         ListValue.Cursor cursor = list.forward(index);
         cursor.next();
-        call.out().bulk(cursor.array(), cursor.offset(), cursor.length());
+        replyElement(call.out(), list, cursor, 1);
+    }
+
+    /** Writes one of a reply's {@code count} elements. The command must not modify the list. */
+    private static void replyElement(Replies out, ListValue list, ListValue.Cursor element, int count) {
+        // A zero-copy reply pins the list, so the next write copies its ring of chunks. That must be the smaller copy.
+        if ((long) count * element.length() > ListValue.PACKED_BYTES_MAX + 16L * list.chunks()) {
+            out.bulk(list, element.blob(), element.at(), element.length());
+        } else {
+            element.writeTo(out);
+        }
     }
 
     /** Converts a negative index (-1 is the last element) to an index from the head. */
@@ -318,7 +329,7 @@ final class ListCommands {
         out.array(count);
         ListValue.Cursor cursor = list.forward(from);
         for (int i = 0; i < count && cursor.next(); i++) {
-            out.bulk(cursor.array(), cursor.offset(), cursor.length());
+            replyElement(out, list, cursor, count);
         }
     }
 
@@ -519,28 +530,17 @@ final class ListCommands {
             return;
         }
         replyEnd(call.out(), source, from);
-        if (source == destination) {
-            rotate(source, from, to);
-        } else {
-            ListValue target = destination == null ? newList(call) : destination;
-            to.push(target, source.array(from), source.offset(from), source.length(from));
-            from.remove(source, 1);
-            if (destination == null) {
-                call.put(2, target);
-            }
+        ListValue target = destination == null ? newList(call) : destination;
+        if (source.length(from) > ListValue.PACKED_BYTES_MAX) {
+            call.keyspace().attach(target);
+        }
+        source.move(from, target, to);
+        if (destination == null) {
+            call.put(2, target);
         }
         call.addChanges(-1);
         call.modified(2, NotifyClass.LIST, to.pushEvent);
         call.modified(1, NotifyClass.LIST, from.popEvent);
         call.removeIfEmpty(1, source);
-    }
-
-    private static void rotate(ListValue list, Side from, Side to) {
-        if (from != to && list.size() > 1) {
-            int offset = list.offset(from);
-            byte[] element = java.util.Arrays.copyOfRange(list.array(from), offset, offset + list.length(from));
-            from.remove(list, 1);
-            to.push(list, element, 0, element.length);
-        }
     }
 }

@@ -35,7 +35,7 @@ public final class ListType implements DataType<ListValue> {
     public void write(ListValue list, RdbWriter out) throws IOException {
         out.beginList(list.size());
         for (ListValue.Cursor at = list.forward(0); at.next(); ) {
-            out.element(at.array(), at.offset(), at.length());
+            at.writeTo(out);
         }
     }
 
@@ -43,7 +43,7 @@ public final class ListType implements DataType<ListValue> {
     public boolean rewrite(byte[] key, ListValue list, CommandWriter out) throws IOException {
         out.beginElements("RPUSH", key, list.size(), 1);
         for (ListValue.Cursor at = list.forward(0); at.next(); ) {
-            out.element(at.array(), at.offset(), at.length());
+            out.element(at.view());
         }
         return true;
     }

@@ -1,8 +1,10 @@
 package dev.vedette.store.type.list;
 
-import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueType;
+import dev.vedette.store.type.table.BlobCollection;
+import dev.vedette.store.type.table.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,31 +23,26 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An element's position is its chunk index and byte offset. Positions are valid until the next write.
  */
-public final class ListValue extends PackableValue {
+public final class ListValue extends BlobCollection {
 
     /** Maximum chunk size when list-max-listpack-size limits only the element count. */
     private static final int CHUNK_BYTES_MAX = 8192;
 
     private static final int FIRST_CHUNK_BYTES = 32;
-    private static final int CHUNKS_SAMPLED = 64;
+    /** A chunk doubles up to this size, and then grows in smaller steps. */
+    private static final int DOUBLED_BYTES_MAX = 1024;
 
-    /**
-     * A new chunk gets this many bytes per existing chunk. The two end chunks are half empty on average, so full-size
-     * chunks would double the memory of a list of a few kilobytes.
-     */
-    private static final int CHUNK_BYTES_STEP = 128;
-
-    private static final int SMALL_CHUNK_BYTES = 1024;
+    private static final int OBJECT_BYTES = 56;
     /** A list with more chunks is never packed into a cell. */
     private static final int PACKED_CHUNKS_MAX = 8;
 
     /** The lowest list-max-listpack-size. The packed format byte stores the limit relative to this value. */
     private static final int LIMIT_MIN = -5;
 
-    /** The chunk if there is exactly one, otherwise {@link ListChunk#NONE}. */
-    private byte[] only = ListChunk.NONE;
+    /** The chunk if there is exactly one, otherwise {@link ListChunk#NONE}. No other chunk is ever a {@linkplain Blob#wrap wrapper}. */
+    private Blob only = ListChunk.NONE;
 
-    private byte @Nullable [][] ring;
+    private Blob @Nullable [] ring;
     private int head;
     private int chunkCount;
     private long size;
@@ -60,16 +57,6 @@ public final class ListValue extends PackableValue {
      */
     public ListValue(int listMaxListpackSize) {
         limit = Math.max(LIMIT_MIN, listMaxListpackSize);
-    }
-
-    private ListValue(ListValue other) {
-        limit = other.limit;
-        only = other.only;
-        byte[][] otherRing = other.ring;
-        ring = otherRing == null ? null : otherRing.clone();
-        head = other.head;
-        chunkCount = other.chunkCount;
-        size = other.size;
     }
 
     @Override
@@ -94,27 +81,36 @@ public final class ListValue extends PackableValue {
 
     @Override
     public long memoryBytes() {
-        byte[][] r = ring;
-        long bytes = 48 + (r == null ? 0 : 16 + 4L * r.length);
-        int sampled = Math.min(chunkCount, CHUNKS_SAMPLED);
-        long chunkBytes = 0;
-        for (int i = 0; i < sampled; i++) {
-            chunkBytes += (12L + chunk((int) ((long) i * chunkCount / sampled)).length + 7) & ~7L;
-        }
-        return bytes + (sampled == 0 ? 0 : chunkBytes * chunkCount / sampled);
+        long wrapped = isWrapped() ? wrapperBytes(only) : 0;
+        return OBJECT_BYTES + (ring == null ? 0 : 4L * ring.length) + wrapped + blobBytes() + 7 & ~7L;
     }
 
-    /**
-     * Returns a copy in time linear in the number of chunks, which are shared copy-on-write. Another thread may read
-     * the copy while this list is modified.
-     */
     @Override
     public ListValue copy() {
-        detach();
+        ListValue copy = new ListValue(limit);
+        copy.allocateLike(this);
         for (int i = 0; i < chunkCount; i++) {
-            ListChunk.share(chunk(i));
+            Blob chunk = copy.newChunk(ListChunk.used(chunk(i)), 0, chunkCount == 1);
+            ListChunk.append(chunk, chunk(i));
+            copy.insertChunk(i, chunk);
         }
-        return new ListValue(this);
+        copy.size = size;
+        return copy;
+    }
+
+    @Override
+    public ListValue successor() {
+        if (isWrapped()) {
+            return copy();
+        }
+        ListValue next = new ListValue(limit);
+        next.inheritMemory(this);
+        next.only = only;
+        next.ring = ring == null ? null : ring.clone();
+        next.head = head;
+        next.chunkCount = chunkCount;
+        next.size = size;
+        return next;
     }
 
     /** Returns the number of chunks. */
@@ -126,7 +122,7 @@ public final class ListValue extends PackableValue {
     public long chunkBytes() {
         long bytes = 0;
         for (int i = 0; i < chunkCount; i++) {
-            bytes += chunk(i).length;
+            bytes += chunk(i).length();
         }
         return bytes;
     }
@@ -142,71 +138,85 @@ public final class ListValue extends PackableValue {
 
     /** Adds an element at the head. */
     public void pushFirst(byte[] array, int offset, int length) {
-        int need = ListChunk.sizeOf(length);
-        byte[] chunk = chunkCount == 0 ? ListChunk.NONE : chunk(0);
-        if (chunkCount > 0 && admits(chunk, need)) {
-            chunk = ListChunk.isShared(chunk) ? unshare(0) : chunk;
-            if (ListChunk.start(chunk) - ListChunk.HEADER_BYTES < need) {
-                chunk = withRoom(0, chunk, need, true);
-            }
-        } else {
-            chunk = ListChunk.NONE;
-        }
-        if (chunk.length == 0) {
-            int capacity = newCapacity(need, 0);
-            chunk = ListChunk.allocate(capacity, capacity);
-            if (chunkCount > 1) {
-                trim(0);
-            }
-            insertChunk(0, chunk);
-        }
-        int start = ListChunk.start(chunk) - need;
-        ListChunk.write(chunk, start, array, offset, length);
-        ListChunk.set(chunk, start, ListChunk.end(chunk), ListChunk.count(chunk) + 1);
-        size++;
+        int at = openFirst(length);
+        chunk(0).write(at, array, offset, length);
     }
 
     /** Adds an element at the tail. */
     public void pushLast(byte[] array, int offset, int length) {
-        int need = ListChunk.sizeOf(length);
-        int last = chunkCount - 1;
-        byte[] chunk = last < 0 ? ListChunk.NONE : chunk(last);
-        if (last >= 0 && admits(chunk, need)) {
-            chunk = ListChunk.isShared(chunk) ? unshare(last) : chunk;
-            if (chunk.length - ListChunk.end(chunk) < need) {
-                chunk = withRoom(last, chunk, need, false);
-            }
-        } else {
-            chunk = ListChunk.NONE;
-        }
-        if (chunk.length == 0) {
-            chunk = ListChunk.allocate(newCapacity(need, last), 0);
-            if (chunkCount > 1) {
-                trim(last);
-            }
-            insertChunk(chunkCount, chunk);
-        }
-        int end = ListChunk.end(chunk);
-        ListChunk.write(chunk, end, array, offset, length);
-        ListChunk.set(chunk, ListChunk.start(chunk), end + need, ListChunk.count(chunk) + 1);
-        size++;
+        int at = openLast(length);
+        chunk(chunkCount - 1).write(at, array, offset, length);
     }
 
-    /** Returns the array that holds the element at one end, at {@link #offset(Side)}, for {@link #length(Side)} bytes. */
-    byte[] array(Side side) {
+    /** Moves the element at one end to an end of the target, which may be this list. */
+    void move(Side from, ListValue target, Side to) {
+        if (target != this || from != to && size > 1) {
+            int length = length(from);
+            int at = to == Side.LEFT ? target.openFirst(length) : target.openLast(length);
+            target.blob(to).write(at, blob(from), offset(from), length);
+            from.remove(this, 1);
+        }
+    }
+
+    /** Adds an element at the head, and returns the offset in the first chunk at which to write its content. */
+    private int openFirst(int length) {
+        int need = ListChunk.sizeOf(length);
+        Blob chunk = endChunkFor(need, true);
+        int start = ListChunk.start(chunk) - need;
+        ListChunk.set(chunk, start, ListChunk.end(chunk), ListChunk.count(chunk) + 1);
+        size++;
+        return ListChunk.frame(chunk, start, length);
+    }
+
+    /** Like {@link #openFirst}, at the tail. */
+    private int openLast(int length) {
+        int need = ListChunk.sizeOf(length);
+        Blob chunk = endChunkFor(need, false);
+        int end = ListChunk.end(chunk);
+        ListChunk.set(chunk, ListChunk.start(chunk), end + need, ListChunk.count(chunk) + 1);
+        size++;
+        return ListChunk.frame(chunk, end, length);
+    }
+
+    /** Returns the first or the last chunk, writable and with {@code need} spare bytes at its outer end. */
+    private Blob endChunkFor(int need, boolean atStart) {
+        int index = atStart ? 0 : chunkCount - 1;
+        if (chunkCount > 0 && admits(chunk(index), need)) {
+            Blob chunk = writable(index);
+            int spare =
+                    atStart ? ListChunk.start(chunk) - ListChunk.HEADER_BYTES : chunk.length() - ListChunk.end(chunk);
+            if (spare >= need || makeSpace(index, need, atStart)) {
+                return chunk(index);
+            }
+        }
+        return addEndChunk(index, need, atStart);
+    }
+
+    private Blob addEndChunk(int neighbour, int need, boolean atStart) {
+        if (chunkCount > 0) {
+            trim(neighbour);
+        }
+        int capacity = newCapacity(need, neighbour);
+        Blob chunk = newChunk(capacity, atStart ? capacity : 0, chunkCount == 0);
+        insertChunk(atStart ? 0 : chunkCount, chunk);
+        return chunk;
+    }
+
+    /** Returns the blob that holds the element at one end, at {@link #offset(Side)}, for {@link #length(Side)} bytes. */
+    Blob blob(Side side) {
         return chunk(side == Side.LEFT ? 0 : chunkCount - 1);
     }
 
     int offset(Side side) {
-        return ListChunk.offset(array(side), position(side));
+        return ListChunk.offset(blob(side), position(side));
     }
 
     int length(Side side) {
-        return ListChunk.length(array(side), position(side));
+        return ListChunk.length(blob(side), position(side));
     }
 
     private int position(Side side) {
-        byte[] chunk = array(side);
+        Blob chunk = blob(side);
         return side == Side.LEFT ? ListChunk.start(chunk) : ListChunk.previous(chunk, ListChunk.end(chunk));
     }
 
@@ -214,14 +224,14 @@ public final class ListValue extends PackableValue {
     public void removeFirst(long elements) {
         long left = Math.min(elements, size);
         while (left > 0) {
-            byte[] chunk = chunk(0);
+            Blob chunk = chunk(0);
             int count = ListChunk.count(chunk);
             if (count <= left) {
                 left -= count;
                 size -= count;
                 removeChunk(0);
             } else {
-                chunk = ListChunk.isShared(chunk) ? unshare(0) : chunk;
+                chunk = writable(0);
                 ListChunk.set(chunk, ListChunk.seek(chunk, (int) left), ListChunk.end(chunk), count - (int) left);
                 size -= left;
                 left = 0;
@@ -235,14 +245,14 @@ public final class ListValue extends PackableValue {
         long left = Math.min(elements, size);
         while (left > 0) {
             int last = chunkCount - 1;
-            byte[] chunk = chunk(last);
+            Blob chunk = chunk(last);
             int count = ListChunk.count(chunk);
             if (count <= left) {
                 left -= count;
                 size -= count;
                 removeChunk(last);
             } else {
-                chunk = ListChunk.isShared(chunk) ? unshare(last) : chunk;
+                chunk = writable(last);
                 ListChunk.set(
                         chunk, ListChunk.start(chunk), ListChunk.seek(chunk, count - (int) left), count - (int) left);
                 size -= left;
@@ -255,71 +265,52 @@ public final class ListValue extends PackableValue {
     // ------------------------------------------------------------------ iteration
 
     /** Iterates over the elements in one direction. The list must not be modified during the iteration. */
-    public static final class Cursor {
+    public static final class Cursor extends Slice {
         private final ListValue list;
         private final boolean backward;
         private int chunkIndex;
-        private byte[] chunk;
+        private Blob chunk = ListChunk.NONE;
         /** The start offset of the next element, or its end offset when iterating backwards. */
         private int nextAt;
-        /** The offset of the current element. */
-        private int at;
+        /** The value of {@link #nextAt} after the chunk's last element. */
+        private int stopAt;
 
         private Cursor(ListValue list, int chunkIndex, int nextAt, boolean backward) {
             this.list = list;
-            this.chunkIndex = chunkIndex;
-            this.chunk = chunkIndex < list.chunkCount && chunkIndex >= 0 ? list.chunk(chunkIndex) : ListChunk.NONE;
-            this.nextAt = nextAt;
             this.backward = backward;
+            this.chunkIndex = chunkIndex;
+            if (enter(chunkIndex)) {
+                this.nextAt = nextAt;
+            }
+        }
+
+        private boolean enter(int index) {
+            if (index < 0 || index >= list.chunkCount) {
+                return false;
+            }
+            chunkIndex = index;
+            chunk = list.chunk(index);
+            nextAt = backward ? ListChunk.end(chunk) : ListChunk.start(chunk);
+            stopAt = backward ? ListChunk.start(chunk) : ListChunk.end(chunk);
+            return true;
         }
 
         /** Advances to the next element. Returns false at the end. */
         public boolean next() {
-            if (chunk.length == 0) {
+            if (nextAt == stopAt && !enter(backward ? chunkIndex - 1 : chunkIndex + 1)) {
                 return false;
             }
-            if (backward) {
-                if (nextAt == ListChunk.start(chunk)) {
-                    if (chunkIndex == 0) {
-                        return false;
-                    }
-                    chunk = list.chunk(--chunkIndex);
-                    nextAt = ListChunk.end(chunk);
-                }
-                at = ListChunk.previous(chunk, nextAt);
-                nextAt = at;
-            } else {
-                if (nextAt == ListChunk.end(chunk)) {
-                    if (chunkIndex + 1 == list.chunkCount) {
-                        return false;
-                    }
-                    chunk = list.chunk(++chunkIndex);
-                    nextAt = ListChunk.start(chunk);
-                }
-                at = nextAt;
-                nextAt = ListChunk.next(chunk, at);
-            }
+            int at = backward ? ListChunk.previous(chunk, nextAt) : nextAt;
+            int length = ListChunk.length(chunk, at);
+            int size = ListChunk.sizeOf(length);
+            pointAt(chunk, at + (size - length >> 1), length);
+            nextAt = backward ? at : at + size;
             return true;
-        }
-
-        /** Returns the array that holds the current element at {@link #offset}, for {@link #length} bytes. */
-        public byte[] array() {
-            return chunk;
-        }
-
-        /** See {@link #array}. */
-        public int offset() {
-            return ListChunk.offset(chunk, at);
-        }
-
-        /** See {@link #array}. */
-        public int length() {
-            return ListChunk.length(chunk, at);
         }
 
         /** Returns whether the current element equals the given bytes. */
         public boolean same(byte[] other, int offset, int length) {
-            return ListChunk.same(chunk, at, other, offset, length);
+            return length() == length && chunk.compare(at(), length, other, offset, length) == 0;
         }
     }
 
@@ -340,7 +331,7 @@ public final class ListValue extends PackableValue {
         }
         long position = locate(index);
         int chunkIndex = (int) (position >>> 32);
-        byte[] chunk = chunk(chunkIndex);
+        Blob chunk = chunk(chunkIndex);
         int at = ListChunk.seek(chunk, (int) position);
         return new Cursor(this, chunkIndex, ListChunk.next(chunk, at), true);
     }
@@ -370,17 +361,17 @@ public final class ListValue extends PackableValue {
     public void set(long index, byte[] array, int offset, int length) {
         long position = locate(index);
         int chunkIndex = (int) (position >>> 32);
-        byte[] chunk = chunk(chunkIndex);
-        chunk = ListChunk.isShared(chunk) ? unshare(chunkIndex) : chunk;
+        if (ListChunk.count(chunk(chunkIndex)) == 1) {
+            replaceChunk(chunkIndex, single(array, offset, length));
+            return;
+        }
+        Blob chunk = writable(chunkIndex);
         int at = ListChunk.seek(chunk, (int) position);
         if (ListChunk.length(chunk, at) == length) {
-            System.arraycopy(array, offset, chunk, ListChunk.offset(chunk, at), length);
+            chunk.write(ListChunk.offset(chunk, at), array, offset, length);
             return;
         }
-        if (ListChunk.count(chunk) == 1) {
-            setChunk(chunkIndex, single(array, offset, length));
-            return;
-        }
+
         int distance = at - ListChunk.start(chunk);
         ListChunk.cut(chunk, at, ListChunk.next(chunk, at), 1);
         size--;
@@ -397,7 +388,12 @@ public final class ListValue extends PackableValue {
         Cursor cursor = forward(0);
         while (cursor.next()) {
             if (cursor.same(pivot, pivotOffset, pivotLength)) {
-                insertAt(cursor.chunkIndex, before ? cursor.at : cursor.nextAt, array, offset, length);
+                insertAt(
+                        cursor.chunkIndex,
+                        cursor.nextAt - (before ? ListChunk.sizeOf(pivotLength) : 0),
+                        array,
+                        offset,
+                        length);
                 return true;
             }
         }
@@ -414,16 +410,15 @@ public final class ListValue extends PackableValue {
         long removed = 0;
         int step = fromTail ? -1 : 1;
         for (int i = fromTail ? chunkCount - 1 : 0; i >= 0 && i < chunkCount && removed < max; i += step) {
-            byte[] chunk = chunk(i);
-            int matches = countEqual(chunk, array, offset, length);
+            Blob chunk = chunk(i);
+            int matches = ListChunk.countEqual(chunk, array, offset, length);
             if (matches > 0) {
                 int take = (int) Math.min(matches, max - removed);
                 removed += take;
                 if (take == ListChunk.count(chunk)) {
-                    setChunk(i, ListChunk.NONE);
+                    replaceChunk(i, ListChunk.NONE);
                 } else {
-                    chunk = ListChunk.isShared(chunk) ? unshare(i) : chunk;
-                    dropEqual(chunk, array, offset, length, fromTail ? matches - take : 0, take);
+                    ListChunk.dropEqual(writable(i), array, offset, length, fromTail ? matches - take : 0, take);
                 }
             }
         }
@@ -434,52 +429,18 @@ public final class ListValue extends PackableValue {
         return removed;
     }
 
-    private static int countEqual(byte[] chunk, byte[] array, int offset, int length) {
-        int matches = 0;
-        int end = ListChunk.end(chunk);
-        for (int at = ListChunk.start(chunk); at < end; at = ListChunk.next(chunk, at)) {
-            if (ListChunk.same(chunk, at, array, offset, length)) {
-                matches++;
-            }
-        }
-        return matches;
-    }
-
-    /** Skips {@code skip} matches, then removes {@code take} matches, compacting the chunk in a single pass. */
-    private static void dropEqual(byte[] chunk, byte[] array, int offset, int length, int skip, int take) {
-        int end = ListChunk.end(chunk);
-        int to = ListChunk.start(chunk);
-        int seen = 0;
-        int at = to;
-        while (at < end) {
-            int next = ListChunk.next(chunk, at);
-            boolean match = seen < skip + take && ListChunk.same(chunk, at, array, offset, length);
-            if (match) {
-                seen++;
-            }
-            if (!match || seen <= skip) {
-                if (to != at) {
-                    System.arraycopy(chunk, at, chunk, to, next - at);
-                }
-                to += next - at;
-            }
-            at = next;
-        }
-        ListChunk.set(chunk, ListChunk.start(chunk), to, ListChunk.count(chunk) - take);
-    }
-
     /** Drops empty chunks, and merges adjacent chunks that together fill at most half a chunk. */
     private void rebuild() {
         int capacity = Integer.highestOneBit(Math.max(4, chunkCount - 1)) * 2;
-        byte[][] kept = new byte[capacity][];
+        Blob[] kept = new Blob[capacity];
         int count = 0;
         for (int i = 0; i < chunkCount; i++) {
-            byte[] chunk = chunk(i);
-            if (chunk.length == 0) {
+            Blob chunk = chunk(i);
+            if (chunk.length() == 0) {
                 continue;
             }
-            byte[] joined = count == 0 ? ListChunk.NONE : joined(kept[count - 1], chunk);
-            if (joined.length == 0) {
+            Blob joined = count == 0 ? ListChunk.NONE : joined(kept[count - 1], chunk);
+            if (joined.length() == 0) {
                 kept[count++] = chunk;
             } else {
                 kept[count - 1] = joined;
@@ -491,87 +452,81 @@ public final class ListValue extends PackableValue {
         ring = count > 1 ? kept : null;
     }
 
-    /** Returns the two chunks merged into one, or an empty array if they are too large. */
-    private byte[] joined(byte[] left, byte[] right) {
+    /** Merges two chunks into a new one and frees them. Returns {@link ListChunk#NONE} if they are too large. */
+    private Blob joined(Blob left, Blob right) {
         int leftUsed = ListChunk.used(left);
         int rightUsed = ListChunk.used(right);
         int count = ListChunk.count(left) + ListChunk.count(right);
         if ((long) leftUsed + rightUsed > chunkBytesMax() >>> 1 || count > chunkElementsMax()) {
             return ListChunk.NONE;
         }
-        byte[] both = ListChunk.allocate(leftUsed + rightUsed, 0);
-        System.arraycopy(left, ListChunk.start(left), both, ListChunk.HEADER_BYTES, leftUsed);
-        System.arraycopy(right, ListChunk.start(right), both, ListChunk.HEADER_BYTES + leftUsed, rightUsed);
-        ListChunk.set(both, ListChunk.HEADER_BYTES, both.length, count);
+        Blob both = newChunk(leftUsed + rightUsed, 0, false);
+        ListChunk.append(both, left);
+        ListChunk.append(both, right);
+        free(left);
+        free(right);
         return both;
     }
 
     /** Inserts an element at a byte offset in the chunk, between its start and end inclusive. */
     private void insertAt(int chunkIndex, int position, byte[] array, int offset, int length) {
         int need = ListChunk.sizeOf(length);
-        byte[] chunk = chunk(chunkIndex);
-        chunk = ListChunk.isShared(chunk) ? unshare(chunkIndex) : chunk;
-        if (admits(chunk, need)) {
-            insertWithin(chunkIndex, chunk, position, need, array, offset, length);
+        Blob chunk = chunk(chunkIndex);
+        int distance = position - ListChunk.start(chunk);
+        if (!admits(chunk, need) && distance > 0 && position < ListChunk.end(chunk)) {
+            split(chunkIndex, position);
+        }
+        if (admits(chunk(chunkIndex), need)) {
+            insertWithin(chunkIndex, distance, array, offset, length);
+        } else if (distance == 0 && chunkIndex > 0 && admits(chunk(chunkIndex - 1), need)) {
+            insertWithin(chunkIndex - 1, ListChunk.used(chunk(chunkIndex - 1)), array, offset, length);
+        } else if (distance > 0 && chunkIndex + 1 < chunkCount && admits(chunk(chunkIndex + 1), need)) {
+            insertWithin(chunkIndex + 1, 0, array, offset, length);
         } else {
-            int start = ListChunk.start(chunk);
-            int end = ListChunk.end(chunk);
-            if (position == start || position == end) {
-                insertChunk(position == start ? chunkIndex : chunkIndex + 1, single(array, offset, length));
-            } else {
-                // Split the chunk. The element joins the left half if it fits, and otherwise gets its own chunk in
-                // between.
-                int left = 0;
-                for (int at = start; at < position; at = ListChunk.next(chunk, at)) {
-                    left++;
-                }
-                byte[] right = ListChunk.slice(chunk, position, end, ListChunk.count(chunk) - left);
-                setChunk(chunkIndex, ListChunk.slice(chunk, start, position, left));
-                insertChunk(chunkIndex + 1, right);
-                byte[] leftChunk = chunk(chunkIndex);
-                if (admits(leftChunk, need)) {
-                    insertWithin(chunkIndex, leftChunk, ListChunk.end(leftChunk), need, array, offset, length);
-                } else {
-                    insertChunk(chunkIndex + 1, single(array, offset, length));
-                }
-            }
+            insertChunk(distance == 0 ? chunkIndex : chunkIndex + 1, single(array, offset, length));
         }
         size++;
     }
 
-    private void insertWithin(
-            int chunkIndex, byte[] chunk, int position, int need, byte[] array, int offset, int length) {
-        int start = ListChunk.start(chunk);
-        int end = ListChunk.end(chunk);
-        int count = ListChunk.count(chunk) + 1;
-        boolean roomBefore = start - ListChunk.HEADER_BYTES >= need;
-        boolean roomAfter = chunk.length - end >= need;
-        if (roomBefore && (!roomAfter || position - start < end - position)) {
-            System.arraycopy(chunk, start, chunk, start - need, position - start);
-            ListChunk.write(chunk, position - need, array, offset, length);
-            ListChunk.set(chunk, start - need, end, count);
-        } else if (roomAfter) {
-            System.arraycopy(chunk, position, chunk, position + need, end - position);
-            ListChunk.write(chunk, position, array, offset, length);
-            ListChunk.set(chunk, start, end + need, count);
-        } else {
-            int used = end - start;
-            byte[] larger = ListChunk.allocate(grownCapacity(used, need), 0);
-            int to = ListChunk.HEADER_BYTES;
-            System.arraycopy(chunk, start, larger, to, position - start);
-            ListChunk.write(larger, to + position - start, array, offset, length);
-            System.arraycopy(chunk, position, larger, to + position - start + need, end - position);
-            ListChunk.set(larger, to, to + used + need, count);
-            setChunk(chunkIndex, larger);
+    private void split(int chunkIndex, int position) {
+        Blob chunk = chunk(chunkIndex);
+        int left = 0;
+        for (int at = ListChunk.start(chunk); at < position; at = ListChunk.next(chunk, at)) {
+            left++;
         }
+        Blob right = slice(chunk, position, ListChunk.end(chunk), ListChunk.count(chunk) - left);
+        replaceChunk(chunkIndex, slice(chunk, ListChunk.start(chunk), position, left));
+        insertChunk(chunkIndex + 1, right);
     }
 
-    private static byte[] single(byte[] array, int offset, int length) {
+    /** Inserts an element {@code distance} bytes after the start of a chunk that is below its size limit. */
+    private void insertWithin(int chunkIndex, int distance, byte[] array, int offset, int length) {
         int need = ListChunk.sizeOf(length);
-        byte[] chunk = ListChunk.allocate(need, 0);
-        ListChunk.write(chunk, ListChunk.HEADER_BYTES, array, offset, length);
-        ListChunk.set(chunk, ListChunk.HEADER_BYTES, ListChunk.HEADER_BYTES + need, 1);
+        Blob chunk = writable(chunkIndex);
+        int used = ListChunk.used(chunk);
+        if (ListChunk.capacity(chunk) - used < need) {
+            chunk = reallocate(chunkIndex, grownCapacity(used + need), 0);
+        } else if (chunk.length() - ListChunk.end(chunk) < need) {
+            ListChunk.shift(chunk, 0);
+        }
+        int start = ListChunk.start(chunk);
+        chunk.write(start + distance + need, chunk, start + distance, used - distance);
+        chunk.write(ListChunk.frame(chunk, start + distance, length), array, offset, length);
+        ListChunk.set(chunk, start, start + used + need, ListChunk.count(chunk) + 1);
+    }
+
+    private Blob single(byte[] array, int offset, int length) {
+        Blob chunk = newChunk(ListChunk.sizeOf(length), 0, false);
+        chunk.write(ListChunk.frame(chunk, ListChunk.HEADER_BYTES, length), array, offset, length);
+        ListChunk.set(chunk, ListChunk.HEADER_BYTES, chunk.length(), 1);
         return chunk;
+    }
+
+    /** Copies the elements between two byte offsets into a new, exactly sized chunk. */
+    private Blob slice(Blob chunk, int from, int to, int count) {
+        Blob slice = newChunk(to - from, 0, false);
+        ListChunk.append(slice, chunk, from, to, count);
+        return slice;
     }
 
     // ------------------------------------------------------------------ capacity
@@ -584,7 +539,7 @@ public final class ListValue extends PackableValue {
         return limit < 0 ? Integer.MAX_VALUE : Math.max(1, limit);
     }
 
-    private boolean admits(byte[] chunk, int need) {
+    private boolean admits(Blob chunk, int need) {
         return (long) ListChunk.used(chunk) + need <= chunkBytesMax() && ListChunk.count(chunk) < chunkElementsMax();
     }
 
@@ -593,86 +548,105 @@ public final class ListValue extends PackableValue {
         if (chunkCount == 0) {
             return Math.max(need, Math.min(FIRST_CHUNK_BYTES, chunkBytesMax()));
         }
-        byte[] beside = chunk(neighbour);
-        long wanted = ListChunk.count(beside) >= chunkElementsMax()
-                ? ListChunk.used(beside)
-                : Math.max(SMALL_CHUNK_BYTES, (long) CHUNK_BYTES_STEP * chunkCount);
+        Blob beside = chunk(neighbour);
+        long wanted = ListChunk.count(beside) >= chunkElementsMax() ? ListChunk.used(beside) : grownCapacity(need);
         int capacity = (int) Math.min(chunkBytesMax(), wanted);
         // Elements often have equal lengths; rounding down to a multiple then wastes no space.
         return Math.max(need, capacity - capacity % need);
     }
 
-    private int grownCapacity(int used, int need) {
-        return Math.max(used + need, Math.min(chunkBytesMax(), (used + need) * 2));
+    /** Returns a capacity of at least {@code bytes}, with spare capacity in proportion to the whole list. */
+    private int grownCapacity(int bytes) {
+        long spare = Math.max(Math.min(bytes, DOUBLED_BYTES_MAX), blobBytes() / 5);
+        return (int) Math.max(bytes, Math.min(chunkBytesMax(), bytes + spare));
     }
 
     /**
-     * Makes space for {@code need} bytes at one end of a chunk that is below its size limit. Shifts the elements in
-     * place if there is enough spare capacity to justify the move, and otherwise grows the array.
+     * Makes space for {@code need} bytes at one end of a writable chunk that is below its size limit. Shifts the elements in
+     * place if there is enough spare capacity to justify the move, and otherwise grows the chunk.
      *
-     * @return the chunk, or an empty array if the caller should start a new chunk instead
+     * @return false if the caller should start a new chunk instead
      */
-    private byte[] withRoom(int chunkIndex, byte[] chunk, int need, boolean atStart) {
+    private boolean makeSpace(int chunkIndex, int need, boolean atStart) {
+        Blob chunk = chunk(chunkIndex);
         int used = ListChunk.used(chunk);
-        int capacity = chunk.length - ListChunk.HEADER_BYTES;
-        int slack = capacity - used;
-        boolean full = capacity >= (chunkCount == 1 ? PACKED_BYTES_MAX / 2 : SMALL_CHUNK_BYTES / 2);
-        if (slack - (slack >>> 2) >= need && slack >= (full ? used >>> 2 : used >>> 1)) {
-            // Leave some space at the other end, so that alternating head and tail pushes do not shift the elements
-            // every time.
-            int other = slack >>> 2;
-            return ListChunk.moved(chunk, capacity, atStart ? slack - other : other);
+        int slack = ListChunk.capacity(chunk) - used;
+        // Some space stays at the other end, so that alternating head and tail pushes do not shift the elements every
+        // time.
+        int other = slack >>> 2;
+        if (slack - other >= need && slack >= used >>> 3) {
+            ListChunk.shift(chunk, atStart ? slack - other : other);
+        } else if (ListChunk.capacity(chunk) < chunkBytesMax() / 8 * 7) {
+            int larger = grownCapacity(used + need);
+            reallocate(chunkIndex, larger, atStart ? larger - used : 0);
+        } else {
+            return false;
         }
-        if (full) {
-            return ListChunk.NONE;
-        }
-        int larger = grownCapacity(used, need);
-        byte[] moved = ListChunk.moved(chunk, larger, atStart ? larger - used : 0);
-        setChunk(chunkIndex, moved);
-        return moved;
+        return true;
     }
 
     /** Releases the chunk's spare capacity if the saving justifies a copy. */
     private void trim(int chunkIndex) {
-        byte[] chunk = chunk(chunkIndex);
-        int used = ListChunk.used(chunk);
-        int capacity = chunk.length - ListChunk.HEADER_BYTES;
-        if (capacity - used > 8 && isWorthCopying(used, capacity)) {
-            setChunk(
-                    chunkIndex,
-                    ListChunk.slice(chunk, ListChunk.start(chunk), ListChunk.end(chunk), ListChunk.count(chunk)));
+        int used = ListChunk.used(chunk(chunkIndex));
+        if (ListChunk.capacity(chunk(chunkIndex)) - used > Long.BYTES + used / 16) {
+            reallocate(chunkIndex, used, 0);
         }
     }
 
-    /** Shrinks the array of a single-chunk list that has become mostly empty. */
+    /** Shrinks the chunk of a single-chunk list that has become mostly empty. */
     private void shrinkOnly() {
         if (chunkCount == 1 && !isBorrowed()) {
-            byte[] chunk = chunk(0);
-            int used = ListChunk.used(chunk);
-            int capacity = chunk.length - ListChunk.HEADER_BYTES;
+            int used = ListChunk.used(only);
+            int capacity = ListChunk.capacity(only);
             if (capacity > 4 * FIRST_CHUNK_BYTES && used < capacity >>> 3) {
                 int smaller = Math.max(FIRST_CHUNK_BYTES, used * 2);
-                // The chunk was just modified, so it has no SHARED flag to preserve.
-                setChunk(0, ListChunk.moved(chunk, smaller, smaller - used >>> 1));
+                reallocate(0, smaller, smaller - used >>> 1);
             }
         }
     }
 
-    private byte[] unshare(int chunkIndex) {
-        byte[] own = ListChunk.unshared(chunk(chunkIndex));
-        setChunk(chunkIndex, own);
-        return own;
+    /**
+     * Returns an empty chunk for {@code capacity} bytes of elements, with {@code spare} bytes before its start.
+     *
+     * @param sole whether it will be the only chunk, which needs no owner up to the size of a cell
+     */
+    private Blob newChunk(int capacity, int spare, boolean sole) {
+        int length = Math.addExact(ListChunk.HEADER_BYTES, capacity);
+        Blob chunk = sole && capacity <= PACKED_BYTES_MAX ? Blob.wrap(new byte[length]) : allocate(length);
+        ListChunk.set(chunk, ListChunk.HEADER_BYTES + spare, ListChunk.HEADER_BYTES + spare, 0);
+        return chunk;
+    }
+
+    private Blob reallocate(int chunkIndex, int capacity, int spare) {
+        Blob moved = newChunk(capacity, spare, chunkCount == 1);
+        ListChunk.append(moved, chunk(chunkIndex));
+        replaceChunk(chunkIndex, moved);
+        return moved;
+    }
+
+    private void replaceChunk(int chunkIndex, Blob replacement) {
+        free(chunk(chunkIndex));
+        setChunk(chunkIndex, replacement);
+    }
+
+    private Blob writable(int chunkIndex) {
+        Blob chunk = chunk(chunkIndex);
+        if (chunk.isFrozen()) {
+            chunk = chunk.writable();
+            setChunk(chunkIndex, chunk);
+        }
+        return chunk;
     }
 
     // ------------------------------------------------------------------ the ring
 
-    private byte[] chunk(int index) {
-        byte[][] r = ring;
+    private Blob chunk(int index) {
+        Blob[] r = ring;
         return r == null ? only : r[head + index & r.length - 1];
     }
 
-    private void setChunk(int index, byte[] chunk) {
-        byte[][] r = ring;
+    private void setChunk(int index, Blob chunk) {
+        Blob[] r = ring;
         if (r == null) {
             only = chunk;
         } else {
@@ -680,21 +654,23 @@ public final class ListValue extends PackableValue {
         }
     }
 
-    private void insertChunk(int index, byte[] chunk) {
+    private void insertChunk(int index, Blob chunk) {
         if (chunkCount == 0) {
             only = chunk;
             chunkCount = 1;
             return;
         }
-        byte[][] r = ring;
+        Blob[] r = ring;
         if (r == null) {
-            r = new byte[4][];
-            r[0] = only;
+            r = new Blob[4];
+            r[0] = !only.isWrapper()
+                    ? only
+                    : slice(only, ListChunk.start(only), ListChunk.end(only), ListChunk.count(only));
             only = ListChunk.NONE;
             head = 0;
             ring = r;
         } else if (chunkCount == r.length) {
-            byte[][] larger = new byte[r.length * 2][];
+            Blob[] larger = new Blob[r.length * 2];
             for (int i = 0; i < chunkCount; i++) {
                 larger[i] = chunk(i);
             }
@@ -718,7 +694,8 @@ public final class ListValue extends PackableValue {
     }
 
     private void removeChunk(int index) {
-        byte[][] r = ring;
+        free(chunk(index));
+        Blob[] r = ring;
         chunkCount--;
         if (r == null) {
             only = ListChunk.NONE;
@@ -742,7 +719,7 @@ public final class ListValue extends PackableValue {
             ring = null;
             head = 0;
         } else if (r.length > 16 && chunkCount < r.length >>> 3) {
-            byte[][] smaller = new byte[r.length >>> 2][];
+            Blob[] smaller = new Blob[r.length >>> 2];
             for (int i = 0; i < chunkCount; i++) {
                 smaller[i] = chunk(i);
             }
@@ -767,32 +744,25 @@ public final class ListValue extends PackableValue {
 
     @Override
     protected byte[] packedArray() {
-        if (chunkCount > 1) {
-            byte[] all = ListChunk.allocate(packedBytes(), 0);
-            int end = ListChunk.HEADER_BYTES;
-            for (int i = 0; i < chunkCount; i++) {
-                byte[] chunk = chunk(i);
-                System.arraycopy(chunk, ListChunk.start(chunk), all, end, ListChunk.used(chunk));
-                end += ListChunk.used(chunk);
-            }
-            ListChunk.set(all, ListChunk.HEADER_BYTES, end, (int) size);
-            setOnly(all);
+        if (isWrapped()) {
+            return arrayOf(only, only.length());
         }
-        return only;
-    }
-
-    private void setOnly(byte[] chunk) {
-        if (only != chunk) {
-            only = chunk;
+        byte[] all = new byte[packedBytes()];
+        for (int i = 0, end = 0; i < chunkCount; i++) {
+            Blob chunk = chunk(i);
+            chunk.read(ListChunk.start(chunk), all, end, ListChunk.used(chunk));
+            end += ListChunk.used(chunk);
         }
-        ring = null;
-        head = 0;
-        chunkCount = chunk.length == 0 ? 0 : 1;
+        return all;
     }
 
     @Override
     protected int packedOffset() {
-        return chunkCount == 0 ? 0 : ListChunk.start(only);
+        return isWrapped() ? ListChunk.start(only) : 0;
+    }
+
+    private boolean isWrapped() {
+        return chunkCount == 1 && only.isWrapper();
     }
 
     @Override
@@ -804,26 +774,31 @@ public final class ListValue extends PackableValue {
     protected int unpack(byte[] array, int format, int elements, int bytes) {
         limit = format + LIMIT_MIN;
         size = elements;
-        setOnly(elements == 0 ? ListChunk.NONE : array);
-        return ListChunk.format(array, bytes, elements);
+        if (elements == 0 || only.heapArray() != array) {
+            only = ListChunk.NONE;
+            ring = null;
+            chunkCount = 0;
+            if (elements == 0) {
+                return 0;
+            }
+            insertChunk(0, Blob.wrap(array));
+        }
+        int start = ListChunk.HEADER_BYTES + (ListChunk.capacity(only) - bytes) / 2;
+        ListChunk.set(only, start, start + bytes, elements);
+        return start;
     }
 
     @Override
     protected void leaveBuffer() {
-        for (int i = 0; i < chunkCount; i++) {
-            byte[] chunk = chunk(i);
-            if (chunk.length == BUFFER_BYTES) {
-                setChunk(
-                        i,
-                        ListChunk.slice(chunk, ListChunk.start(chunk), ListChunk.end(chunk), ListChunk.count(chunk)));
-            }
+        if (isWrapped()) {
+            reallocate(0, ListChunk.used(only), 0);
         }
     }
 
     @Override
     public void digest(ValueDigest digest) {
-        for (Cursor at = forward(0); at.next(); ) {
-            digest.ordered(at.array(), at.offset(), at.length());
+        for (Cursor cursor = forward(0); cursor.next(); ) {
+            digest.ordered(cursor.blob(), cursor.at(), cursor.length());
         }
     }
 }

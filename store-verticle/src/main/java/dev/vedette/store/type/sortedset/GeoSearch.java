@@ -2,6 +2,7 @@ package dev.vedette.store.type.sortedset;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.state.instance.Settings;
@@ -55,8 +56,8 @@ final class GeoSearch {
     private static final Comparator<Match> NEAREST_FIRST = Comparator.comparingDouble(Match::meters);
 
     /** A matching member with its position and its distance from the center. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    private record Match(byte[] member, double score, double longitude, double latitude, double meters) {}
+    private record Match(
+            Blob blob, int offset, int length, double score, double longitude, double latitude, double meters) {}
 
     private final Call call;
     private final Form form;
@@ -329,7 +330,14 @@ final class GeoSearch {
             return places;
         }
         GeoShape.MatchVisitor collector = (member, placeLongitude, placeLatitude, meters) -> {
-            places.add(new Match(member.member(), member.score(), placeLongitude, placeLatitude, meters));
+            places.add(new Match(
+                    member.blob(),
+                    member.at(),
+                    member.length(),
+                    member.score(),
+                    placeLongitude,
+                    placeLatitude,
+                    meters));
             return !any || places.size() < count;
         };
         if (polygon != null) {
@@ -353,7 +361,7 @@ final class GeoSearch {
             if (details > 0) {
                 out.array(details + 1);
             }
-            out.bulk(match.member);
+            out.bulk(match.blob, match.offset, match.length);
             if (withDistance) {
                 GeoCommands.replyDistance(out, match.meters / metersOfUnit);
             }
@@ -367,10 +375,10 @@ final class GeoSearch {
     }
 
     private void store(List<Match> places) {
-        ScoredMembers result = new ScoredMembers(places.size());
+        ScoredMembers result = new ScoredMembers(call.keyspace(), places.size());
         for (Match match : places) {
             double score = storesDistance ? match.meters / metersOfUnit : match.score;
-            result.add(match.member, 0, match.member.length, score);
+            result.add(match.blob.toArray(match.offset, match.length), match.length, score);
         }
         Settings limits = call.settings();
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);

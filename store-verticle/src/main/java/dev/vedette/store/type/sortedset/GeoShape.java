@@ -52,7 +52,7 @@ abstract sealed class GeoShape {
     /** Receives the members that a search finds. Returns false to stop the search. */
     @FunctionalInterface
     interface MatchVisitor {
-        boolean place(SortedSetValue.Ranked member, double longitude, double latitude, double meters);
+        boolean place(MemberCursor member, double longitude, double latitude, double meters);
     }
 
     /** Returns the distance in meters from the center to a position, or -1 if the position is outside the shape. */
@@ -125,7 +125,7 @@ abstract sealed class GeoShape {
             double endScore,
             DoubleBinaryOperator distanceWithin,
             MatchVisitor visitor) {
-        SortedSetValue.Ranked members = set.ranked(set.countBelow(firstScore, false), false);
+        MemberCursor members = set.ranked(set.countBelow(firstScore, false), false);
         while (members.next() && members.score() < endScore) {
             double placeLongitude = GeoHash.longitude(members.score());
             double placeLatitude = GeoHash.latitude(members.score());

@@ -1,440 +1,408 @@
 package dev.vedette.store.type.sortedset;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ElementGroup;
 import dev.vedette.keyspace.HashDirectory;
 import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.ValueMemory;
+import dev.vedette.store.type.table.Slice;
 import java.util.Arrays;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The hash table of a large sorted set. Each entry is one array: a header that holds the score, followed
- * by the member's bytes.
+ * Maps the members of a large sorted set to their scores and their IDs in {@link MemberPages}.
  *
- * <p>Like a database, it uses extendible hashing. A directory indexed by the top hash bits points to segments of at
- * most {@link #SLOTS_MAX} slots, with linear probing and one tag byte per slot. A full segment splits and two sparse
- * siblings merge. Each resize step therefore touches at most two segments and, rarely, the directory, which is a few
- * hundred times smaller than the table.
+ * <p>Like a database, it uses extendible hashing. A directory indexed by the top hash bits points to segments, each a blob
+ * with linear probing. A full segment grows or splits, and two sparse siblings merge, so no write rehashes more than two
+ * segments. A scan cursor is a hash prefix, so resizing never moves a member across it.
  *
- * <p>A scan cursor is a hash prefix, so resizing never moves an entry across it.
+ * <pre>
+ *   slot:  hash (4 bytes) | ID + 1, or 0 if the slot is empty (4) | score (8)
+ * </pre>
  *
- * <p>{@link #copy} shares segments copy-on-write. Entries stay shared even after their segment is copied, so check
- * {@link #mayWrite} before modifying a header.
+ * <p>A <em>position</em> is the offset of a slot in its segment. Adding or removing a member invalidates it.
  */
 final class MemberTable {
 
-    static final int SLOTS_MIN = 8;
-    static final int SLOTS_MAX = 512;
-
-    /**
-     * Sibling segments merge at or below this combined size. It is a quarter of the capacity, so they do not split
-     * again soon.
-     */
-    private static final int MERGED_MAX = SLOTS_MAX / 4;
+    private static final int ID = 4;
+    private static final int SCORE = 8;
+    private static final int SLOT_BYTES = 16;
+    /** A full segment with this many members splits instead of growing. */
+    private static final int SPLIT_MIN = 384;
+    /** Siblings merge at this combined size, which is too low for another split soon. */
+    private static final int MERGED_MAX = SPLIT_MIN / 2;
 
     private static final int DEPTH_MAX = 26;
+    private static final int SEGMENT_OBJECT_BYTES = 32;
 
-    /** Array header size plus average padding, in bytes. */
-    private static final int MEMBER_OVERHEAD_BYTES = 16;
-
-    /**
-     * Identifies the segments that this table may modify. Replacing the token makes all existing segments
-     * copy-on-write.
-     */
-    private Object token = new Object();
-
+    private final ValueMemory memory;
+    private final MemberPages members;
+    private final Newest newest;
     private Segment[] directory;
     private int globalDepth;
+    private int segments = 1;
     /** The number of segments whose depth equals the directory's. The directory halves when this reaches zero. */
     private int deepest = 1;
 
-    private int size;
-    private long memberBytes;
+    /** The pages of the latest successor. Segments, which successors share, prefetch from them. */
+    private static final class Newest {
+        MemberPages members;
 
-    /** The members whose hashes share their first {@code depth} bits. */
+        Newest(MemberPages members) {
+            this.members = members;
+        }
+    }
+
+    /** The members whose hashes share their first {@code depth} bits. Immutable while its blob is frozen. */
     private static final class Segment extends ElementGroup {
-        /**
-         * A value that no slot holds. Comparing against it forces the slot to be loaded, with a perfectly predictable
-         * branch.
-         */
-        private static final byte[] NEVER = {};
-
+        final Newest newest;
+        final Blob slots;
         final int depth;
-        byte[] @Nullable [] slots;
-        byte[] tags;
         int used;
-        /** The {@link #token} of the only table that may modify this segment. */
-        final Object owner;
-        /** Whether another table may reference this segment's entries. */
-        final boolean frozen;
 
-        Segment(int depth, int slotCount, Object owner, boolean frozen) {
+        Segment(Newest newest, Blob slots, int depth, int used) {
+            this.newest = newest;
+            this.slots = slots;
             this.depth = depth;
-            this.owner = owner;
-            this.frozen = frozen;
-            this.slots = new byte[slotCount] @Nullable [];
-            this.tags = new byte[slotCount];
+            this.used = used;
         }
 
-        int find(long hash, byte[] member, int offset, int length) {
-            byte tag = tag(hash);
-            byte[] tags = this.tags;
-            int mask = tags.length - 1;
-            int slot = (int) hash & mask;
-            while (true) {
-                byte at = tags[slot];
-                if (at == 0) {
-                    return -1;
-                }
-                if (at == tag) {
-                    byte[] entry = slots[slot];
-                    if (entry != null
-                            && entry.length - ScoreTree.HEADER == length
-                            && Arrays.equals(entry, ScoreTree.HEADER, entry.length, member, offset, offset + length)) {
-                        return slot;
-                    }
-                }
-                slot = slot + 1 & mask;
-            }
+        int capacity() {
+            return slots.length() / SLOT_BYTES;
         }
 
-        void insert(long hash, byte[] entry) {
-            int mask = tags.length - 1;
-            int slot = (int) hash & mask;
-            while (tags[slot] != 0) {
-                slot = slot + 1 & mask;
+        int home(int hash) {
+            // The multiplication spreads the low bits, because the high bits are equal throughout the segment.
+            return SLOT_BYTES * (int) (Integer.toUnsignedLong(hash * 0x9e3779b1) * capacity() >>> Integer.SIZE);
+        }
+
+        int after(int at) {
+            return at + SLOT_BYTES == slots.length() ? 0 : at + SLOT_BYTES;
+        }
+
+        /** Returns -1 for an empty slot. */
+        int id(int at) {
+            return slots.getInt(at + ID) - 1;
+        }
+
+        double score(int at) {
+            return Double.longBitsToDouble(slots.getLong(at + SCORE));
+        }
+
+        /** Returns the first slot from {@code at} on that is empty or has the hash. */
+        int probe(int hash, int at) {
+            for (long head = slots.getLong(at); head != 0 && (int) head != hash; head = slots.getLong(at)) {
+                at = after(at);
             }
-            tags[slot] = tag(hash);
-            slots[slot] = entry;
+            return at;
+        }
+
+        /** Inserts a slot, given as its two halves. */
+        void insert(long head, long scoreBits) {
+            int at = home((int) head);
+            while (slots.getLong(at) != 0) {
+                at = after(at);
+            }
+            slots.setLong(at, head);
+            slots.setLong(at + SCORE, scoreBits);
             used++;
+        }
+
+        void remove(int hole) {
+            for (int at = after(hole); id(at) >= 0; at = after(at)) {
+                // A member may move back only if its home is not between the hole and its slot. The unsigned comparison
+                // orders distances that wrap around after all others.
+                if (Integer.compareUnsigned(at - home(slots.getInt(at)), at - hole) >= 0) {
+                    slots.setLong(hole, slots.getLong(at));
+                    slots.setLong(hole + SCORE, slots.getLong(at + SCORE));
+                    hole = at;
+                }
+            }
+            slots.setLong(hole, 0);
+            used--;
+        }
+
+        /** Returns the number of members whose next hash bit is set. */
+        int countHigh() {
+            int high = 0;
+            for (int at = 0; at < slots.length(); at += SLOT_BYTES) {
+                high += slots.getInt(at) << depth >>> Integer.SIZE - 1;
+            }
+            return high;
+        }
+
+        /** Distributes the members by their next hash bit, and frees this segment. */
+        void moveTo(Segment low, Segment high) {
+            for (int at = 0; at < slots.length(); at += SLOT_BYTES) {
+                long head = slots.getLong(at);
+                if (head != 0) {
+                    ((int) head << depth < 0 ? high : low).insert(head, slots.getLong(at + SCORE));
+                }
+            }
+            slots.free();
         }
 
         @Override
         public int prefetchFields() {
-            return used;
+            return slots.length();
         }
 
         @Override
         public int prefetchSlot(long hash) {
-            int slot = (int) hash & tags.length - 1;
-            return slots[slot] == NEVER ? 0 : tags[slot];
+            return id(home(shortened(hash)));
         }
 
         @Override
         public int likelyPosition(long hash) {
-            byte tag = tag(hash);
-            byte[] tags = this.tags;
-            int mask = tags.length - 1;
-            int slot = (int) hash & mask;
-            while (tags[slot] != 0 && tags[slot] != tag) {
-                slot = slot + 1 & mask;
-            }
-            return slot;
+            return id(probe(shortened(hash), home(shortened(hash))));
         }
 
         @Override
-        public int prefetchElement(int position) {
-            byte[] likely = slots[position];
-            return likely == null ? 0 : likely[likely.length - 1];
-        }
-
-        boolean isFull() {
-            return used >= tags.length - (tags.length >>> 3);
-        }
-
-        void removeAt(int slot) {
-            int mask = tags.length - 1;
-            int hole = slot;
-            int next = slot;
-            while (true) {
-                next = next + 1 & mask;
-                if (tags[next] == 0) {
-                    break;
-                }
-                byte[] entry = slots[next];
-                int home = entry == null ? next : (int) hashOf(entry) & mask;
-                // An entry may move back only if its home slot is not between the hole and its current slot.
-                if ((next - home & mask) >= (next - hole & mask)) {
-                    slots[hole] = entry;
-                    tags[hole] = tags[next];
-                    hole = next;
-                }
-            }
-            slots[hole] = null;
-            tags[hole] = 0;
-            used--;
-        }
-
-        void resize(int slotCount) {
-            byte[] @Nullable [] old = slots;
-            slots = new byte[slotCount] @Nullable [];
-            tags = new byte[slotCount];
-            used = 0;
-            takeAll(old);
-        }
-
-        Segment own(Object newOwner) {
-            Segment own = new Segment(depth, 0, newOwner, true);
-            own.slots = slots.clone();
-            own.tags = tags.clone();
-            own.used = used;
-            return own;
-        }
-
-        void takeAll(byte[] @Nullable [] from) {
-            for (byte[] entry : from) {
-                if (entry != null) {
-                    insert(hashOf(entry), entry);
-                }
-            }
+        public int prefetchElement(int id) {
+            return id < 0 ? 0 : newest.members.hash(id);
         }
     }
 
-    /** Creates an empty table presized for {@code sizeHint} members. */
-    MemberTable(int sizeHint) {
-        int slotCount = SLOTS_MIN;
-        while (slotCount < SLOTS_MAX && slotCount - (slotCount >>> 3) <= sizeHint) {
-            slotCount <<= 1;
-        }
-        this.directory = new Segment[] {new Segment(0, slotCount, token, false)};
+    MemberTable(ValueMemory memory, int sizeHint) {
+        this.memory = memory;
+        members = new MemberPages(memory);
+        newest = new Newest(members);
+        directory = new Segment[] {newSegment(0, Math.min(sizeHint, SPLIT_MIN))};
     }
 
-    private MemberTable(MemberTable other) {
+    private MemberTable(MemberTable other, ValueMemory memory, Newest newest) {
+        this.memory = memory;
+        this.newest = newest;
+        members = newest.members;
         directory = other.directory.clone();
         globalDepth = other.globalDepth;
+        segments = other.segments;
         deepest = other.deepest;
-        size = other.size;
-        memberBytes = other.memberBytes;
     }
 
-    /** Returns a copy that shares all segments and duplicates only the directory. Another thread may read the copy. */
-    MemberTable copy() {
-        token = new Object();
-        return new MemberTable(this);
+    /** Returns a copy that shares the segments and pages until it modifies them. */
+    MemberTable successor() {
+        newest.members = members.successor();
+        return new MemberTable(this, memory, newest);
     }
 
-    /**
-     * Returns whether the entry with this hash belongs exclusively to this table, so that its header may be modified.
-     */
-    boolean mayWrite(long hash) {
-        Segment segment = directory[index(hash)];
-        return segment.owner == token && !segment.frozen;
-    }
-
-    private Segment ownSegment(long hash) {
-        Segment segment = directory[index(hash)];
-        if (segment.owner != token) {
-            segment = segment.own(token);
-            int span = 1 << (globalDepth - segment.depth);
-            int first = index(hash) & -span;
-            Arrays.fill(directory, first, first + span, segment);
+    MemberTable copy(ValueMemory to) {
+        MemberTable copy = new MemberTable(this, to, new Newest(members.copy(to)));
+        for (int i = 0; i < directory.length; i += span(directory[i])) {
+            Segment from = directory[i];
+            copy.install(
+                    i, new Segment(copy.newest, to.copyOf(from.slots, from.slots.length()), from.depth, from.used));
         }
-        return segment;
+        return copy;
     }
 
-    private static byte tag(long hash) {
-        return (byte) (hash >>> 32 | 0x80);
+    static int hash(byte[] array, int offset, int length) {
+        return shortened(KeyHash.of(array, offset, length));
     }
 
-    static long hashOf(byte[] entry) {
-        return KeyHash.of(entry, ScoreTree.HEADER, entry.length - ScoreTree.HEADER);
+    private static int shortened(long keyHash) {
+        return (int) (keyHash >>> Integer.SIZE);
     }
 
-    int size() {
-        return size;
+    private static long widened(int hash) {
+        return (long) hash << Integer.SIZE;
     }
 
-    /** Returns the approximate heap size. */
-    long memoryBytes() {
-        long slots = globalDepth == 0 ? directory[0].tags.length * 5L : size * 8L;
-        return 64 + directory.length * 4L + slots + memberBytes;
+    MemberPages members() {
+        return members;
     }
 
-    /** Returns the segment for the hash, for prefetching. */
-    ElementGroup group(long hash) {
-        return directory[index(hash)];
+    /** Returns the memory outside blobs that grows with the table. */
+    long directoryBytes() {
+        return 4L * directory.length + (long) SEGMENT_OBJECT_BYTES * segments + members.directoryBytes();
     }
 
-    /** Returns the member's entry, or null. {@code hash} must be the member's {@link KeyHash}. */
-    byte @Nullable [] find(long hash, byte[] member, int offset, int length) {
-        Segment segment = directory[index(hash)];
-        int slot = segment.find(hash, member, offset, length);
-        return slot < 0 ? null : segment.slots[slot];
+    ElementGroup group(long keyHash) {
+        return segment(shortened(keyHash));
     }
 
-    /** Inserts an entry. Its member must not be present. */
-    void insert(long hash, byte[] entry) {
-        Segment segment = ownSegment(hash);
-        while (segment.isFull()) {
-            if (segment.tags.length < SLOTS_MAX) {
-                segment.resize(segment.tags.length * 2);
+    /** Loads the slot at which a search for the hash starts into the CPU cache. */
+    int prefetch(int hash) {
+        return segment(hash).prefetchSlot(widened(hash));
+    }
+
+    /** Returns the member's position, or -1. */
+    int find(int hash, byte[] array, int offset, int length) {
+        Segment segment = segment(hash);
+        for (int at = segment.home(hash); ; at = segment.after(at)) {
+            at = segment.probe(hash, at);
+            int id = segment.id(at);
+            if (id < 0) {
+                return -1;
+            }
+            if (members.compare(id, array, offset, length) == 0) {
+                return at;
+            }
+        }
+    }
+
+    /** Returns the position of a member that is present. */
+    int find(int hash, int id) {
+        Segment segment = segment(hash);
+        for (int at = segment.home(hash); segment.id(at) >= 0; at = segment.after(at)) {
+            if (segment.id(at) == id) {
+                return at;
+            }
+        }
+        throw new IllegalStateException("member " + id + " is not in the table");
+    }
+
+    /** Returns the member's score, or NaN if it is not present. */
+    double score(byte[] array, int offset, int length) {
+        int hash = hash(array, offset, length);
+        int position = find(hash, array, offset, length);
+        return position < 0 ? Double.NaN : score(hash, position);
+    }
+
+    double score(int hash, int position) {
+        return segment(hash).score(position);
+    }
+
+    int id(int hash, int position) {
+        return segment(hash).id(position);
+    }
+
+    void setScore(int hash, int position, double score) {
+        writable(hash).slots.setLong(position + SCORE, Double.doubleToRawLongBits(score));
+    }
+
+    /** Adds a member, which must not be present, and returns its ID. */
+    int add(int hash, byte[] array, int offset, int length, double score) {
+        Segment segment = segment(hash);
+        if (5 * (segment.used + 1) > 4 * segment.capacity()) {
+            if (segment.used < SPLIT_MIN) {
+                resize(hash, segment);
             } else {
                 split(hash, segment);
-                segment = directory[index(hash)];
             }
         }
-        segment.insert(hash, entry);
-        size++;
-        memberBytes += entry.length + MEMBER_OVERHEAD_BYTES;
+        int id = members.add(hash, array, offset, length);
+        writable(hash)
+                .insert(id + 1L << Integer.SIZE | Integer.toUnsignedLong(hash), Double.doubleToRawLongBits(score));
+        return id;
     }
 
-    /** Replaces the existing entry that has the same member. */
-    void replace(long hash, byte[] entry) {
-        Segment segment = ownSegment(hash);
-        int slot = segment.find(hash, entry, ScoreTree.HEADER, entry.length - ScoreTree.HEADER);
-        if (slot < 0) {
-            throw new IllegalStateException("the member to replace is not in the table");
+    void remove(int hash, int position) {
+        Segment segment = writable(hash);
+        members.remove(segment.id(position));
+        segment.remove(position);
+        while (segment.used <= MERGED_MAX / 2 && merge(hash, segment)) {
+            segment = segment(hash);
         }
-        segment.slots[slot] = entry;
-    }
-
-    /** Removes the member and returns its entry, or null if it is not present. */
-    byte @Nullable [] remove(long hash, byte[] member, int offset, int length) {
-        Segment segment = directory[index(hash)];
-        int slot = segment.find(hash, member, offset, length);
-        if (slot < 0) {
-            return null;
-        }
-        byte[] entry = segment.slots[slot];
-        segment = ownSegment(hash);
-        segment.removeAt(slot);
-        size--;
-        if (entry != null) {
-            memberBytes -= entry.length + MEMBER_OVERHEAD_BYTES;
-        }
-        shrink(hash, segment);
-        return entry;
-    }
-
-    // ------------------------------------------------------------------ growing and shrinking
-
-    private int index(long hash) {
-        return HashDirectory.index(hash, globalDepth);
-    }
-
-    private void split(long hash, Segment full) {
-        if (full.depth == globalDepth) {
-            directory = HashDirectory.doubled(directory, DEPTH_MAX);
-            globalDepth++;
-            deepest = 0;
-        }
-        int depth = full.depth + 1;
-        if (depth == globalDepth) {
-            deepest += 2;
-        }
-        Segment low = new Segment(depth, SLOTS_MAX, token, full.frozen);
-        Segment high = new Segment(depth, SLOTS_MAX, token, full.frozen);
-        long bit = 1L << (64 - depth);
-        for (byte[] entry : full.slots) {
-            if (entry != null) {
-                long entryHash = hashOf(entry);
-                ((entryHash & bit) == 0 ? low : high).insert(entryHash, entry);
-            }
-        }
-        int span = 1 << (globalDepth - full.depth);
-        int first = index(hash) & -span;
-        Arrays.fill(directory, first, first + span / 2, low);
-        Arrays.fill(directory, first + span / 2, first + span, high);
-    }
-
-    private void shrink(long hash, Segment sparse) {
-        Segment segment = sparse;
-        while (segment.depth > 0) {
-            int span = 1 << (globalDepth - segment.depth);
-            int first = index(hash) & -span;
-            Segment buddy = directory[first ^ span];
-            if (buddy.depth != segment.depth || buddy.used + segment.used > MERGED_MAX) {
-                return;
-            }
-            boolean frozen = segment.frozen || buddy.frozen || buddy.owner != token;
-            Segment merged = new Segment(segment.depth - 1, SLOTS_MAX, token, frozen);
-            merged.takeAll(segment.slots);
-            merged.takeAll(buddy.slots);
-            int firstOfBoth = first & ~span;
-            Arrays.fill(directory, firstOfBoth, firstOfBoth + 2 * span, merged);
-            if (segment.depth == globalDepth) {
-                deepest -= 2;
-                if (deepest == 0) {
-                    halveDirectory();
-                }
-            }
-            segment = merged;
-        }
-        int slotCount = segment.tags.length;
-        while (slotCount > SLOTS_MIN && segment.used < slotCount >>> 3) {
-            slotCount >>>= 1;
-        }
-        if (slotCount < segment.tags.length) {
-            segment.resize(slotCount);
+        if (4 * (segment.used + 2) < segment.capacity()) {
+            resize(hash, segment);
         }
     }
 
-    private void halveDirectory() {
-        while (deepest == 0) {
-            Segment[] halved = new Segment[directory.length / 2];
-            for (int i = 0; i < halved.length; i++) {
-                halved[i] = directory[2 * i];
-            }
-            directory = halved;
-            globalDepth--;
-            for (int i = 0; i < halved.length; i += 1 << (globalDepth - halved[i].depth)) {
-                if (halved[i].depth == globalDepth) {
-                    deepest++;
-                }
-            }
-        }
-    }
-
-    // ------------------------------------------------------------------ iteration
-
-    /** Iterates over the entries in no particular order. Any write to the table invalidates it. */
-    final class Walk {
-        private int position;
-        private int slot;
-
-        /** Returns the next entry, or null at the end. */
-        byte @Nullable [] next() {
-            while (position < directory.length) {
-                Segment segment = directory[position];
-                byte[] @Nullable [] slots = segment.slots;
-                while (slot < slots.length) {
-                    byte[] entry = slots[slot++];
-                    if (entry != null) {
-                        return entry;
-                    }
-                }
-                slot = 0;
-                position += 1 << (globalDepth - segment.depth);
-            }
-            return null;
-        }
-    }
-
-    Walk walk() {
-        return new Walk();
-    }
-
-    /**
-     * Runs one scan step: visits about {@code count} entries and returns the next cursor, or 0 when done. A member that
-     * exists throughout the scan is visited at least once.
-     */
-    long scan(long cursor, long count, Consumer<byte[]> visitor) {
+    /** See {@link SortedSetValue#scan}. */
+    long scan(long cursor, long count, ScoredMemberVisitor visitor) {
+        Slice member = new Slice();
         long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
         do {
-            Segment segment = directory[index(from)];
+            Segment segment = segment(shortened(from));
             long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count);
-            for (byte[] entry : segment.slots) {
-                if (entry != null) {
-                    long hash = hashOf(entry);
-                    if (Long.compareUnsigned(hash, from) >= 0 && (next == 0 || Long.compareUnsigned(hash, next) < 0)) {
-                        visitor.accept(entry);
-                        visited++;
-                    }
+            for (int at = 0; at < segment.slots.length(); at += SLOT_BYTES) {
+                long hash = widened(segment.slots.getInt(at));
+                if (Long.compareUnsigned(hash - from, next - 1 - from) <= 0 && segment.id(at) >= 0) {
+                    members.locate(segment.id(at), member);
+                    visitor.member(member.toScratch(), 0, member.length(), segment.score(at));
+                    visited++;
                 }
             }
             from = next;
         } while (from != 0 && visited < count);
         return from >>> HashDirectory.CURSOR_SHIFT;
+    }
+
+    // ------------------------------------------------------------------ the directory
+
+    private int index(int hash) {
+        return HashDirectory.index(widened(hash), globalDepth);
+    }
+
+    private Segment segment(int hash) {
+        return directory[index(hash)];
+    }
+
+    /** Returns the number of directory entries that point to the segment. */
+    private int span(Segment segment) {
+        return 1 << globalDepth - segment.depth;
+    }
+
+    private void install(int index, Segment segment) {
+        int first = index & -span(segment);
+        Arrays.fill(directory, first, first + span(segment), segment);
+    }
+
+    private Segment writable(int hash) {
+        Segment segment = segment(hash);
+        if (segment.slots.isFrozen()) {
+            segment = new Segment(newest, segment.slots.writable(), segment.depth, segment.used);
+            install(index(hash), segment);
+        }
+        return segment;
+    }
+
+    /** Returns a segment that can take about 40 % more than this number of members. */
+    private Segment newSegment(int depth, int size) {
+        return new Segment(newest, memory.allocate(SLOT_BYTES * (4 + size * 7 / 4)), depth, 0);
+    }
+
+    private void resize(int hash, Segment old) {
+        Segment resized = newSegment(old.depth, old.used);
+        old.moveTo(resized, resized);
+        install(index(hash), resized);
+    }
+
+    private void split(int hash, Segment full) {
+        if (full.depth == globalDepth) {
+            directory = HashDirectory.doubled(directory, DEPTH_MAX);
+            globalDepth++;
+            deepest = 0;
+        }
+        int highCount = full.countHigh();
+        Segment low = newSegment(full.depth + 1, full.used - highCount);
+        Segment high = newSegment(full.depth + 1, highCount);
+        full.moveTo(low, high);
+        install(index(hash) & ~span(low), low);
+        install(index(hash) | span(high), high);
+        segments++;
+        deepest += low.depth == globalDepth ? 2 : 0;
+    }
+
+    /** Merges the segment with its sibling. Returns false if there is none, or if they are too large. */
+    private boolean merge(int hash, Segment segment) {
+        if (segment.depth == 0) {
+            return false;
+        }
+        Segment sibling = directory[index(hash) ^ span(segment)];
+        if (sibling.depth != segment.depth || sibling.used + segment.used > MERGED_MAX) {
+            return false;
+        }
+        Segment merged = newSegment(segment.depth - 1, sibling.used + segment.used);
+        segment.moveTo(merged, merged);
+        sibling.moveTo(merged, merged);
+        install(index(hash), merged);
+        segments--;
+        deepest -= segment.depth == globalDepth ? 2 : 0;
+        if (deepest == 0) {
+            halveDirectory();
+        }
+        return true;
+    }
+
+    private void halveDirectory() {
+        Segment[] halved = new Segment[directory.length / 2];
+        globalDepth--;
+        for (int i = 0; i < halved.length; i++) {
+            halved[i] = directory[2 * i];
+            deepest += halved[i].depth == globalDepth ? 1 : 0;
+        }
+        directory = halved;
     }
 }

@@ -1,12 +1,11 @@
 package dev.vedette.store.type.sortedset;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
+import dev.vedette.keyspace.Blob;
+import dev.vedette.store.type.table.BlobCollection;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A small sorted set packed into one array, in ascending order of (score, member).
+ * A small sorted set packed into one blob, in ascending order of (score, member).
  *
  * <pre>
  *   score            member length                member
@@ -18,35 +17,36 @@ import java.util.Arrays;
  */
 final class PackedScores {
 
-    private static final VarHandle DOUBLES =
-            MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle SHORTS =
-            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-
     private static final int FIRST_BYTES = 24;
 
-    private byte[] data;
+    private final BlobCollection owner;
+    private Blob data;
     private int end;
     private int count;
     /** The size of each score in bytes. */
     private int width;
-    /** Whether the array is a reused buffer, which is not worth shrinking. */
-    private boolean borrowed;
 
-    PackedScores() {
-        this(new byte[FIRST_BYTES], 0, 0, Short.BYTES);
+    /** Creates an empty set. */
+    PackedScores(BlobCollection owner) {
+        this(owner, FIRST_BYTES, Short.BYTES);
     }
 
-    private PackedScores(byte[] data, int end, int count, int width) {
+    private PackedScores(BlobCollection owner, int capacityBytes, int width) {
+        this.owner = owner;
         this.width = width;
-        this.data = data;
-        this.end = end;
-        this.count = count;
+        data = owner.copyOf(BlobCollection.EMPTY, capacityBytes);
     }
 
-    PackedScores copy() {
-        return new PackedScores(Arrays.copyOf(data, end), end, count, width);
+    PackedScores copy(BlobCollection newOwner) {
+        PackedScores copy = new PackedScores(newOwner, end, width);
+        copy.data.write(0, data, 0, end);
+        copy.end = end;
+        copy.count = count;
+        return copy;
+    }
+
+    void trim() {
+        data = owner.trimmed(data, end);
     }
 
     int count() {
@@ -58,23 +58,18 @@ final class PackedScores {
     }
 
     /** Adopts an array that holds, or is about to hold, the given number of pairs and bytes. */
-    void adopt(byte[] array, int scoreWidth, int pairs, int bytes, boolean isBorrowed) {
-        if (data != array) {
-            data = array;
+    void adopt(byte[] array, int scoreWidth, int pairs, int bytes) {
+        if (data.heapArray() != array) {
+            data = Blob.wrap(array);
         }
         width = scoreWidth;
         count = pairs;
         end = bytes;
-        borrowed = isBorrowed;
-    }
-
-    int capacityBytes() {
-        return data.length;
     }
 
     // ------------------------------------------------------------------ access to a pair by offset
 
-    byte[] data() {
+    Blob data() {
         return data;
     }
 
@@ -85,25 +80,25 @@ final class PackedScores {
 
     double score(int at) {
         return switch (width) {
-            case Short.BYTES -> (short) SHORTS.get(data, at);
-            case Integer.BYTES -> (int) INTS.get(data, at);
-            default -> (double) DOUBLES.get(data, at);
+            case Short.BYTES -> (short) data.getChar(at);
+            case Integer.BYTES -> data.getInt(at);
+            default -> Double.longBitsToDouble(data.getLong(at));
         };
     }
 
     int memberLength(int at) {
-        int length = data[at + width] & 0xff;
-        return length == 0xff ? (int) INTS.get(data, at + width + 1) : length;
+        int length = data.get(at + width) & 0xff;
+        return length == 0xff ? data.getInt(at + width + 1) : length;
     }
 
     int memberOffset(int at) {
-        return data[at + width] == (byte) 0xff ? at + width + 5 : at + width + 1;
+        return data.get(at + width) == (byte) 0xff ? at + width + 5 : at + width + 1;
     }
 
     /** Returns the offset of the next pair. */
     int after(int at) {
-        int length = data[at + width] & 0xff;
-        return length == 0xff ? at + width + 5 + (int) INTS.get(data, at + width + 1) : at + width + 1 + length;
+        int length = data.get(at + width) & 0xff;
+        return length == 0xff ? at + width + 5 + data.getInt(at + width + 1) : at + width + 1 + length;
     }
 
     /** Returns the offset of the pair with the rank, which must not exceed the count. */
@@ -117,33 +112,24 @@ final class PackedScores {
 
     /** Returns the offset of the member's pair, or -1. */
     int find(byte[] member, int offset, int length) {
-        byte[] data = this.data;
-        int at = 0;
-        if (length < 0xff) {
-            byte first = length == 0 ? 0 : member[offset];
-            while (at < end) {
-                int otherLength = data[at + width] & 0xff;
-                int otherEnd = at + width + 1 + otherLength;
-                if (otherLength == length) {
-                    if (length == 0
-                            || data[at + width + 1] == first
-                                    && Arrays.equals(data, at + width + 1, otherEnd, member, offset, offset + length)) {
-                        return at;
-                    }
-                } else if (otherLength == 0xff) {
-                    otherEnd = after(at);
-                }
-                at = otherEnd;
+
+        Blob data = this.data;
+        for (int at = 0; at < end; ) {
+            int from = at + width + 1;
+            int otherLength = data.get(from - 1) & 0xff;
+            if (otherLength == 0xff) {
+                otherLength = data.getInt(from);
+                from += Integer.BYTES;
             }
-            return -1;
-        }
-        while (at < end) {
-            int from = memberOffset(at);
-            int to = after(at);
-            if (to - from == length && Arrays.equals(data, from, to, member, offset, offset + length)) {
+            int next = from + otherLength;
+            // Members often share a prefix, so the last byte is the best filter.
+            if (otherLength == length
+                    && (length == 0
+                            || data.get(next - 1) == member[offset + length - 1]
+                                    && data.compare(from, length, member, offset, length) == 0)) {
                 return at;
             }
-            at = to;
+            at = next;
         }
         return -1;
     }
@@ -169,8 +155,7 @@ final class PackedScores {
                 break;
             }
             int next = after(at);
-            if (other == score
-                    && Arrays.compareUnsigned(data, memberOffset(at), next, member, offset, offset + length) > 0) {
+            if (other == score && data.compare(memberOffset(at), memberLength(at), member, offset, length) > 0) {
                 break;
             }
             at = next;
@@ -190,10 +175,11 @@ final class PackedScores {
             return;
         }
         if (count > 0) {
-            PackedScores wide = new PackedScores(new byte[end + count * (needed - width) + FIRST_BYTES], 0, 0, needed);
-            for (int at = 0; at < end; at = after(at)) {
-                wide.insertAt(wide.end, score(at), data, memberOffset(at), memberLength(at));
+            PackedScores wide = new PackedScores(owner, end + count * (needed - width) + FIRST_BYTES, needed);
+            for (Cursor all = new Cursor(0, false); all.next(); ) {
+                wide.insertAt(wide.end, all.score(), all.toScratch(), 0, all.length());
             }
+            BlobCollection.free(data);
             data = wide.data;
             end = wide.end;
         }
@@ -202,35 +188,91 @@ final class PackedScores {
 
     private void insertAt(int at, double score, byte[] member, int offset, int length) {
         int taken = length + width + (length < 0xff ? 1 : 5);
-        if (data.length - end < taken) {
-            int needed = end + taken;
-            data = Arrays.copyOf(data, needed + Math.min(needed >> 1, 512));
+        if (data.length() - end < taken) {
+            data = owner.fitted(data, end + taken);
         }
-        System.arraycopy(data, at, data, at + taken, end - at);
+        data.write(at + taken, data, at, end - at);
         switch (width) {
-            case Short.BYTES -> SHORTS.set(data, at, (short) score);
-            case Integer.BYTES -> INTS.set(data, at, (int) score);
+            case Short.BYTES -> data.setChar(at, (char) (short) score);
+            case Integer.BYTES -> data.setInt(at, (int) score);
             // Adding 0.0 turns -0 into 0, matching Redis's listpack, which stores integral scores as integers.
-            default -> DOUBLES.set(data, at, score + 0.0);
+            default -> data.setLong(at, Double.doubleToRawLongBits(score + 0.0));
         }
         if (length < 0xff) {
-            data[at + width] = (byte) length;
+            data.set(at + width, (byte) length);
         } else {
-            data[at + width] = (byte) 0xff;
-            INTS.set(data, at + width + 1, length);
+            data.set(at + width, (byte) 0xff);
+            data.setInt(at + width + 1, length);
         }
-        System.arraycopy(member, offset, data, at + taken - length, length);
+        data.write(at + taken - length, member, offset, length);
         end += taken;
         count++;
     }
 
     /** Removes the pairs between two byte offsets. */
     void remove(int from, int to, int pairs) {
-        System.arraycopy(data, to, data, from, end - to);
+        data.write(from, data, to, end - to);
         end -= to - from;
         count -= pairs;
-        if (!borrowed && data.length > 4 * FIRST_BYTES && end < data.length >> 2) {
-            data = Arrays.copyOf(data, end + (end >> 1));
+        data = owner.fitted(data, end);
+    }
+
+    // ------------------------------------------------------------------ by order
+
+    int countBelow(double score, boolean orEqual) {
+        int before = 0;
+        for (int at = 0; at < end && (orEqual ? score(at) <= score : score(at) < score); at = after(at)) {
+            before++;
+        }
+        return before;
+    }
+
+    int countBelow(byte[] bound, boolean orEqual) {
+        int before = 0;
+        for (int at = 0; at < end; at = after(at)) {
+            if (data.compare(memberOffset(at), memberLength(at), bound, 0, bound.length) >= (orEqual ? 1 : 0)) {
+                break;
+            }
+            before++;
+        }
+        return before;
+    }
+
+    final class Cursor extends MemberCursor {
+        /** When descending, the offsets of the pairs to visit. */
+        private final int @Nullable [] starts;
+
+        private int left;
+        private int at;
+        private int nextAt;
+
+        Cursor(int rank, boolean down) {
+            left = rank < 0 || rank >= count ? 0 : down ? rank + 1 : count - rank;
+            starts = down ? new int[left] : null;
+            if (starts != null) {
+                for (int i = 1; i < left; i++) {
+                    starts[i] = after(starts[i - 1]);
+                }
+            } else if (left > 0) {
+                nextAt = seek(rank);
+            }
+        }
+
+        @Override
+        public boolean next() {
+            if (left == 0) {
+                return false;
+            }
+            left--;
+            at = starts == null ? nextAt : starts[left];
+            pointAt(data, memberOffset(at), memberLength(at));
+            nextAt = at() + length();
+            return true;
+        }
+
+        @Override
+        public double score() {
+            return PackedScores.this.score(at);
         }
     }
 }

@@ -22,13 +22,13 @@ final class ResultPropagation {
         if (result.size() == 0) {
             return;
         }
-        SortedSetValue.Ranked members = result.ranked(0, false);
+        MemberCursor members = result.ranked(0, false);
         for (long left = result.size(); left > 0; left -= MEMBERS_PER_COMMAND) {
             int batch = (int) Math.min(left, MEMBERS_PER_COMMAND);
             call.propagation().begin(2 + 2 * batch, ZADD, keyArg);
             for (int i = 0; i < batch && members.next(); i++) {
                 call.propagation().arg(ByteText.bytes(Doubles.text(members.score())));
-                call.propagation().arg(members.member());
+                call.propagation().arg(members.toArray());
             }
         }
     }

@@ -61,9 +61,9 @@ final class ScoreSource {
     /** Iterates over the members. Any change to the set invalidates it. */
     final class Cursor {
         private final SetValue.@Nullable Members members = set == null ? null : set.members();
-        private final SortedSetValue.@Nullable Ranked ranked = sorted == null ? null : sorted.ranked(0, false);
+        private final @Nullable MemberCursor ranked = sorted == null ? null : sorted.ranked(0, false);
         private byte[] array = new byte[0];
-        private int offset;
+
         private int length;
         private double score = 1;
 
@@ -73,8 +73,7 @@ final class ScoreSource {
                 if (!ranked.next()) {
                     return false;
                 }
-                array = ranked.array();
-                offset = ranked.offset();
+                array = ranked.toScratch();
                 length = ranked.length();
                 score = ranked.score();
                 return true;
@@ -87,13 +86,9 @@ final class ScoreSource {
             return true;
         }
 
-        /** Returns the array that holds the current member. The caller must not modify it. */
+        /** Returns an array that starts with the current member. The caller must not modify it. */
         byte[] array() {
             return array;
-        }
-
-        int offset() {
-            return offset;
         }
 
         int length() {

@@ -1,201 +1,104 @@
 package dev.vedette.store.type.sortedset;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
+import static dev.vedette.store.type.sortedset.ScoreBranch.CHILDREN_MAX;
+import static dev.vedette.store.type.sortedset.ScoreLeaf.ENTRIES_MAX;
+import static java.util.Objects.requireNonNull;
+
+import dev.vedette.keyspace.Blob;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.ValueMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered index of a large sorted set: a counted B+-tree.
+ * The ordered index of a large sorted set: a counted B+-tree of (score, member ID), in ascending order of (score, member).
+ * Searches read members only to break ties, so methods take the member's bytes besides its ID.
  *
- * <p>An element is one array, shared with the {@link MemberTable}: an eight-byte score followed by the member. Leaves
- * are doubly linked and hold up to {@link #LEAF_MAX} elements in ascending order of (score, member). They also hold a
- * copy of each score, so searches rarely dereference elements. Inner nodes hold up to {@link #FANOUT_MAX} children and
- * the size of each subtree, so rank queries take one descent from the root. They also hold a lower bound for every
- * child except the first. A bound may outlive the element that it was taken from:
+ * <p>The leaves are blobs and the branches are heap objects. A {@link #successor} copies the path to each leaf that it
+ * modifies, so leaves have no links to their neighbors.
  *
- * <pre>
- *   everything in child i-1  &lt;  bound i  &lt;=  everything in child i
- * </pre>
- *
- * <p>Underfull nodes do not borrow from siblings. A node less than a quarter full merges with a sibling if the result
- * is at most three quarters full, and an empty node is removed. Inserting in ascending order fills leaves completely.
+ * <p>No node but the root is empty. A node less than a third full merges with a sibling if the result is at most three
+ * quarters full. Inserting in ascending or descending order fills the leaves completely.
  */
 final class ScoreTree {
 
-    static final int LEAF_MAX = 64;
-    static final int FANOUT_MAX = 32;
+    /** The number of members that are prefetched together. */
+    static final int PREFETCHED = 16;
 
-    /** The size of the score that precedes the member in an element. */
-    static final int HEADER = 8;
+    /** A leaf's share of the branches, which are about two thirds full. */
+    private static final int BRANCH_BYTES_PER_LEAF = 32;
 
-    private static final VarHandle DOUBLES =
-            MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
+    private final ValueMemory memory;
+    private final MemberPages members;
+    private final Object token = new Object();
+    private ScoreBranch root = new ScoreBranch(token, 1);
+    private int size;
+    private int leaves;
 
-    private Node root = new Leaf();
-    private @Nullable Node split;
-    private double splitScore;
-    private byte[] splitElement = new byte[HEADER];
-
-    /**
-     * A boundary in the sort order: {@code isAfter} is true for all elements before the boundary and false for the
-     * rest.
-     */
+    /** A boundary in the sort order. {@code isAfter} is true for all entries before it, and false for the rest. */
     @FunctionalInterface
     interface Bound {
-        boolean isAfter(double score, byte[] array, int offset, int length);
+        boolean isAfter(double score, int id);
     }
 
-    private abstract static sealed class Node permits Leaf, Inner {
-        int count;
-
-        abstract int size();
+    ScoreTree(ValueMemory memory, MemberPages members) {
+        this.memory = memory;
+        this.members = members;
     }
 
-    static final class Leaf extends Node {
-        final double[] scores = new double[LEAF_MAX];
-        final byte[] @Nullable [] elements = new byte[LEAF_MAX] @Nullable [];
+    private ScoreTree(ScoreTree other, ValueMemory memory, MemberPages members) {
+        this(memory, members);
+        root = other.root.tail(0, token);
+        size = other.size;
+        leaves = other.leaves;
+    }
 
-        @Nullable
-        Leaf previous;
+    /** Returns a copy that shares the nodes until it modifies them. */
+    ScoreTree successor(MemberPages sameMembers) {
+        return new ScoreTree(this, memory, sameMembers);
+    }
 
-        @Nullable
-        Leaf next;
+    ScoreTree copy(ValueMemory to, MemberPages sameMembers) {
+        ScoreTree copy = new ScoreTree(this, to, sameMembers);
+        copy.copyChildren(copy.root);
+        return copy;
+    }
 
-        @Override
-        int size() {
-            return count;
-        }
-
-        int count() {
-            return count;
-        }
-
-        byte[] element(int index) {
-            byte[] element = elements[index];
-            if (element == null) {
-                throw new IllegalStateException("index " + index + " is out of bounds for a leaf of size " + count);
+    private void copyChildren(ScoreBranch branch) {
+        for (int i = 0; i < branch.count; i++) {
+            if (branch.children[i] instanceof Blob leaf) {
+                branch.replace(i, memory.copyOf(leaf, leaf.length()));
+            } else {
+                copyChildren(writableChild(branch, i));
             }
-            return element;
         }
     }
 
-    private static final class Inner extends Node {
-        final Node[] children = new Node[FANOUT_MAX];
-        final int[] sizes = new int[FANOUT_MAX];
-        final double[] boundScores = new double[FANOUT_MAX];
-        final byte[][] bounds = new byte[FANOUT_MAX][];
-
-        @Override
-        int size() {
-            int size = 0;
-            for (int i = 0; i < count; i++) {
-                size += sizes[i];
-            }
-            return size;
+    private ScoreBranch writableChild(ScoreBranch parent, int index) {
+        ScoreBranch child = (ScoreBranch) parent.children[index];
+        if (child.owner != token) {
+            child = child.tail(0, token);
+            parent.replace(index, child);
         }
-
-        void insertChild(int at, Node child, double boundScore, byte[] bound) {
-            open(children, at);
-            System.arraycopy(sizes, at, sizes, at + 1, count - at);
-            System.arraycopy(boundScores, at, boundScores, at + 1, count - at);
-            open(bounds, at);
-            count++;
-            children[at] = child;
-            sizes[at] = child.size();
-            boundScores[at] = boundScore;
-            bounds[at] = bound;
-        }
-
-        private void open(Object[] array, int at) {
-            System.arraycopy(array, at, array, at + 1, count - at);
-        }
-
-        void removeChild(int at) {
-            int tail = count - at - 1;
-            System.arraycopy(children, at + 1, children, at, tail);
-            System.arraycopy(sizes, at + 1, sizes, at, tail);
-            System.arraycopy(boundScores, at + 1, boundScores, at, tail);
-            System.arraycopy(bounds, at + 1, bounds, at, tail);
-            count--;
-            forget(count);
-        }
-
-        /** Moves the children at index {@code from} and above to the end of another node. */
-        void moveTail(int from, Inner to) {
-            int moved = count - from;
-            System.arraycopy(children, from, to.children, to.count, moved);
-            System.arraycopy(sizes, from, to.sizes, to.count, moved);
-            System.arraycopy(boundScores, from, to.boundScores, to.count, moved);
-            System.arraycopy(bounds, from, to.bounds, to.count, moved);
-            to.count += moved;
-            for (int i = from; i < count; i++) {
-                forget(i);
-            }
-            count = from;
-        }
-
-        @SuppressWarnings("NullAway") // Slots at or above count are null and never read.
-        private void forget(int at) {
-            children[at] = null;
-            bounds[at] = null;
-        }
+        return child;
     }
 
-    // ------------------------------------------------------------------ elements
-
-    static byte[] element(double score, byte[] array, int offset, int length) {
-        byte[] element = new byte[HEADER + length];
-        DOUBLES.set(element, 0, score);
-        System.arraycopy(array, offset, element, HEADER, length);
-        return element;
-    }
-
-    static double score(byte[] element) {
-        return (double) DOUBLES.get(element, 0);
-    }
-
-    static void setScore(byte[] element, double score) {
-        DOUBLES.set(element, 0, score);
-    }
-
-    static int compareMembers(byte[] a, byte[] b) {
-        return Arrays.compareUnsigned(a, HEADER, a.length, b, HEADER, b.length);
-    }
-
-    private static boolean less(double scoreA, byte[] a, double scoreB, byte[] b) {
-        return scoreA < scoreB || scoreA == scoreB && compareMembers(a, b) < 0;
+    long branchBytes() {
+        return (long) BRANCH_BYTES_PER_LEAF * leaves;
     }
 
     // ------------------------------------------------------------------ searching
 
-    /** Returns the first index in the leaf whose element is not less than the given one. */
-    private static int indexIn(Leaf leaf, double score, byte[] element) {
-        double[] scores = leaf.scores;
-        int low = 0;
-        int high = leaf.count;
-        while (low < high) {
-            int middle = low + high >>> 1;
-            double at = scores[middle];
-            if (at < score || at == score && compareMembers(leaf.element(middle), element) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
-    }
-
-    /** Returns the index of the child whose range includes the element. */
-    private static int childIn(Inner inner, double score, byte[] element) {
-        double[] scores = inner.boundScores;
+    /** Returns the index of the child whose range includes the entry. */
+    private int childFor(ScoreBranch branch, double score, byte[] array, int offset, int length) {
+        double[] scores = branch.firstScores;
         int low = 1;
-        int high = inner.count;
+        while (low < branch.count && scores[low] < score) {
+            low++;
+        }
+        int high = low < branch.count && scores[low] == score ? branch.count : low;
         while (low < high) {
             int middle = low + high >>> 1;
-            double at = scores[middle];
-            if (at < score || at == score && compareMembers(inner.bounds[middle], element) <= 0) {
+            if (scores[middle] == score && members.compare(branch.firstIds[middle], array, offset, length) <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -204,49 +107,61 @@ final class ScoreTree {
         return low - 1;
     }
 
-    /** Returns the rank of an element, which must be in the tree. */
-    int rank(byte[] element) {
-        double score = score(element);
-        int rank = 0;
-        Node node = root;
-        while (node instanceof Inner inner) {
-            int child = childIn(inner, score, element);
-            for (int i = 0; i < child; i++) {
-                rank += inner.sizes[i];
+    /** Returns the index in the leaf at which a new entry belongs. */
+    private int indexFor(Blob leaf, int count, double score, byte[] array, int offset, int length) {
+        int low = ScoreLeaf.countBelow(leaf, count, score);
+        int high = low < count && ScoreLeaf.score(leaf, low) == score ? count : low;
+        while (low < high) {
+            int middle = low + high >>> 1;
+            if (ScoreLeaf.score(leaf, middle) == score
+                    && members.compare(ScoreLeaf.id(leaf, middle), array, offset, length) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
-            node = inner.children[child];
         }
-        return rank + indexIn((Leaf) node, score, element);
+        return low;
     }
 
-    /** Returns the number of elements before the boundary. */
+    /** Returns the rank of an entry that is present. */
+    int rank(double score, int id, byte[] array, int offset, int length) {
+        int rank = 0;
+        ScoreBranch branch = root;
+        while (true) {
+            int child = childFor(branch, score, array, offset, length);
+            rank += branch.sizeBefore(child);
+            if (branch.children[child] instanceof Blob leaf) {
+                return rank + ScoreLeaf.indexOf(leaf, branch.sizes[child], score, id);
+            }
+            branch = (ScoreBranch) branch.children[child];
+        }
+    }
+
+    /** Returns the number of entries before the boundary. */
     int countBefore(Bound bound) {
         int before = 0;
-        Node node = root;
-        while (node instanceof Inner inner) {
+        int count = size;
+        Object node = root;
+        while (count > 0 && node instanceof ScoreBranch branch) {
             int low = 1;
-            int high = inner.count;
+            int high = branch.count;
             while (low < high) {
                 int middle = low + high >>> 1;
-                byte[] at = inner.bounds[middle];
-                if (bound.isAfter(inner.boundScores[middle], at, HEADER, at.length - HEADER)) {
+                if (bound.isAfter(branch.firstScores[middle], branch.firstIds[middle])) {
                     low = middle + 1;
                 } else {
                     high = middle;
                 }
             }
-            for (int i = 0; i < low - 1; i++) {
-                before += inner.sizes[i];
-            }
-            node = inner.children[low - 1];
+            before += branch.sizeBefore(low - 1);
+            count = branch.sizes[low - 1];
+            node = branch.children[low - 1];
         }
-        Leaf leaf = (Leaf) node;
         int low = 0;
-        int high = leaf.count;
+        int high = count;
         while (low < high) {
             int middle = low + high >>> 1;
-            byte[] at = leaf.element(middle);
-            if (bound.isAfter(leaf.scores[middle], at, HEADER, at.length - HEADER)) {
+            if (bound.isAfter(ScoreLeaf.score((Blob) node, middle), ScoreLeaf.id((Blob) node, middle))) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -255,230 +170,257 @@ final class ScoreTree {
         return before + low;
     }
 
-    /** The position of an element. */
-    record Position(Leaf leaf, int index) {}
+    /** Iterates from a rank. Neighbors in rank are scattered in memory, so it prefetches their bytes in batches. */
+    final class Cursor extends MemberCursor {
+        private final int step;
+        private int nextRank;
+        private @Nullable Blob leaf;
+        private int index;
+        /** The number of entries to visit in the leaf after the current one. */
+        private int left;
+        /** Starts at 1, because many commands read only one member. */
+        private int prefetched = 1;
 
-    /** Returns the position of the element with the rank, which must be less than the size. */
-    Position select(int rank) {
-        int left = rank;
-        Node node = root;
-        while (node instanceof Inner inner) {
-            int child = 0;
-            while (left >= inner.sizes[child]) {
-                left -= inner.sizes[child++];
-            }
-            node = inner.children[child];
+        @SuppressWarnings("UnusedVariable") // Stops the JIT from eliminating the loads.
+        private int unusedSum;
+
+        Cursor(int rank, boolean down) {
+            nextRank = rank;
+            step = down ? -1 : 1;
         }
-        return new Position((Leaf) node, left);
-    }
 
-    /** Returns the element with the rank. */
-    byte[] at(int rank) {
-        Position position = select(rank);
-        return position.leaf.element(position.index);
+        @Override
+        public boolean next() {
+            int id = nextId();
+            if (id < 0) {
+                return false;
+            }
+            if (size >= Database.PREFETCH_SIZE_MIN && prefetched-- == 0) {
+                prefetch();
+            }
+            members.locate(id, this);
+            return true;
+        }
+
+        /** Advances without locating the member. Returns its ID, or -1 at the end. */
+        int nextId() {
+            if (left > 0) {
+                left--;
+                index += step;
+            } else if (nextRank >= 0 && nextRank < size) {
+                descend();
+            } else {
+                return -1;
+            }
+            nextRank += step;
+            return idAhead(0);
+        }
+
+        @Override
+        public double score() {
+            return ScoreLeaf.score(requireNonNull(leaf), index);
+        }
+
+        private int idAhead(int distance) {
+            return ScoreLeaf.id(requireNonNull(leaf), index + distance * step);
+        }
+
+        private void descend() {
+            int rank = nextRank;
+            int count = size;
+            Object node = root;
+            while (node instanceof ScoreBranch branch) {
+                int child = 0;
+                while (rank >= branch.sizes[child]) {
+                    rank -= branch.sizes[child++];
+                }
+                count = branch.sizes[child];
+                node = branch.children[child];
+            }
+            leaf = (Blob) node;
+            index = rank;
+            left = step > 0 ? count - 1 - rank : rank;
+        }
+
+        private void prefetch() {
+            prefetched = Math.min(left, PREFETCHED - 1);
+            int sum = 0;
+            for (int i = 0; i <= prefetched; i++) {
+                sum += members.prefetchSlot(idAhead(i));
+            }
+            for (int i = 0; i <= prefetched; i++) {
+                sum += members.hash(idAhead(i));
+            }
+            unusedSum = sum;
+        }
     }
 
     // ------------------------------------------------------------------ inserting
 
-    /** Inserts an element that is not yet present, using the score in its header. */
-    void insert(byte[] element) {
-        insert(root, score(element), element);
-        Node right = split;
-        if (right != null) {
-            split = null;
-            Inner top = new Inner();
-            top.insertChild(0, root, splitScore, splitElement);
-            top.insertChild(1, right, splitScore, splitElement);
-            root = top;
-        }
-    }
-
-    /** Inserts into a subtree. If the node splits, stores the new right sibling in {@link #split}. */
-    private void insert(Node node, double score, byte[] element) {
-        if (node instanceof Leaf leaf) {
-            insertIntoLeaf(leaf, score, element);
-            return;
-        }
-        Inner inner = (Inner) node;
-        int child = childIn(inner, score, element);
-        insert(inner.children[child], score, element);
-        Node right = split;
-        if (right == null) {
-            inner.sizes[child]++;
-            return;
-        }
-        split = null;
-        inner.sizes[child] = inner.children[child].size();
-        int at = child + 1;
-        if (inner.count < FANOUT_MAX) {
-            inner.insertChild(at, right, splitScore, splitElement);
-            return;
-        }
-        double childScore = splitScore;
-        byte[] childBound = splitElement;
-        Inner other = new Inner();
-        // When appending at the end, keep the left node full.
-        int keep = at == FANOUT_MAX ? FANOUT_MAX : FANOUT_MAX / 2;
-        inner.moveTail(keep, other);
-        if (at <= keep && at < FANOUT_MAX) {
-            inner.insertChild(at, right, childScore, childBound);
+    /** Inserts an entry that is not present. Splits full branches on the way down, so that no split propagates up. */
+    void insert(double score, int id, byte[] array, int offset, int length) {
+        if (size == 0) {
+            root.insert(0, ScoreLeaf.insert(newLeaf(), 0, 0, score, id), 1);
         } else {
-            other.insertChild(at - keep, right, childScore, childBound);
+            if (root.count == CHILDREN_MAX) {
+                ScoreBranch top = new ScoreBranch(token, 2);
+                top.insert(0, root, size);
+                root = top;
+            }
+            insert(root, true, score, id, array, offset, length);
         }
-        splitScore = other.boundScores[0];
-        splitElement = other.bounds[0];
-        split = other;
+        size++;
     }
 
-    private void insertIntoLeaf(Leaf leaf, double score, byte[] element) {
-        int at = indexIn(leaf, score, element);
-        if (leaf.count < LEAF_MAX) {
-            insertAt(leaf, at, score, element);
-            return;
+    private void insert(
+            ScoreBranch branch, boolean rightmost, double score, int id, byte[] array, int offset, int length) {
+        int child = childFor(branch, score, array, offset, length);
+        if (branch.children[child] instanceof ScoreBranch below && below.count == CHILDREN_MAX) {
+            splitBranch(branch, child);
+            child = childFor(branch, score, array, offset, length);
         }
-        Leaf other = new Leaf();
-        int keep = at == LEAF_MAX && leaf.next == null ? LEAF_MAX : LEAF_MAX / 2;
-        moveTail(leaf, keep, other);
-        if (at <= keep && at < LEAF_MAX) {
-            insertAt(leaf, at, score, element);
+        boolean last = rightmost && child == branch.count - 1;
+        if (branch.children[child] instanceof Blob leaf) {
+            int index = indexFor(leaf, branch.sizes[child], score, array, offset, length);
+            insertIntoLeaf(branch, child, index, last, score, id);
         } else {
-            insertAt(other, at - keep, score, element);
+            insert(writableChild(branch, child), last, score, id, array, offset, length);
+            branch.sizes[child]++;
         }
-        Leaf next = leaf.next;
-        other.next = next;
-        other.previous = leaf;
-        leaf.next = other;
-        if (next != null) {
-            next.previous = other;
+        if (child == 0) {
+            branch.refreshFirst(0);
         }
-        splitScore = other.scores[0];
-        splitElement = other.element(0);
-        split = other;
     }
 
-    private static void insertAt(Leaf leaf, int at, double score, byte[] element) {
-        System.arraycopy(leaf.scores, at, leaf.scores, at + 1, leaf.count - at);
-        System.arraycopy(leaf.elements, at, leaf.elements, at + 1, leaf.count - at);
-        leaf.scores[at] = score;
-        leaf.elements[at] = element;
-        leaf.count++;
+    private void splitBranch(ScoreBranch parent, int child) {
+        ScoreBranch left = writableChild(parent, child);
+        ScoreBranch right = left.tail(CHILDREN_MAX / 2, token);
+        left.truncate(CHILDREN_MAX / 2);
+        int moved = right.sizeBefore(right.count);
+        parent.sizes[child] -= moved;
+        parent.insert(child + 1, right, moved);
     }
 
-    private static void moveTail(Leaf from, int first, Leaf to) {
-        int moved = from.count - first;
-        System.arraycopy(from.scores, first, to.scores, to.count, moved);
-        System.arraycopy(from.elements, first, to.elements, to.count, moved);
-        Arrays.fill(from.elements, first, from.count, null);
-        to.count += moved;
-        from.count = first;
+    private void insertIntoLeaf(ScoreBranch parent, int child, int index, boolean last, double score, int id) {
+        Blob leaf = (Blob) parent.children[child];
+        if (parent.sizes[child] < ENTRIES_MAX) {
+            parent.replace(child, ScoreLeaf.insert(leaf, parent.sizes[child], index, score, id));
+            parent.sizes[child]++;
+        } else if (index == 0 || last && index == ENTRIES_MAX) {
+            parent.insert(index == 0 ? child : child + 1, ScoreLeaf.insert(newLeaf(), 0, 0, score, id), 1);
+        } else {
+            int kept = ENTRIES_MAX / 2;
+            Blob right = newLeaf();
+            ScoreLeaf.copy(leaf, kept, right, 0, ENTRIES_MAX - kept);
+            parent.sizes[child] = kept;
+            parent.insert(child + 1, right, ENTRIES_MAX - kept);
+            boolean low = index <= kept;
+            insertIntoLeaf(parent, low ? child : child + 1, low ? index : index - kept, last, score, id);
+        }
+    }
+
+    private Blob newLeaf() {
+        leaves++;
+        return memory.allocate(ScoreLeaf.bytesFor(Math.min(ENTRIES_MAX, members.size())));
     }
 
     // ------------------------------------------------------------------ removing
 
-    /** Removes an element that is present, locating it by the score in its header. */
-    void remove(byte[] element) {
-        remove(root, score(element), element);
-        while (root instanceof Inner inner && inner.count == 1) {
-            root = inner.children[0];
+    /** Removes an entry that is present. Its member must still be stored. */
+    void remove(double score, int id, byte[] array, int offset, int length) {
+        remove(root, score, id, array, offset, length);
+        shrinkRoot(1);
+    }
+
+    private void remove(ScoreBranch branch, double score, int id, byte[] array, int offset, int length) {
+        int child = childFor(branch, score, array, offset, length);
+        if (branch.children[child] instanceof Blob leaf) {
+            int count = branch.sizes[child];
+            branch.replace(child, ScoreLeaf.remove(leaf, count, ScoreLeaf.indexOf(leaf, count, score, id), 1));
+        } else {
+            remove(writableChild(branch, child), score, id, array, offset, length);
         }
-        if (root instanceof Inner inner && inner.count == 0) {
-            root = new Leaf();
+        shrinkChild(branch, child, 1, branch.firstIds[child] == id);
+    }
+
+    /** Removes {@code count} entries from the rank on, without reading their members. */
+    void removeRange(int rank, int count) {
+        for (int left = count; left > 0; ) {
+            int removed = removeFromOneLeaf(root, rank, left);
+            shrinkRoot(removed);
+            left -= removed;
         }
     }
 
-    private void remove(Node node, double score, byte[] element) {
-        if (node instanceof Leaf leaf) {
-            removeAt(leaf, indexIn(leaf, score, element), element);
+    private int removeFromOneLeaf(ScoreBranch branch, int rank, int max) {
+        int child = 0;
+        while (rank >= branch.sizes[child]) {
+            rank -= branch.sizes[child++];
+        }
+        int removed;
+        if (branch.children[child] instanceof Blob leaf) {
+            removed = Math.min(max, branch.sizes[child] - rank);
+            branch.replace(child, ScoreLeaf.remove(leaf, branch.sizes[child], rank, removed));
+        } else {
+            removed = removeFromOneLeaf(writableChild(branch, child), rank, max);
+        }
+        shrinkChild(branch, child, removed, rank == 0);
+        return removed;
+    }
+
+    private void shrinkRoot(int removed) {
+        size -= removed;
+        while (root.count == 1 && root.children[0] instanceof ScoreBranch) {
+            root = writableChild(root, 0);
+        }
+        if (root.count == 1 && root.children[0] instanceof Blob leaf && leaf.length() > 3 * ScoreLeaf.bytesFor(size)) {
+            root.replace(0, leaf.resized(ScoreLeaf.bytesFor(size)));
+        }
+    }
+
+    private void shrinkChild(ScoreBranch parent, int child, int removed, boolean firstChanged) {
+        parent.sizes[child] -= removed;
+        if (parent.sizes[child] == 0) {
+            removeChild(parent, child);
             return;
         }
-        Inner inner = (Inner) node;
-        int at = childIn(inner, score, element);
-        Node child = inner.children[at];
-        remove(child, score, element);
-        inner.sizes[at]--;
-        if (child.count == 0) {
-            if (child instanceof Leaf leaf) {
-                unlink(leaf);
-            }
-            inner.removeChild(at);
-        } else if (child.count < (child instanceof Leaf ? LEAF_MAX : FANOUT_MAX) / 4) {
-            if (at + 1 < inner.count) {
-                merge(inner, at);
-            } else if (at > 0) {
-                merge(inner, at - 1);
+        if (firstChanged) {
+            parent.refreshFirst(child);
+        }
+        int max = parent.children[child] instanceof Blob ? ENTRIES_MAX : CHILDREN_MAX;
+        int width = width(parent, child);
+        if (width < max / 3) {
+            if (child > 0 && width + width(parent, child - 1) <= max * 3 / 4) {
+                mergeWithNext(parent, child - 1);
+            } else if (child + 1 < parent.count && width + width(parent, child + 1) <= max * 3 / 4) {
+                mergeWithNext(parent, child);
             }
         }
     }
 
-    private static void removeAt(Leaf leaf, int at, byte[] element) {
-        if (at >= leaf.count || leaf.elements[at] != element) {
-            throw new IllegalStateException("the element to remove is not in the score tree");
-        }
-        int tail = leaf.count - at - 1;
-        System.arraycopy(leaf.scores, at + 1, leaf.scores, at, tail);
-        System.arraycopy(leaf.elements, at + 1, leaf.elements, at, tail);
-        leaf.count--;
-        leaf.elements[leaf.count] = null;
+    /** Returns the number of a branch's children, or of a leaf's entries. */
+    private static int width(ScoreBranch parent, int child) {
+        return parent.children[child] instanceof ScoreBranch branch ? branch.count : parent.sizes[child];
     }
 
-    private static void unlink(Leaf leaf) {
-        Leaf previous = leaf.previous;
-        Leaf next = leaf.next;
-        if (previous != null) {
-            previous.next = next;
+    private void mergeWithNext(ScoreBranch parent, int child) {
+        int moved = parent.sizes[child + 1];
+        if (parent.children[child + 1] instanceof Blob right) {
+            Blob left = ScoreLeaf.reserve((Blob) parent.children[child], parent.sizes[child] + moved);
+            ScoreLeaf.copy(right, 0, left, parent.sizes[child], moved);
+            parent.replace(child, left);
+        } else {
+            writableChild(parent, child).append((ScoreBranch) parent.children[child + 1]);
         }
-        if (next != null) {
-            next.previous = previous;
-        }
+        parent.sizes[child] += moved;
+        removeChild(parent, child + 1);
     }
 
-    /** Merges child {@code at + 1} into child {@code at} if the result is at most three quarters full. */
-    private static void merge(Inner inner, int at) {
-        Node left = inner.children[at];
-        Node right = inner.children[at + 1];
-        int together = left.count + right.count;
-        if (left instanceof Leaf into && right instanceof Leaf from) {
-            if (together > LEAF_MAX / 4 * 3) {
-                return;
-            }
-            moveTail(from, 0, into);
-            unlink(from);
-        } else if (left instanceof Inner into && right instanceof Inner from) {
-            if (together > FANOUT_MAX / 4 * 3) {
-                return;
-            }
-            // A node's first child has no valid bound, so use the bound from the parent.
-            from.boundScores[0] = inner.boundScores[at + 1];
-            from.bounds[0] = inner.bounds[at + 1];
-            from.moveTail(0, into);
+    private void removeChild(ScoreBranch parent, int child) {
+        if (parent.children[child] instanceof Blob leaf) {
+            leaf.free();
+            leaves--;
         }
-        inner.sizes[at] += inner.sizes[at + 1];
-        inner.removeChild(at + 1);
-    }
-
-    // ------------------------------------------------------------------ changing a score
-
-    /** Changes the score of an element that is present. */
-    void move(byte[] element, double newScore) {
-        double score = score(element);
-        Node node = root;
-        while (node instanceof Inner inner) {
-            node = inner.children[childIn(inner, score, element)];
-        }
-        Leaf leaf = (Leaf) node;
-        int at = indexIn(leaf, score, element);
-        // Update in place if the element stays between its neighbors. Both must be in this leaf, or a bound could be
-        // crossed.
-        if (at > 0
-                && at + 1 < leaf.count
-                && less(leaf.scores[at - 1], leaf.element(at - 1), newScore, element)
-                && less(newScore, element, leaf.scores[at + 1], leaf.element(at + 1))) {
-            leaf.scores[at] = newScore;
-            setScore(element, newScore);
-            return;
-        }
-        remove(element);
-        setScore(element, newScore);
-        insert(element);
+        parent.remove(child);
     }
 }

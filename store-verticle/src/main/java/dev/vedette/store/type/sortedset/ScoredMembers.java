@@ -1,66 +1,67 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.keyspace.KeyHash;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import dev.vedette.keyspace.Keyspace;
+import java.util.function.DoubleBinaryOperator;
 
 /**
- * Accumulates members and scores for ZUNION and related commands, then produces a sorted set or a sorted reply.
- *
- * <p>Each member is stored as one array, called an <em>element</em>. Access it only through {@link ScoreTree}. A sorted set built from this object takes ownership of the elements.
+ * Accumulates members and scores for ZUNION and related commands, and sorts them once at the end. A large result is built
+ * off-heap, and is freed when the command ends unless it is stored.
  */
 final class ScoredMembers {
 
+    private static final int HEAP_BYTES_MAX = 16 << 10;
+
+    private final Keyspace keyspace;
+    private final SortedSetValue result = new SortedSetValue();
     private final MemberTable table;
+    private boolean attached;
 
-    /** Creates an empty accumulator, presized for {@code sizeHint} members. */
-    public ScoredMembers(int sizeHint) {
-        table = new MemberTable(sizeHint);
+    ScoredMembers(Keyspace keyspace, int sizeHint) {
+        this.keyspace = keyspace;
+        table = new MemberTable(result.blobMemory(), sizeHint);
     }
 
-    /** Returns the number of members. */
-    public int size() {
-        return table.size();
-    }
-
-    /** Returns the member's element, or null. */
-    public byte @Nullable [] find(byte[] array, int offset, int length) {
-        return table.find(KeyHash.of(array, offset, length), array, offset, length);
+    int size() {
+        return table.members().size();
     }
 
     /** Adds a member, which must not be present. */
-    public void add(byte[] array, int offset, int length, double score) {
-        table.insert(KeyHash.of(array, offset, length), ScoreTree.element(score, array, offset, length));
+    void add(byte[] array, int length, double score) {
+        add(MemberTable.hash(array, 0, length), array, length, score);
+    }
+
+    private void add(int hash, byte[] array, int length, double score) {
+        if (!attached && result.blobBytes() + length > HEAP_BYTES_MAX) {
+            keyspace.attach(result);
+            attached = true;
+        }
+        table.add(hash, array, 0, length, score);
+    }
+
+    /** Adds a member, or combines its present score with the given one. */
+    void merge(byte[] array, int length, double score, DoubleBinaryOperator combiner) {
+        int hash = MemberTable.hash(array, 0, length);
+        int position = table.find(hash, array, 0, length);
+        if (position < 0) {
+            add(hash, array, length, score);
+        } else {
+            table.setScore(hash, position, combiner.applyAsDouble(table.score(hash, position), score));
+        }
     }
 
     /** Removes the member if it is present. */
-    public void remove(byte[] array, int offset, int length) {
-        table.remove(KeyHash.of(array, offset, length), array, offset, length);
+    void remove(byte[] array, int length) {
+        int hash = MemberTable.hash(array, 0, length);
+        int position = table.find(hash, array, 0, length);
+        if (position >= 0) {
+            table.remove(hash, position);
+        }
     }
 
-    /** Returns the elements in ascending order of (score, member). */
-    public byte[][] sorted() {
-        byte[][] all = new byte[table.size()][];
-        MemberTable.Walk walk = table.walk();
-        for (int i = 0; i < all.length; i++) {
-            byte[] element = walk.next();
-            if (element == null) {
-                throw new IllegalStateException("the table has fewer members than its recorded size");
-            }
-            all[i] = element;
-        }
-        Arrays.sort(all, ScoredMembers::compare);
-        return all;
-    }
-
-    private static int compare(byte[] a, byte[] b) {
-        double scoreA = ScoreTree.score(a);
-        double scoreB = ScoreTree.score(b);
-        // Not Double.compare: 0 and -0 are the same score.
-        if (scoreA < scoreB) {
-            return -1;
-        }
-        return scoreA > scoreB ? 1 : ScoreTree.compareMembers(a, b);
+    /** Returns the members in ascending order. This object must not be used afterwards. */
+    MemberCursor sorted() {
+        result.index(table);
+        return result.ranked(0, false);
     }
 
     /**
@@ -69,23 +70,19 @@ final class ScoredMembers {
      * @param entriesMax the value of zset-max-listpack-entries
      * @param memberBytesMax the value of zset-max-listpack-value
      */
-    public SortedSetValue toValue(int entriesMax, int memberBytesMax) {
-        byte[][] sorted = sorted();
-        boolean packed = sorted.length <= entriesMax;
-        for (int i = 0; packed && i < sorted.length; i++) {
-            packed = sorted[i].length - ScoreTree.HEADER <= memberBytesMax;
+    SortedSetValue toValue(int entriesMax, int memberBytesMax) {
+        MemberCursor all = sorted();
+        if (size() > entriesMax) {
+            return result;
         }
-        if (packed) {
-            PackedScores scores = new PackedScores();
-            for (byte[] element : sorted) {
-                scores.append(ScoreTree.score(element), element, ScoreTree.HEADER, element.length - ScoreTree.HEADER);
+        SortedSetValue small = new SortedSetValue();
+        PackedScores scores = small.startPacked();
+        while (all.next()) {
+            if (all.length() > memberBytesMax) {
+                return result;
             }
-            return new SortedSetValue(scores, null, null);
+            scores.append(all.score(), all.toScratch(), 0, all.length());
         }
-        ScoreTree tree = new ScoreTree();
-        for (byte[] element : sorted) {
-            tree.insert(element);
-        }
-        return new SortedSetValue(null, table, tree);
+        return small;
     }
 }

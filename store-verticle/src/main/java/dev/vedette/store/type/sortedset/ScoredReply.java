@@ -11,24 +11,14 @@ record ScoredReply(Replies out, boolean withScores) {
         return new ScoredReply(out, withScores);
     }
 
-    void member(byte[] array, int offset, int length, double score) {
+    /** Writes the cursor's current member. */
+    void member(MemberCursor member) {
         if (withScores && out.protocol() == 3) {
             out.array(2);
         }
-        out.bulk(array, offset, length);
+        member.writeTo(out);
         if (withScores) {
-            out.dbl(score);
+            out.dbl(member.score());
         }
-    }
-
-    /** Writes the current member of {@code ranked}. */
-    void member(SortedSetValue.Ranked ranked) {
-        member(ranked.array(), ranked.offset(), ranked.length(), ranked.score());
-    }
-
-    /** Writes an element of a {@link ScoredMembers}. */
-    void element(byte[] element) {
-        int from = ScoreTree.HEADER;
-        member(element, from, element.length - from, ScoreTree.score(element));
     }
 }

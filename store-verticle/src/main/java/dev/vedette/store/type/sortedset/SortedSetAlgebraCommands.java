@@ -14,6 +14,7 @@ import dev.vedette.store.command.Command;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Union, intersection and difference of sorted sets. */
@@ -203,32 +204,28 @@ final class SortedSetAlgebraCommands {
     private static void zunion(Call call) {
         Operands operands = new Operands(call, 1, Options.WEIGHTS_AND_SCORES);
         if (!call.failed()) {
-            reply(call, operands, union(operands));
+            reply(call, operands, union(call, operands));
         }
     }
 
     private static void zunionstore(Call call) {
         Operands operands = new Operands(call, 2, Options.WEIGHTS);
         if (!call.failed()) {
-            store(call, operands, union(operands), "zunionstore");
+            store(call, operands, union(call, operands), "zunionstore");
         }
     }
 
-    private static ScoredMembers union(Operands operands) {
+    private static ScoredMembers union(Call call, Operands operands) {
         ScoreSource[] sources = operands.sources;
         // This order is also the order of summation, which affects rounding.
         Arrays.sort(sources, BY_SIZE);
-        ScoredMembers result = new ScoredMembers(sources[sources.length - 1].size());
+        ScoredMembers result = new ScoredMembers(call.keyspace(), sources[sources.length - 1].size());
+        DoubleBinaryOperator combiner = operands.aggregate::of;
         for (ScoreSource source : sources) {
             ScoreSource.Cursor cursor = source.new Cursor();
             while (cursor.next()) {
                 double score = numberOrZero(operands.aggregate.weighted(source, cursor.score()));
-                byte[] element = result.find(cursor.array(), cursor.offset(), cursor.length());
-                if (element == null) {
-                    result.add(cursor.array(), cursor.offset(), cursor.length(), score);
-                } else {
-                    ScoreTree.setScore(element, operands.aggregate.of(ScoreTree.score(element), score));
-                }
+                result.merge(cursor.array(), cursor.length(), score, combiner);
             }
         }
         return result;
@@ -243,14 +240,14 @@ final class SortedSetAlgebraCommands {
     private static void zinter(Call call) {
         Operands operands = new Operands(call, 1, Options.WEIGHTS_AND_SCORES);
         if (!call.failed()) {
-            reply(call, operands, intersection(operands));
+            reply(call, operands, intersection(call, operands));
         }
     }
 
     private static void zinterstore(Call call) {
         Operands operands = new Operands(call, 2, Options.WEIGHTS);
         if (!call.failed()) {
-            store(call, operands, intersection(operands), "zinterstore");
+            store(call, operands, intersection(call, operands), "zinterstore");
         }
     }
 
@@ -273,22 +270,22 @@ final class SortedSetAlgebraCommands {
 
     private static boolean isInAll(ScoreSource[] sources, ScoreSource.Cursor member) {
         for (int i = 1; i < sources.length; i++) {
-            if (!sources[i].contains(member.array(), member.offset(), member.length())) {
+            if (!sources[i].contains(member.array(), 0, member.length())) {
                 return false;
             }
         }
         return true;
     }
 
-    private static ScoredMembers intersection(Operands operands) {
+    private static ScoredMembers intersection(Call call, Operands operands) {
         ScoreSource[] sources = operands.sources;
         Arrays.sort(sources, BY_SIZE);
-        ScoredMembers result = new ScoredMembers(0);
+        ScoredMembers result = new ScoredMembers(call.keyspace(), 0);
         ScoreSource.Cursor cursor = sources[0].new Cursor();
         while (cursor.next()) {
             double score = commonScore(sources, cursor, operands.aggregate);
             if (!Double.isNaN(score)) {
-                result.add(cursor.array(), cursor.offset(), cursor.length(), score);
+                result.add(cursor.array(), cursor.length(), score);
             }
         }
         return result;
@@ -298,7 +295,7 @@ final class SortedSetAlgebraCommands {
     private static double commonScore(ScoreSource[] sources, ScoreSource.Cursor member, Aggregate aggregate) {
         double score = numberOrZero(aggregate.weighted(sources[0], member.score()));
         for (int i = 1; i < sources.length; i++) {
-            double other = sources[i].score(member.array(), member.offset(), member.length());
+            double other = sources[i].score(member.array(), 0, member.length());
             if (Double.isNaN(other)) {
                 return Double.NaN;
             }
@@ -312,20 +309,20 @@ final class SortedSetAlgebraCommands {
     private static void zdiff(Call call) {
         Operands operands = new Operands(call, 1, Options.SCORES);
         if (!call.failed()) {
-            reply(call, operands, difference(operands.sources));
+            reply(call, operands, difference(call, operands.sources));
         }
     }
 
     private static void zdiffstore(Call call) {
         Operands operands = new Operands(call, 2, Options.NONE);
         if (!call.failed()) {
-            SortedSetRangeCommands.store(call, difference(operands.sources), "zdiffstore");
+            SortedSetRangeCommands.store(call, difference(call, operands.sources), "zdiffstore");
         }
     }
 
-    private static ScoredMembers difference(ScoreSource[] sources) {
+    private static ScoredMembers difference(Call call, ScoreSource[] sources) {
         ScoreSource first = sources[0];
-        ScoredMembers result = new ScoredMembers(0);
+        ScoredMembers result = new ScoredMembers(call.keyspace(), 0);
         if (first.size() == 0) {
             return result;
         }
@@ -355,14 +352,14 @@ final class SortedSetAlgebraCommands {
         ScoreSource.Cursor cursor = sources[0].new Cursor();
         while (cursor.next()) {
             if (!isInOther(sources, cursor)) {
-                result.add(cursor.array(), cursor.offset(), cursor.length(), cursor.score());
+                result.add(cursor.array(), cursor.length(), cursor.score());
             }
         }
     }
 
     private static boolean isInOther(ScoreSource[] sources, ScoreSource.Cursor member) {
         for (int i = 1; i < sources.length; i++) {
-            if (sources[i].contains(member.array(), member.offset(), member.length())) {
+            if (sources[i].contains(member.array(), 0, member.length())) {
                 return true;
             }
         }
@@ -373,12 +370,12 @@ final class SortedSetAlgebraCommands {
     private static void removeOthers(ScoreSource[] sources, ScoredMembers result) {
         ScoreSource.Cursor all = sources[0].new Cursor();
         while (all.next()) {
-            result.add(all.array(), all.offset(), all.length(), all.score());
+            result.add(all.array(), all.length(), all.score());
         }
         for (int i = 1; i < sources.length && result.size() > 0; i++) {
             ScoreSource.Cursor cursor = sources[i].new Cursor();
             while (cursor.next()) {
-                result.remove(cursor.array(), cursor.offset(), cursor.length());
+                result.remove(cursor.array(), cursor.length());
             }
         }
     }
@@ -394,8 +391,8 @@ final class SortedSetAlgebraCommands {
 
     private static void reply(Call call, Operands operands, ScoredMembers result) {
         ScoredReply reply = ScoredReply.begin(call.out(), result.size(), operands.withScores);
-        for (byte[] element : result.sorted()) {
-            reply.element(element);
+        for (MemberCursor all = result.sorted(); all.next(); ) {
+            reply.member(all);
         }
     }
 }

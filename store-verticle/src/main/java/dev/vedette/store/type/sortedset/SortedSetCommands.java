@@ -264,6 +264,7 @@ final class SortedSetCommands {
                     args.length(first + 1), limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
             call.put(1, set);
         }
+        set.expect(args, call.keyspace());
         int added = 0;
         int updated = 0;
         Outcome outcome = Outcome.REFUSED;
@@ -424,8 +425,8 @@ final class SortedSetCommands {
         if (set == null) {
             call.out().nil();
         } else {
-            SortedSetValue.Ranked chosen = set.at(ThreadLocalRandom.current().nextInt((int) set.size()));
-            call.out().bulk(chosen.array(), chosen.offset(), chosen.length());
+            MemberCursor chosen = set.at(ThreadLocalRandom.current().nextInt((int) set.size()));
+            chosen.writeTo(call.out());
         }
     }
 
@@ -481,7 +482,7 @@ final class SortedSetCommands {
             return;
         }
         // Selection sampling in one pass: pick each member with probability wanted / left.
-        SortedSetValue.Ranked all = set.ranked(0, false);
+        MemberCursor all = set.ranked(0, false);
         int wanted = count;
         for (int left = size; wanted > 0 && all.next(); left--) {
             if (random.nextInt(left) < wanted) {

@@ -48,12 +48,12 @@ final class SortedSetPops {
     private static void take(Call call, int keyArg, SortedSetValue set, int count, boolean max, boolean nested) {
         Replies out = call.out();
         int size = (int) set.size();
-        SortedSetValue.Ranked members = set.ranked(max ? size - 1 : 0, max);
+        MemberCursor members = set.ranked(max ? size - 1 : 0, max);
         for (int i = 0; i < count && members.next(); i++) {
             if (nested) {
                 out.array(2);
             }
-            out.bulk(members.array(), members.offset(), members.length());
+            members.writeTo(out);
             out.dbl(members.score());
         }
         if (max) {

@@ -210,7 +210,7 @@ final class SortedSetRangeCommands {
         }
 
         /** Returns a cursor that starts at the first selected member. Call {@link #locate} first to get the count. */
-        SortedSetValue.Ranked members(SortedSetValue set) {
+        MemberCursor members(SortedSetValue set) {
             return set.ranked(reverse ? to - 1 : from, reverse);
         }
     }
@@ -226,7 +226,7 @@ final class SortedSetRangeCommands {
         int count = set == null ? 0 : selection.locate(set);
         ScoredReply reply = ScoredReply.begin(call.out(), count, selection.withScores);
         if (set != null && count > 0) {
-            SortedSetValue.Ranked members = selection.members(set);
+            MemberCursor members = selection.members(set);
             for (int i = 0; i < count && members.next(); i++) {
                 reply.member(members);
             }
@@ -243,11 +243,11 @@ final class SortedSetRangeCommands {
             return;
         }
         int count = set == null ? 0 : selection.locate(set);
-        ScoredMembers result = new ScoredMembers(count);
+        ScoredMembers result = new ScoredMembers(call.keyspace(), count);
         if (set != null && count > 0) {
-            SortedSetValue.Ranked members = selection.members(set);
+            MemberCursor members = selection.members(set);
             for (int i = 0; i < count && members.next(); i++) {
-                result.add(members.array(), members.offset(), members.length(), members.score());
+                result.add(members.toScratch(), members.length(), members.score());
             }
         }
         boolean unspecified = selection.by == By.NAME && set != null && hasMixedScores(set);

@@ -9,7 +9,6 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Sorted sets and geospatial indexes. */
@@ -32,42 +31,33 @@ public final class SortedSetType implements DataType<SortedSetValue> {
     @Override
     public void write(SortedSetValue sorted, RdbWriter out) throws IOException {
         out.beginZset(sorted.size());
-        try {
-            sorted.forEach((array, offset, length, score) -> {
-                try {
-                    out.element(array, offset, length);
-                    out.score(score);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+        for (MemberCursor at = descending(sorted); at.next(); ) {
+            at.writeTo(out);
+            out.score(at.score());
         }
     }
 
     @Override
     public boolean rewrite(byte[] key, SortedSetValue sorted, CommandWriter out) throws IOException {
         out.beginElements("ZADD", key, sorted.size(), 2);
-        try {
-            sorted.forEach((array, offset, length, score) -> {
-                try {
-                    byte[] text = score(score);
-                    out.element(text, 0, text.length);
-                    out.argument(array, offset, length);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+        for (MemberCursor at = descending(sorted); at.next(); ) {
+            byte[] text = score(at.score());
+            out.element(text, 0, text.length);
+            out.argument(at.view());
         }
         return true;
     }
 
     @Override
     public PackableValue emptyPackable() {
-        return new SortedSetValue(new PackedScores(), null, null);
+        SortedSetValue empty = new SortedSetValue();
+        empty.startPacked();
+        return empty;
+    }
+
+    /** This order loads fastest, here and in Redis, because each member is inserted at the front. */
+    private static MemberCursor descending(SortedSetValue sorted) {
+        return sorted.ranked((int) sorted.size() - 1, true);
     }
 
     /** Formats a score so that it parses back to the same double. */

@@ -7,8 +7,8 @@ import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/** A reusable reference to a field, value or member. It belongs to one reader, and is valid until the next write. */
-public final class Slice {
+/** A reusable reference to a field, value, member or list element. It belongs to one reader, and is valid until the next write. */
+public class Slice {
 
     private static final byte[] NONE = new byte[0];
     /** Up to this length, a copy to the scratch array is cheaper than allocating a view. */

@@ -8,6 +8,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;
+import dev.vedette.store.type.sortedset.MemberCursor;
 import dev.vedette.store.type.sortedset.SortedSetValue;
 import dev.vedette.store.type.stream.StreamConsumer;
 import dev.vedette.store.type.stream.StreamCursor;
@@ -66,9 +67,9 @@ final class Contents {
             case HashValue hash ->
                 hash.forEach((field, stored, _) -> parts.add(text(field.toArray()) + "=" + text(stored.toArray())));
             case SortedSetValue sorted -> {
-                SortedSetValue.Ranked ranked = sorted.ranked(0, false);
+                MemberCursor ranked = sorted.ranked(0, false);
                 while (ranked.next()) {
-                    parts.add(text(ranked.member()) + "@" + ranked.score());
+                    parts.add(text(ranked.toArray()) + "@" + ranked.score());
                 }
                 return parts.toString();
             }

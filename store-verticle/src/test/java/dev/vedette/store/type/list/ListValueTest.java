@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.keyspace.Blob;
+import dev.vedette.store.type.StoredValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +15,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A list behaves like a {@code java.util.List}, for all sizes of chunks and elements. */
 class ListValueTest {
@@ -37,7 +41,7 @@ class ListValueTest {
         List<String> all = new ArrayList<>();
         ListValue.Cursor cursor = list.forward(from);
         while (cursor.next()) {
-            all.add(new String(cursor.array(), cursor.offset(), cursor.length(), StandardCharsets.ISO_8859_1));
+            all.add(new String(cursor.toArray(), StandardCharsets.ISO_8859_1));
         }
         return all;
     }
@@ -46,7 +50,7 @@ class ListValueTest {
         List<String> all = new ArrayList<>();
         ListValue.Cursor cursor = list.backward(from);
         while (cursor.next()) {
-            all.add(new String(cursor.array(), cursor.offset(), cursor.length(), StandardCharsets.ISO_8859_1));
+            all.add(new String(cursor.toArray(), StandardCharsets.ISO_8859_1));
         }
         return all;
     }
@@ -61,16 +65,12 @@ class ListValueTest {
             assertEquals(
                     model.get(0),
                     new String(
-                            list.array(Side.LEFT),
-                            list.offset(Side.LEFT),
-                            list.length(Side.LEFT),
+                            list.blob(Side.LEFT).toArray(list.offset(Side.LEFT), list.length(Side.LEFT)),
                             StandardCharsets.ISO_8859_1));
             assertEquals(
                     model.get(model.size() - 1),
                     new String(
-                            list.array(Side.RIGHT),
-                            list.offset(Side.RIGHT),
-                            list.length(Side.RIGHT),
+                            list.blob(Side.RIGHT).toArray(list.offset(Side.RIGHT), list.length(Side.RIGHT)),
                             StandardCharsets.ISO_8859_1));
         }
     }
@@ -90,19 +90,24 @@ class ListValueTest {
 
     @Property(tries = 300)
     void behavesAsAList(@ForAll long seed, @ForAll @IntRange(min = -5, max = 12) int limit) {
-        Random random = new Random(seed);
-        ListValue list = new ListValue(limit);
+        try (StoredValue<ListValue> stored = new StoredValue<>(ListValue.class, new ListValue(limit))) {
+            compareWithModel(stored, new Random(seed));
+        }
+    }
+
+    private static void compareWithModel(StoredValue<ListValue> stored, Random random) {
         List<String> model = new ArrayList<>();
-        ListValue copy = list.copy();
-        List<String> copyModel = List.of();
+
         int steps = 20 + random.nextInt(600);
         int pushBias = 4 + random.nextInt(12);
         for (int step = 0; step < steps; step++) {
+            ListValue list = stored.forWrite();
+            assertNoUnreachableBlobs(list);
             String text = element(random);
             byte[] padded = bytes("xx" + text + "y");
             int length = text.length();
-            int action = random.nextInt(pushBias + 12);
-            if (action >= 12) {
+            int action = random.nextInt(pushBias + 13);
+            if (action >= 13) {
                 if (random.nextBoolean()) {
                     list.pushFirst(padded, 2, length);
                     model.add(0, text);
@@ -163,15 +168,41 @@ class ListValueTest {
                     assertEquals(front, backward(list, index));
                 }
                 case 10 -> {
-                    assertSame(copyModel, copy);
-                    copy = list.copy();
-                    copyModel = List.copyOf(model);
+                    List<String> expected = List.copyOf(model);
+                    stored.readLater(pinned -> assertSame(expected, pinned));
+                    if (random.nextInt(4) == 0) {
+                        stored.replace(list.copy());
+                    }
+                }
+                case 11 -> {
+                    boolean left = random.nextBoolean();
+                    list.move(left ? Side.LEFT : Side.RIGHT, list, left ? Side.RIGHT : Side.LEFT);
+                    Collections.rotate(model, left ? -1 : 1);
                 }
                 default -> list.compact();
             }
         }
-        assertSame(model, list);
-        assertSame(copyModel, copy);
+        assertSame(model, stored.forWrite());
+    }
+
+    private static void assertNoUnreachableBlobs(ListValue list) {
+        boolean wrapped = list.chunks() == 1 && list.blob(Side.LEFT).isWrapper();
+        assertEquals(wrapped ? 0 : list.chunkBytes() + (long) Blob.OVERHEAD_BYTES * list.chunks(), list.blobBytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 3000, 100_000})
+    void aLongQueueIsOffHeapAndKeepsItsSize(int elementBytes) {
+        int queueBytes = 1_000_000;
+        byte[] element = new byte[elementBytes];
+        try (StoredValue<ListValue> stored = new StoredValue<>(ListValue.class, new ListValue(-2))) {
+            for (int pushed = 0; pushed < 5 * queueBytes; pushed += elementBytes) {
+                stored.forWrite().pushLast(element, 0, elementBytes);
+                stored.forWrite().removeFirst(pushed < queueBytes ? 0 : 1);
+            }
+            long bytes = stored.offHeapBytes();
+            assertTrue(bytes > queueBytes && bytes < 1.13 * queueBytes, bytes + " bytes");
+        }
     }
 
     /** A queue of steady length neither grows its array nor makes more than a few chunks. */

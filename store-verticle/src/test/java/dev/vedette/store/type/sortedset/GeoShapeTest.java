@@ -60,7 +60,7 @@ class GeoShapeTest {
         }
         Set<String> found = new TreeSet<>();
         shape.search(set, (member, memberLongitude, memberLatitude, distance) -> {
-            assertTrue(found.add(new String(member.member(), StandardCharsets.US_ASCII)), "found twice");
+            assertTrue(found.add(new String(member.toArray(), StandardCharsets.US_ASCII)), "found twice");
             return true;
         });
         assertEquals(expected, found);

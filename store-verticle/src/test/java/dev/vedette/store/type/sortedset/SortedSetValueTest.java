@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.ElementGroup;
 import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.type.sortedset.SortedSetValue.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,9 +42,9 @@ class SortedSetValueTest {
 
     private static List<Pair> list(SortedSetValue set, int rank, boolean down) {
         List<Pair> all = new ArrayList<>();
-        SortedSetValue.Ranked members = set.ranked(rank, down);
+        MemberCursor members = set.ranked(rank, down);
         while (members.next()) {
-            all.add(new Pair(new String(members.member(), StandardCharsets.ISO_8859_1), members.score()));
+            all.add(new Pair(new String(members.toArray(), StandardCharsets.ISO_8859_1), members.score()));
         }
         return all;
     }
@@ -193,10 +194,12 @@ class SortedSetValueTest {
             set.put(member, 0, member.length, i, 0, 0, 0);
             long hash = KeyHash.of(member, 0, member.length);
             ElementGroup group = Objects.requireNonNull(set.groupToPrefetch(hash));
-            found += group.prefetchElement(group.likelyPosition(hash)) == member[member.length - 1] ? 1 : 0;
+            found += group.prefetchElement(group.likelyPosition(hash)) == MemberTable.hash(member, 0, member.length)
+                    ? 1
+                    : 0;
         }
         assertTrue(set.isWorthPrefetching());
-        // Occasionally another member has the same tag.
+        // Occasionally another member has the same hash.
         assertTrue(found > Database.PREFETCH_SIZE_MIN * 0.9, found + " found");
     }
 
@@ -249,18 +252,38 @@ class SortedSetValueTest {
     @Test
     void sumsBecomeAValue() {
         for (int entriesMax : new int[] {128, 3}) {
-            ScoredMembers sums = new ScoredMembers(0);
+            Keyspace keyspace = Keyspace.of(1);
+            ScoredMembers sums = new ScoredMembers(keyspace, 0);
             for (int i = 0; i < 100; i++) {
                 byte[] member = bytes("m" + i);
-                sums.add(member, 0, member.length, -i);
+                sums.add(member, member.length, -i);
             }
-            ScoreTree.setScore(Objects.requireNonNull(sums.find(bytes("m7"), 0, 2)), 500);
+            sums.merge(bytes("m7"), 2, 507, Double::sum);
             SortedSetValue set = sums.toValue(entriesMax, 64);
             assertEquals(entriesMax == 3 ? "skiplist" : "listpack", set.encoding());
             List<Pair> all = list(set, 0, false);
             assertEquals(new Pair("m99", -99), all.get(0));
             assertEquals(new Pair("m7", 500), all.get(99));
             assertFalse(Double.isNaN(set.score(bytes("m50"), 0, 3)));
+            keyspace.release();
         }
+    }
+
+    @Test
+    void aLargeResultIsBuiltOffHeapAndFreedUnlessStored() {
+        Keyspace keyspace = Keyspace.of(1);
+        ScoredMembers result = new ScoredMembers(keyspace, 0);
+        for (int i = 1000; i < 9000; i++) {
+            result.add(bytes("m" + i), 5, i);
+        }
+        assertTrue(keyspace.allocatedBlobBytes() > 200_000);
+        for (int i = 1001; i < 8999; i++) {
+            result.remove(bytes("m" + i), 5);
+        }
+        assertEquals(List.of(new Pair("m1000", 1000), new Pair("m8999", 8999)), list(result.toValue(0, 0), 0, false));
+        keyspace.writeBack();
+        assertFalse(keyspace.defragment(System.nanoTime() + 60_000_000_000L));
+        assertEquals(0, keyspace.allocatedBlobBytes());
+        keyspace.release();
     }
 }
