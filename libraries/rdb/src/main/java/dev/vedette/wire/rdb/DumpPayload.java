@@ -99,7 +99,8 @@ public final class DumpPayload {
             writer.dumpFooter();
         }
 
-        private void writeToMemory(RdbSink sink) {
+        /** Like {@link #writeTo}, for a sink that cannot fail. */
+        public void writeToMemory(RdbSink sink) {
             try {
                 writeTo(sink);
             } catch (IOException impossible) {

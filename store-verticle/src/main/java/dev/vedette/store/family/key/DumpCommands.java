@@ -95,7 +95,10 @@ public final class DumpCommands {
                 ? instance.config.getString("dump-payload-format").equals("valkey")
                 : announced.product() == ServerVersion.Product.VALKEY;
         EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
-        call.out().bulk(valkey ? payloads.forValkey(entry) : payloads.of(entry));
+        DumpPayload.Encoder payload = valkey ? payloads.forValkey(entry) : payloads.encoder(entry);
+        call.out().beginBulk(payload.length());
+        payload.writeToMemory(call.out()::bulkPart);
+        call.out().endBulk();
     }
 
     // ------------------------------------------------------------------ RESTORE

@@ -28,6 +28,7 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
+import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.resp.Reply;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,10 @@ public final class MigrateCommand {
     private static final String TARGET_ERROR = "ERR Target instance replied with error: ";
     private static final String NOT_COMMITTED =
             "NOREPLICAS The write quorum did not confirm the keys, so MIGRATE sent none of them";
+    private static final String TOO_LARGE =
+            "OOM MIGRATE cannot hold the serialized keys in the Java heap; move fewer keys, or use a replica or slot migration";
+    private static final long PAYLOAD_BYTES_MAX = 2000L << 20;
+    private static final long MEMORY_CHECK_BYTES = 8 << 20;
     private static final int FIRST_OPTION = 6;
     private static final long DEFAULT_TIMEOUT_MILLIS = 1000;
 
@@ -177,16 +182,25 @@ public final class MigrateCommand {
         Transfer transfer = new Transfer(call, options.copy);
         EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
         List<List<byte[]>> commands = new ArrayList<>();
+        long heapBytes = 0;
         for (int arg : keyArgs(args)) {
             Object entry = call.lookupNoTouch(arg);
             if (entry != null) {
                 byte[] key = args.bytes(arg);
                 Set<DataFeature> features = payloads.features(entry);
+                DumpPayload.Encoder payload = payloads.encoder(entry);
+                // The connection copies each payload, and field TTLs need a second encoding.
+                heapBytes += payload.length() * (features.contains(DataFeature.FIELD_TTL) ? 3 : 2);
+                if (payload.length() > PAYLOAD_BYTES_MAX
+                        || (heapBytes > MEMORY_CHECK_BYTES && !call.hasRoomFor(heapBytes))) {
+                    call.fail(TOO_LARGE);
+                    return;
+                }
                 List<byte[]> forValkey = features.contains(DataFeature.FIELD_TTL)
-                        ? restore(call, key, entry, payloads.forValkey(entry), options.replace)
+                        ? restore(call, key, entry, payloads.forValkey(entry).toArray(), options.replace)
                         : null;
                 transfer.items.add(new Item(key, features, forValkey));
-                commands.add(restore(call, key, entry, payloads.of(entry), options.replace));
+                commands.add(restore(call, key, entry, payload.toArray(), options.replace));
             }
         }
         if (commands.isEmpty()) {

@@ -50,11 +50,9 @@ public final class EntryPayloads {
                 compression, version, out -> DataTypes.of(value).write(value, out));
     }
 
-    /** Like {@link #of}, but with Valkey's encoding of field TTLs. */
-    public byte[] forValkey(Object entry) {
-        return features(entry).contains(DataFeature.FIELD_TTL)
-                ? encoder(entry, RdbVersion.VALKEY_9).toArray()
-                : of(entry);
+    /** Like {@link #encoder(Object)}, but with Valkey's encoding of field TTLs. */
+    public DumpPayload.Encoder forValkey(Object entry) {
+        return features(entry).contains(DataFeature.FIELD_TTL) ? encoder(entry, RdbVersion.VALKEY_9) : encoder(entry);
     }
 
     /** Returns the payload of a hash without its field TTLs, which every server accepts. */

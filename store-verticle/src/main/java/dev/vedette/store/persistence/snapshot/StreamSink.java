@@ -24,7 +24,7 @@ final class StreamSink implements SnapshotSink {
     private final Executor loop;
     private final Consumer<ToReplication> out;
     /**
-     * Lock-free, because the low-priority writer could be descheduled while holding a lock that the event loop needs.
+     * Lock-free, because the writer could be descheduled while holding a lock that the event loop needs.
      */
     private final AtomicLong creditBytes;
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Splits a background thread's work into short bursts.
  *
- * <p>A low priority alone does not protect an event loop. Once the background thread runs, a waking thread that has used
+ * <p>A long time slice alone does not protect an event loop. Once the background thread runs, a waking thread that has used
  * its share of the core must wait for the scheduler's next tick, which is up to 10 ms away. A short sleep after each burst
  * releases the core sooner.
  *

@@ -9,7 +9,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Adjusts the calling thread's time slice and niceness with sched_setattr(2). Threads that it starts later inherit the
+ * Adjusts the calling thread's time slice with sched_setattr(2). Threads that it starts later inherit the
  * settings. No privileges are needed.
  *
  * <p>Linux only. On other systems, without {@link NativeAccess}, or if the call is denied (seccomp), the methods do nothing; only latency is
@@ -26,8 +26,6 @@ public final class Scheduling {
     /** The kernel's maximum slice. Any waking thread preempts a thread that uses it. */
     static final long LONG_SLICE_NANOS = 100_000_000;
 
-    static final int BACKGROUND_NICE = 10;
-
     private static final int UNKNOWN = -1;
     /** Raw system call numbers, because glibc had no wrappers for these calls before 2025. */
     private static final int SCHED_SETATTR = number(314, 274);
@@ -40,7 +38,7 @@ public final class Scheduling {
     private static final int ATTRIBUTES_BYTES = 48;
 
     private static final int POLICY_AT = 4;
-    private static final int NICE_AT = 16;
+
     private static final int RUNTIME_AT = 24;
     private static final int SCHED_OTHER = 0;
 
@@ -74,11 +72,11 @@ public final class Scheduling {
         }
     }
 
-    /** Lowers the calling thread's priority for the rest of its life, so that it does not delay event loops. */
+    /** Lets any waking thread preempt the calling thread, for the rest of its life. Its share of the CPU stays the same. */
     public static void yieldToOthers() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment attributes = attributes(arena);
-            attributes.set(JAVA_INT, NICE_AT, Math.max(BACKGROUND_NICE, attributes.get(JAVA_INT, NICE_AT)));
+
             attributes.set(JAVA_LONG, RUNTIME_AT, LONG_SLICE_NANOS);
             change(attributes);
         }
@@ -88,13 +86,6 @@ public final class Scheduling {
     static long sliceNanos() {
         try (Arena arena = Arena.ofConfined()) {
             return attributes(arena).get(JAVA_LONG, RUNTIME_AT);
-        }
-    }
-
-    /** Returns the calling thread's niceness, or 0 if it is unknown. */
-    static int nice() {
-        try (Arena arena = Arena.ofConfined()) {
-            return attributes(arena).get(JAVA_INT, NICE_AT);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Keyspace;
@@ -9,6 +10,7 @@ import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;
 import dev.vedette.store.type.sortedset.SortedSetValue;
+import dev.vedette.store.type.stream.StreamValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
@@ -21,6 +23,7 @@ final class Mutations {
     private final Keyspace keyspace;
     private final Random random;
     private final int keys;
+    private boolean large;
 
     Mutations(Keyspace keyspace, Random random, int keys) {
         this.keyspace = keyspace;
@@ -28,11 +31,27 @@ final class Mutations {
         this.keys = keys;
     }
 
+    /** Adds streams, strings of several pages, and elements of up to 200 KB. */
+    void includeLargeValues() {
+        large = true;
+    }
+
+    /** Returns bytes whose first part is incompressible. */
+    private byte[] longWord(int lengthMax) {
+        int length = 1 + random.nextInt(lengthMax);
+        byte[] noise = new byte[random.nextInt(length) >> random.nextInt(8)];
+        random.nextBytes(noise);
+        return Arrays.copyOf(noise, length);
+    }
+
     private byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private byte[] word() {
+        if (large && random.nextInt(300) == 0) {
+            return longWord(200_000 >> random.nextInt(6));
+        }
         int kind = random.nextInt(10);
         if (kind < 4) {
             return bytes(String.valueOf(random.nextInt(100_000) - 50_000));
@@ -52,7 +71,7 @@ final class Mutations {
 
     void change() {
         Database database = keyspace.database(random.nextInt(DATABASES));
-        String kind = "silhzb".substring(random.nextInt(6)).substring(0, 1);
+        String kind = "silhzbx".substring(random.nextInt(large ? 7 : 6)).substring(0, 1);
         byte[] key = bytes(kind + random.nextInt(keys));
         switch (random.nextInt(400)) {
             case 0 -> {
@@ -87,6 +106,7 @@ final class Mutations {
                 database.setString(key, 0, key.length, value, 0, value.length, expiry());
             }
             case 'i' -> database.setInteger(key, 0, key.length, random.nextLong(), -1);
+            case 'x' -> stream(database, key);
             case 'b' -> bigString(database, key);
             default -> {
                 int changes = random.nextInt(100) == 0 ? 1500 : 1 + random.nextInt(4);
@@ -102,10 +122,27 @@ final class Mutations {
         if (entry == null || !(Entries.value(entry) instanceof StringValue string)) {
             byte[] value = new byte[5000];
             random.nextBytes(value);
+            if (large) {
+                value = longWord(3 * StringValue.PAGE_BYTES);
+            }
             database.setString(key, 0, key.length, value, 0, value.length, -1);
         } else {
             byte[] part = word();
             string.write(random.nextInt(string.length()), part, 0, part.length);
+        }
+    }
+
+    private void stream(Database database, byte[] key) {
+        Object entry = database.lookupForWrite(key, 0, key.length);
+        if (entry == null || !(Entries.value(entry) instanceof StreamValue stream)) {
+            database.put(key, 0, key.length, new StreamValue(), -1);
+        } else if (random.nextInt(20) == 0) {
+            stream.trimToLength(stream.size() / 2, false, 0);
+        } else {
+            for (int i = 0; i < 10; i++) {
+                stream.add(
+                        stream.nextId(keyspace.nowMillis()), Args.of(new byte[][] {member(), word()}), 0, 1, 4096, 100);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.bus.local.SnapshotContents;
@@ -20,6 +21,8 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.type.DataTypes;
+import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
@@ -116,11 +119,15 @@ class SnapshotTest {
     void isTheKeyspaceAtTheCutWhileEverythingChanges(long seed) throws Exception {
         System.out.println("seed " + seed);
         Random random = new Random(seed);
-        Mutations mutations = new Mutations(keyspace, random, seed % 3 == 0 ? 20 : 3000);
+        Mutations mutations = new Mutations(keyspace, random, seed % 4 == 0 ? 3 : seed % 3 == 0 ? 20 : 3000);
+        if (seed % 4 == 0) {
+            mutations.includeLargeValues();
+        }
         for (int i = 0; i < 20_000; i++) {
             mutations.change();
         }
         Map<Long, Map<String, String>> expected = new HashMap<>();
+        assertTrue(keyspace.allocatedBlobBytes() > 0, "some values are off-heap");
         Map<Long, Long> granted = new HashMap<>();
         for (long id = 1; id <= 4; id++) {
             expected.put(id, Contents.of(keyspace));
@@ -221,6 +228,42 @@ class SnapshotTest {
         assertEquals(10L * LARGE_BYTES, blobBytesAfterReclaiming());
         assertTrue(sent.contains(new SnapshotDone(1, new Snapshot.AbortedException().getMessage(), null)));
         assertFalse(state.bgsave.hasFailed());
+    }
+
+    @Test
+    void aLoadThatBreaksOffInsideALargeValueLeavesNoMemory() {
+        Mutations mutations = new Mutations(keyspace, new Random(1), 1);
+        mutations.includeLargeValues();
+        for (int i = 0; i < 3000; i++) {
+            mutations.change();
+        }
+        request(1, SnapshotTarget.STREAM, 1L << 40);
+        done(1);
+        byte[] dump = chunks(1);
+        for (int length = dump.length / 4; length < dump.length; length += dump.length / 20) {
+            KeyspaceBuilder builder = new KeyspaceBuilder(
+                    config, KeyspaceBuilder.Expired.KEEP, false, test.nowMillis, test.environment.log());
+            RdbReader reader = new RdbReader(RdbSource.of(dump, 0, length));
+            assertThrows(RdbFormatException.class, () -> reader.read(builder));
+            assertTrue(builder.keyspace().allocatedBlobBytes() > 0);
+            assertNoLeak(builder.keyspace());
+        }
+    }
+
+    @Test
+    void aRewrittenCommandEndsAfterALargeElement() throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataSetCommands out =
+                new DataSetCommands(DumpStyle.now(config, state, keyspace, test.environment, null, true), bytes::write);
+        out.beginElements("HMSET", new byte[] {'k'}, 4, 2);
+        for (int length : new int[] {1, LARGE_BYTES, LARGE_BYTES, 2}) {
+            out.element(new byte[] {'f'}, 0, 1);
+            out.argument(new byte[length], 0, length);
+        }
+        out.end();
+        assertEquals(
+                "*6 $5 HMSET $1 k $1 f $1 $1 f $100000 *4 $5 HMSET $1 k $1 f $100000 *4 $5 HMSET $1 k $1 f $2 ",
+                bytes.toString(StandardCharsets.US_ASCII).replaceAll("[\0\r\n]+", " "));
     }
 
     @Test

@@ -12,31 +12,6 @@ import org.junit.jupiter.api.Test;
 class SchedulingTest {
 
     @Test
-    void yieldingMakesTheCallingThreadNiceAndNoOther() throws Exception {
-        int before = Scheduling.nice();
-        List<Integer> nice = new ArrayList<>();
-        run(() -> {
-            Scheduling.yieldToOthers();
-            nice.add(Scheduling.nice());
-        });
-        nice.add(Scheduling.nice());
-
-        assertEquals(List.of(Math.max(Scheduling.BACKGROUND_NICE, before), before), nice);
-    }
-
-    @Test
-    void yieldingTwiceIsYielding() throws Exception {
-        List<Integer> nice = new ArrayList<>();
-        run(() -> {
-            Scheduling.yieldToOthers();
-            Scheduling.yieldToOthers();
-            nice.add(Scheduling.nice());
-        });
-
-        assertEquals(List.of(Math.max(Scheduling.BACKGROUND_NICE, Scheduling.nice())), nice);
-    }
-
-    @Test
     void whoAnswersSoonHasAShortSliceAndSoHaveItsThreads() throws Exception {
         Need.TIME_SLICES.require();
         long before = Scheduling.sliceNanos();
