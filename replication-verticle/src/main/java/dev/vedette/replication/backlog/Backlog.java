@@ -2,7 +2,6 @@ package dev.vedette.replication.backlog;
 
 import dev.vedette.bus.local.StreamBytes;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -148,7 +147,7 @@ public final class Backlog {
     }
 
     private Block grow() {
-        return link(new Block(end, ByteBufAllocator.DEFAULT.directBuffer(BLOCK_BYTES_MIN, BLOCK_BYTES_MIN)));
+        return link(new Block(end, StreamBytes.allocate(BLOCK_BYTES_MIN)));
     }
 
     private Block link(Block block) {

@@ -4,7 +4,6 @@ import static dev.vedette.bus.local.StreamBytes.CHUNK_BYTES;
 
 import dev.vedette.bus.local.StreamBytes;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class ByteQueue {
     private ByteBuf takeTail(int capacity) {
         ByteBuf buffer = capacity <= HEAP_BYTES_MAX
                 ? Unpooled.wrappedBuffer(Arrays.copyOfRange(tail, tailStart, tailEnd))
-                : ByteBufAllocator.DEFAULT.directBuffer(capacity, capacity).writeBytes(tail, tailStart, tailLength());
+                : StreamBytes.allocate(capacity).writeBytes(tail, tailStart, tailLength());
         skipTail(tailLength());
         return buffer;
     }
