@@ -26,7 +26,7 @@ final class BlobAllocator {
     static final int SHARED_BYTES_MAX = REGION_BYTES / 16;
     /** Linux allows about 65,000 mappings. Beyond this number, huge blobs share regions if they fit. */
     private static final int DEDICATED_MAX = 8192;
-    /** Compaction tolerates gaps of one region plus this fraction of the used memory. */
+    /** Compaction tolerates gaps of one region, or of this fraction of the used memory if that is more. */
     private static final int SLACK_DIVISOR = 20;
     /** A region with a smaller gap is not worth the copy. */
     private static final int EVACUATED_GAP_BYTES_MIN = REGION_BYTES / 15;
@@ -177,7 +177,7 @@ final class BlobAllocator {
 
     private boolean beginEvacuation() {
         // A dataset of less than a region tolerates only as much as it uses.
-        if (gapBytes <= Math.min(REGION_BYTES, usedBytes) + usedBytes / SLACK_DIVISOR) {
+        if (gapBytes <= Math.max(Math.min(REGION_BYTES, usedBytes), usedBytes / SLACK_DIVISOR)) {
             return false;
         }
         long now = System.nanoTime();

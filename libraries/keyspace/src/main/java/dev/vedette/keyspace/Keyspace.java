@@ -21,8 +21,8 @@ public final class Keyspace {
     /** Values with more allocations than this count as lazily freed; see {@link #largeValuesRemoved}. */
     public static final int LAZY_FREE_THRESHOLD = 64;
 
-    private static final long FRAGMENTED_BYTES_MIN = BlobAllocator.REGION_BYTES;
-    private static final int FRAGMENTED_DIVISOR = 14;
+    private static final long FRAGMENTED_BYTES_MIN = BlobAllocator.REGION_BYTES + (8L << 20);
+    private static final int FRAGMENTED_DIVISOR = 13;
 
     private boolean countingUses = true;
     private final Database[] databases;
@@ -231,7 +231,7 @@ public final class Keyspace {
     public boolean isFragmented() {
         long unused = blobs.allocator.gapBytes()
                 + (isSnapshotActive() ? 0 : sum(Database::freeCellBytes) + obsoleteBlobBytes());
-        return unused > FRAGMENTED_BYTES_MIN + (packedBytes() + blobs.liveBytes()) / FRAGMENTED_DIVISOR;
+        return unused > Math.max(FRAGMENTED_BYTES_MIN, (packedBytes() + blobs.liveBytes()) / FRAGMENTED_DIVISOR);
     }
 
     /** Returns the part of {@link #allocatedBlobBytes} that no current value uses. */

@@ -84,6 +84,20 @@ class EvictionTest {
     }
 
     @Test
+    void evictionClosesItsGapsWhenSizesShift() {
+        limitTo("allkeys-random", 128 << 20);
+        for (int kilobytes : new int[] {4, 200, 4}) {
+            String value = VALUE.repeat(kilobytes);
+            for (int i = 0; i < 130_000 / kilobytes; i++) {
+                assertEquals(OK, client.command("SET", kilobytes + ":" + i, value));
+            }
+            long gaps = server.store.dataset.keyspace.freeCellBytes();
+            assertTrue(gaps < 56 << 20, () -> gaps + " bytes are unused at " + kilobytes + " KB");
+        }
+        server.store.dataset.keyspace.release();
+    }
+
+    @Test
     void invalidationsOfEvictedKeysCostNoFurtherKeys() {
         List<MemoryClient> tracking = Stream.generate(server::client).limit(10).toList();
         for (MemoryClient reader : tracking) {
