@@ -68,7 +68,7 @@ def run_rounds(deployment: Deployment, pending: list[tuple[str, int]], results: 
         name, number = pending.pop(0)
         title, began = f"{time.strftime('%T')} {kind.name} {name} {number}", time.monotonic()
         try:
-            history, anomalies = run_round(deployment, CASES[name], name, number, options.rate, options.pause)
+            history, anomalies = run_round(deployment, CASES[name], name, number, options.rate, options.pause, options.seconds)
         except (Unmet, OSError, ErrorReply) as problem:
             print(f"{title}: INCOMPLETE: {problem}", flush=True)
             results[name].incomplete += 1
@@ -110,6 +110,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
     parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
     parser.add_argument("--down-after", type=int, default=2000, metavar="MS", help="failure detection time; default: %(default)s")
+    parser.add_argument("--seconds", type=float, default=0, help="the minimum length of a round; by default it ends with the recovery")
     parser.add_argument("--keep", action="store_true", help="keep the logs and histories of a successful run")
     parser.add_argument("--output", type=Path, metavar="FILE", help="also write the counts of writes and anomalies as JSON")
     options = parser.parse_args()

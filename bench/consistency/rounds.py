@@ -1,4 +1,5 @@
 """Runs one round: load, fault, recovery, final reads and the check."""
+import time
 from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -34,7 +35,7 @@ class Totals:
 
 
 def run_round(deployment: Deployment, case: Case, name: str, number: int, rate: float,
-              pause_s: float) -> tuple[list[Operation], list[Anomaly]]:
+              pause_s: float, least_s: float) -> tuple[list[Operation], list[Anomaly]]:
     """Raises Unmet if the fault has no effect, writes do not resume, or the replicas do not converge."""
     workload = Workload(deployment, f"{name}{number}", rate, case.local_writes)
 
@@ -48,6 +49,7 @@ def run_round(deployment: Deployment, case: Case, name: str, number: int, rate: 
         case.inject(Round(deployment, workload, number, pause_s))
         deployment.await_healthy()
         await_writes()
+        time.sleep(max(0.0, least_s - workload.now()))
     finally:
         workload.stop()
         write_history(deployment.hosts.root / f"{name}{number}.history", workload.history)

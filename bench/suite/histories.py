@@ -17,6 +17,7 @@ from .results import Results
 from .tables import table
 
 PAUSE_SECONDS, DOWN_AFTER_MS, OPERATIONS_PER_SECOND = 6, 2000, 200
+ROUND_SECONDS = 30  # long enough for the peers to recover, so that every deployment is under load equally long
 CASES = {"history/partition": "The master and one sentinel are isolated",
          "history/kill-master": "`kill -9` of the master, and a restart after the failover",
          "history/pause": f"The master is paused for {PAUSE_SECONDS} s"}
@@ -27,9 +28,10 @@ METRICS = ("acknowledged writes", "lost writes", "stale reads", "other anomalies
 def method(plan: Plan) -> str:
     return ("Each cell is lost writes / stale reads / other anomalies, with the acknowledged writes in parentheses. Every deployment has"
             f" three servers, three sentinels, `down-after-milliseconds {DOWN_AFTER_MS}` and the same clients, which attempt"
-            f" {OPERATIONS_PER_SECOND} operations per second. Rounds of each fault: {plan.single_rounds}. A round lasts until the"
-            " deployment has recovered. Vedette is in quorum mode; the peers run without `min-replicas-to-write` and WAIT. Some clients"
-            " deliberately stay with the old master, so a count shows that a loss is possible, not how much an application would lose.")
+            f" {OPERATIONS_PER_SECOND} operations per second. Rounds of each fault: {plan.single_rounds}. A round lasts"
+            f" {ROUND_SECONDS * plan.scale:g} s, or until the deployment has recovered if that is later. Vedette is in quorum mode; the"
+            " peers run without `min-replicas-to-write` and WAIT. Some clients deliberately stay with the old master, so a count shows"
+            " that a loss is possible, not how much an application would lose.")
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
@@ -37,7 +39,7 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
     pool.close()
     faults = [case.partition("/")[2] for case in cases]
     options = (f"--cases {','.join(faults)} --rounds {plan.single_rounds} --pause {PAUSE_SECONDS} --down-after {DOWN_AFTER_MS}"
-               f" --rate {OPERATIONS_PER_SECOND}").split()
+               f" --rate {OPERATIONS_PER_SECOND} --seconds {ROUND_SECONDS * plan.scale}").split()
     with tempfile.TemporaryDirectory(prefix="bench-history-") as directory, contextlib.ExitStack() as stack:
         runs = []
         for index, program in enumerate(each for each in pool.programs if each.name == OURS or not each.is_vedette):
