@@ -36,8 +36,8 @@ final class Chunk extends Rope {
         }
     }
 
-    /** Appends the entries, without the last comma. */
-    void writeEntries(TextSink out) {
+    /** Appends the entries. The container's last entry gets no comma. */
+    void writeEntries(TextSink out, boolean last) {
         int written = 0;
         ChunkCursor entry = new ChunkCursor(this, false, 0);
         for (int i = 0; i < trees.length; i++) {
@@ -48,7 +48,7 @@ final class Chunk extends Rope {
             written = entry.textEnd() - 1;
             trees[i].writeTo(out);
         }
-        out.add(blob, written, textBytes - 1);
+        out.add(blob, written, last ? textBytes - 1 : textBytes);
     }
 
     @Override

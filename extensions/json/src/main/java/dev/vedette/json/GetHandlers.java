@@ -49,7 +49,7 @@ final class GetHandlers {
         Consumer<Printer> content = pathCount > 1
                 ? selections.byPath(document.root(), paths)
                 : selections.required(document.root(), first, first.legacy());
-        printer.reply(json.out, printer.measure(content), content);
+        printer.reply(json.out, document, printer.measure(content), content);
     }
 
     private static byte[] option(Args args, int arg) {
@@ -66,24 +66,23 @@ final class GetHandlers {
         GetHandlers selections = new GetHandlers(json);
         List<Runnable> replies = new ArrayList<>(keys);
         for (int arg = 1; arg <= keys; arg++) {
-            Consumer<Printer> content = selections.ofKey(arg, path);
-            if (content == null) {
-                replies.add(json.out::nil);
-            } else {
-                long length = printer.measure(content);
-                replies.add(() -> printer.reply(json.out, length, content));
-            }
+            replies.add(selections.prepareReply(arg, path, printer));
         }
         json.out.array(keys);
         replies.forEach(Runnable::run);
     }
 
-    private @Nullable Consumer<Printer> ofKey(int arg, Path path) {
+    private Runnable prepareReply(int arg, Path path, Printer printer) {
         if (!(json.call.valueOf(json.call.lookup(arg)) instanceof JsonValue document)) {
-            return null;
+            return json.out::nil;
         }
         json.budget.allowFor(document.size());
-        return select(document.root(), path, path.legacy());
+        Consumer<Printer> content = select(document.root(), path, path.legacy());
+        if (content == null) {
+            return json.out::nil;
+        }
+        long length = printer.measure(content);
+        return () -> printer.reply(json.out, document, length, content);
     }
 
     /** Returns content that prints an object with one member per path. */

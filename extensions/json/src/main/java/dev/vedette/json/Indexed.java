@@ -68,12 +68,10 @@ final class Indexed implements Tree {
     public void writeTo(TextSink out) {
         out.add(object ? '{' : '[');
         for (int position = 0; position < rope.entries; ) {
-            if (position > 0) {
-                out.add(',');
-            }
+
             Chunk chunk = rope.byPosition(position).chunk();
-            chunk.writeEntries(out);
             position += chunk.entries;
+            chunk.writeEntries(out, position == rope.entries);
         }
         out.add(object ? '}' : ']');
     }

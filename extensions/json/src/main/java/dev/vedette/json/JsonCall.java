@@ -25,7 +25,8 @@ final class JsonCall {
     final ReplyWriter out;
     final Budget budget;
 
-    private final List<Draft> drafts = new ArrayList<>();
+    private final List<Draft> drafts = new ArrayList<>(0);
+    private boolean hasCopied;
 
     private JsonCall(ModuleCall call) {
         this.call = call;
@@ -135,7 +136,10 @@ final class JsonCall {
     }
 
     List<Match> select(Path path, Node root) {
-        return Query.select(path.segments(), root, budget);
+        // A path runs faster on an array. Its matches retain the array, so a command copies only one document.
+        boolean copies = root instanceof Slice && !path.isRoot() && !hasCopied;
+        hasCopied |= copies;
+        return Query.select(path.segments(), copies ? root.flatten() : root, budget);
     }
 
     /** Stores a new version of a key's document and reports the change. An existing key keeps its TTL. */

@@ -1,11 +1,13 @@
 package dev.vedette.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import dev.vedette.store.extension.CommandWriter;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -116,5 +118,29 @@ class LargeDocumentTest {
                 });
         assertTrue(new JsonType().rewrite(new byte[] {'k'}, (JsonValue) server.value(), commands));
         assertTrue(document.equals(target.get()));
+    }
+
+    @Test
+    void aLongReplyPinsTheDocumentInsteadOfCopyingIt() {
+        server.set("[" + join(100_000, i -> "" + i) + "," + string(50_000) + "]");
+        Replies replies = new Replies();
+        replies.setOutlet(new Replies.Outlet() {
+            @Override
+            public boolean wants(long bytes) {
+                return true;
+            }
+
+            @Override
+            public void take(byte[] array, int length, List<Replies.Lent> lent) {
+                throw new AssertionError("the reply was copied");
+            }
+        });
+        JsonValue document = (JsonValue) server.value();
+        ZeroCopySink.write(document.root(), document, replies);
+        assertEquals("[\"\"]", new String(replies.buffer(), 0, replies.length(), UTF_8));
+        server.set("1");
+        assertTrue(server.offHeapBytes() > 1_000_000);
+        replies.clear();
+        assertEquals(0, server.offHeapBytes());
     }
 }

@@ -4,6 +4,8 @@ import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Value;
 import dev.vedette.syntax.Doubles;
 import dev.vedette.wire.resp.Reply;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
 
 /** Encodes a reply in the client's protocol. The header of an aggregate must be followed by all of its elements. */
 public interface ReplyWriter {
@@ -54,6 +56,9 @@ public interface ReplyWriter {
 
     /** Copies the next bytes of a bulk string. */
     void bulkPart(Blob blob, int at, int count);
+
+    /** Adds {@linkplain Blob#view views} of the value's blobs to a bulk string; see {@link #bulk(Value, Blob, int, int)}. */
+    void bulkParts(Value owner, List<MemorySegment> views);
 
     /** Ends a bulk string after its last part. */
     void endBulk();

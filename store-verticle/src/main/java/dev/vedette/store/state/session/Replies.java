@@ -14,6 +14,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
@@ -640,6 +642,24 @@ public final class Replies implements ReplyWriter {
             blob.read(at + done, buffer, length, piece);
             length += piece;
             done += piece;
+        }
+    }
+
+    @Override
+    public void bulkParts(Value owner, List<MemorySegment> views) {
+        if (lending
+                && !muted
+                && views.stream().mapToLong(MemorySegment::byteSize).sum() >= LENT_BYTES_MIN) {
+            addLent(new PinnedBytes(owner, views));
+            return;
+        }
+        for (MemorySegment view : views) {
+            for (long done = 0; done < view.byteSize() && !muted; done += PIECE_BYTES) {
+                int piece = (int) Math.min(view.byteSize() - done, PIECE_BYTES);
+                ensure(piece);
+                MemorySegment.copy(view, ValueLayout.JAVA_BYTE, done, buffer, length, piece);
+                length += piece;
+            }
         }
     }
 
