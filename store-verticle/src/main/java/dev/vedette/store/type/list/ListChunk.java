@@ -4,11 +4,11 @@ import dev.vedette.keyspace.Blob;
 import dev.vedette.store.type.table.BlobCollection;
 
 /**
- * Static accessors for a chunk: consecutive list elements stored in one blob.
+ * Consecutive list elements in one blob. A chunk is immutable while its blob is frozen.
  *
  * <pre>
- *   0      4    8      12       start                              end
- *   start  end  count  (spare)  element element ...                (spare)
+ *            start                              end
+ *   (spare)  element element ...                (spare)
  *
  *   element shorter than 255 bytes:   length  bytes  length
  *   any other:                        0xff length(4)  bytes  length(4) 0xff
@@ -19,43 +19,58 @@ import dev.vedette.store.type.table.BlobCollection;
  */
 final class ListChunk {
 
-    static final Blob NONE = BlobCollection.EMPTY;
-    static final int HEADER_BYTES = 12;
-
-    private static final int START = 0;
-    private static final int END = 4;
-    private static final int COUNT = 8;
+    static final ListChunk NONE = new ListChunk(BlobCollection.EMPTY, 0);
+    static final int OBJECT_BYTES = 24;
 
     private static final int LONG = 0xff;
 
-    private ListChunk() {}
+    private final Blob blob;
+    private int start;
+    private int end;
+    private int count;
 
-    // ------------------------------------------------------------------ header
-
-    static int start(Blob chunk) {
-        return chunk.getInt(START);
+    /** Creates an empty chunk with {@code spare} bytes before its start. */
+    ListChunk(Blob blob, int spare) {
+        this.blob = blob;
+        start = spare;
+        end = spare;
     }
 
-    static int end(Blob chunk) {
-        return chunk.getInt(END);
+    /** Returns a chunk that replaces this frozen one. */
+    ListChunk thawed() {
+        ListChunk copy = new ListChunk(blob.writable(), 0);
+        copy.set(start, end, count);
+        return copy;
     }
 
-    static int count(Blob chunk) {
-        return chunk.getInt(COUNT);
+    Blob blob() {
+        return blob;
     }
 
-    static int used(Blob chunk) {
-        return end(chunk) - start(chunk);
+    int start() {
+        return start;
     }
 
-    static int capacity(Blob chunk) {
-        return chunk.length() - HEADER_BYTES;
+    int end() {
+        return end;
     }
 
-    static void set(Blob chunk, int start, int end, int count) {
-        chunk.setInt(START, start);
-        chunk.setInt(END, end);
-        chunk.setInt(COUNT, count);
+    int count() {
+        return count;
+    }
+
+    int used() {
+        return end - start;
+    }
+
+    int capacity() {
+        return blob.length();
+    }
+
+    void set(int start, int end, int count) {
+        this.start = start;
+        this.end = end;
+        this.count = count;
     }
 
     // ------------------------------------------------------------------ elements
@@ -66,102 +81,98 @@ final class ListChunk {
     }
 
     /** Returns the offset of the content of the element at {@code at}. */
-    static int offset(Blob chunk, int at) {
-        return chunk.get(at) == (byte) LONG ? at + 5 : at + 1;
+    int offset(int at) {
+        return blob.get(at) == (byte) LONG ? at + 5 : at + 1;
     }
 
     /** Returns the content length of the element at {@code at}. */
-    static int length(Blob chunk, int at) {
-        int length = chunk.get(at) & 0xff;
-        return length == LONG ? chunk.getInt(at + 1) : length;
+    int length(int at) {
+        int length = blob.get(at) & 0xff;
+        return length == LONG ? blob.getInt(at + 1) : length;
     }
 
     /** Returns the offset of the element after the one at {@code at}. */
-    static int next(Blob chunk, int at) {
-        int length = chunk.get(at) & 0xff;
-        return length == LONG ? at + 10 + chunk.getInt(at + 1) : at + 2 + length;
+    int next(int at) {
+        int length = blob.get(at) & 0xff;
+        return length == LONG ? at + 10 + blob.getInt(at + 1) : at + 2 + length;
     }
 
     /** Returns the offset of the element that ends at {@code at}. */
-    static int previous(Blob chunk, int at) {
-        int length = chunk.get(at - 1) & 0xff;
-        return length == LONG ? at - 10 - chunk.getInt(at - 5) : at - 2 - length;
+    int previous(int at) {
+        int length = blob.get(at - 1) & 0xff;
+        return length == LONG ? at - 10 - blob.getInt(at - 5) : at - 2 - length;
     }
 
     /** Returns the offset of the element with the index, from 0 to count - 1. */
-    static int seek(Blob chunk, int index) {
-        int count = count(chunk);
+    int seek(int index) {
         if (index <= count >>> 1) {
-            int at = start(chunk);
+            int at = start;
             for (int i = 0; i < index; i++) {
-                at = next(chunk, at);
+                at = next(at);
             }
             return at;
         }
-        int at = end(chunk);
+        int at = end;
         for (int i = count; i > index; i--) {
-            at = previous(chunk, at);
+            at = previous(at);
         }
         return at;
     }
 
-    /** Writes an element's two lengths, and returns the offset for its content. The caller updates the header. */
-    static int frame(Blob chunk, int at, int length) {
+    /** Writes an element's two lengths, and returns the offset for its content. The caller updates the bounds. */
+    int frame(int at, int length) {
         if (length < LONG) {
-            chunk.set(at, (byte) length);
-            chunk.set(at + 1 + length, (byte) length);
+            blob.set(at, (byte) length);
+            blob.set(at + 1 + length, (byte) length);
             return at + 1;
         }
-        chunk.set(at, (byte) LONG);
-        chunk.setInt(at + 1, length);
-        chunk.setInt(at + 5 + length, length);
-        chunk.set(at + 9 + length, (byte) LONG);
+        blob.set(at, (byte) LONG);
+        blob.setInt(at + 1, length);
+        blob.setInt(at + 5 + length, length);
+        blob.set(at + 9 + length, (byte) LONG);
         return at + 5;
     }
 
-    static boolean same(Blob chunk, int at, byte[] array, int offset, int length) {
-        if (length(chunk, at) != length) {
+    boolean same(int at, byte[] array, int offset, int length) {
+        if (length(at) != length) {
             return false;
         }
-        return chunk.compare(offset(chunk, at), length, array, offset, length) == 0;
+        return blob.compare(offset(at), length, array, offset, length) == 0;
     }
 
-    /** Appends {@code count} elements, which lie between two offsets of another chunk. */
-    static void append(Blob chunk, Blob source, int from, int to, int count) {
-        chunk.write(end(chunk), source, from, to - from);
-        set(chunk, start(chunk), end(chunk) + to - from, count(chunk) + count);
+    /** Appends the elements that lie between two offsets of another chunk. */
+    void append(ListChunk source, int from, int to, int elements) {
+        blob.write(end, source.blob, from, to - from);
+        set(start, end + to - from, count + elements);
     }
 
-    static void append(Blob chunk, Blob source) {
-        append(chunk, source, start(source), end(source), count(source));
+    void append(ListChunk source) {
+        append(source, source.start, source.end, source.count);
     }
 
     /** Moves the elements so that {@code spare} bytes precede them. */
-    static void shift(Blob chunk, int spare) {
-        int used = used(chunk);
-        chunk.write(HEADER_BYTES + spare, chunk, start(chunk), used);
-        set(chunk, HEADER_BYTES + spare, HEADER_BYTES + spare + used, count(chunk));
+    void shift(int spare) {
+        int used = used();
+        blob.write(spare, blob, start, used);
+        set(spare, spare + used, count);
     }
 
     /** Removes the elements between two byte offsets, closing the gap from the shorter side. */
-    static void cut(Blob chunk, int from, int to, int elements) {
-        int start = start(chunk);
-        int end = end(chunk);
-        int count = count(chunk) - elements;
+    void cut(int from, int to, int elements) {
+        count -= elements;
         if (from - start < end - to) {
-            chunk.write(start + to - from, chunk, start, from - start);
-            set(chunk, start + to - from, end, count);
+            blob.write(start + to - from, blob, start, from - start);
+            set(start + to - from, end, count);
         } else {
-            chunk.write(from, chunk, to, end - to);
-            set(chunk, start, end - (to - from), count);
+            blob.write(from, blob, to, end - to);
+            set(start, end - (to - from), count);
         }
     }
 
-    static int countEqual(Blob chunk, byte[] array, int offset, int length) {
+    int countEqual(byte[] array, int offset, int length) {
         int matches = 0;
-        int end = end(chunk);
-        for (int at = start(chunk); at < end; at = next(chunk, at)) {
-            if (same(chunk, at, array, offset, length)) {
+        for (int at = start; at < end; at = next(at)) {
+            if (same(at, array, offset, length)) {
                 matches++;
             }
         }
@@ -169,25 +180,24 @@ final class ListChunk {
     }
 
     /** Skips {@code skip} matches, then removes {@code take} matches, compacting the chunk in a single pass. */
-    static void dropEqual(Blob chunk, byte[] array, int offset, int length, int skip, int take) {
-        int end = end(chunk);
-        int to = start(chunk);
+    void dropEqual(byte[] array, int offset, int length, int skip, int take) {
+        int to = start;
         int seen = 0;
         int at = to;
         while (at < end) {
-            int next = next(chunk, at);
-            boolean match = seen < skip + take && same(chunk, at, array, offset, length);
+            int next = next(at);
+            boolean match = seen < skip + take && same(at, array, offset, length);
             if (match) {
                 seen++;
             }
             if (!match || seen <= skip) {
                 if (to != at) {
-                    chunk.write(to, chunk, at, next - at);
+                    blob.write(to, blob, at, next - at);
                 }
                 to += next - at;
             }
             at = next;
         }
-        set(chunk, start(chunk), to, count(chunk) - take);
+        set(start, to, count - take);
     }
 }

@@ -40,9 +40,9 @@ public final class ListValue extends BlobCollection {
     private static final int LIMIT_MIN = -5;
 
     /** The chunk if there is exactly one, otherwise {@link ListChunk#NONE}. No other chunk is ever a {@linkplain Blob#wrap wrapper}. */
-    private Blob only = ListChunk.NONE;
+    private ListChunk only = ListChunk.NONE;
 
-    private Blob @Nullable [] ring;
+    private ListChunk @Nullable [] ring;
     private int head;
     private int chunkCount;
     private long size;
@@ -81,8 +81,14 @@ public final class ListValue extends BlobCollection {
 
     @Override
     public long memoryBytes() {
-        long wrapped = isWrapped() ? wrapperBytes(only) : 0;
-        return OBJECT_BYTES + (ring == null ? 0 : 4L * ring.length) + wrapped + blobBytes() + 7 & ~7L;
+        long wrapped = isWrapped() ? wrapperBytes(only.blob()) : 0;
+        return OBJECT_BYTES
+                        + (ring == null ? 0 : 4L * ring.length)
+                        + (long) ListChunk.OBJECT_BYTES * chunkCount
+                        + wrapped
+                        + blobBytes()
+                        + 7
+                & ~7L;
     }
 
     @Override
@@ -90,8 +96,8 @@ public final class ListValue extends BlobCollection {
         ListValue copy = new ListValue(limit);
         copy.allocateLike(this);
         for (int i = 0; i < chunkCount; i++) {
-            Blob chunk = copy.newChunk(ListChunk.used(chunk(i)), 0, chunkCount == 1);
-            ListChunk.append(chunk, chunk(i));
+            ListChunk chunk = copy.newChunk(chunk(i).used(), 0, chunkCount == 1);
+            chunk.append(chunk(i));
             copy.insertChunk(i, chunk);
         }
         copy.size = size;
@@ -122,7 +128,7 @@ public final class ListValue extends BlobCollection {
     public long chunkBytes() {
         long bytes = 0;
         for (int i = 0; i < chunkCount; i++) {
-            bytes += chunk(i).length();
+            bytes += chunk(i).capacity();
         }
         return bytes;
     }
@@ -139,13 +145,13 @@ public final class ListValue extends BlobCollection {
     /** Adds an element at the head. */
     public void pushFirst(byte[] array, int offset, int length) {
         int at = openFirst(length);
-        chunk(0).write(at, array, offset, length);
+        chunk(0).blob().write(at, array, offset, length);
     }
 
     /** Adds an element at the tail. */
     public void pushLast(byte[] array, int offset, int length) {
         int at = openLast(length);
-        chunk(chunkCount - 1).write(at, array, offset, length);
+        chunk(chunkCount - 1).blob().write(at, array, offset, length);
     }
 
     /** Moves the element at one end to an end of the target, which may be this list. */
@@ -161,30 +167,29 @@ public final class ListValue extends BlobCollection {
     /** Adds an element at the head, and returns the offset in the first chunk at which to write its content. */
     private int openFirst(int length) {
         int need = ListChunk.sizeOf(length);
-        Blob chunk = endChunkFor(need, true);
-        int start = ListChunk.start(chunk) - need;
-        ListChunk.set(chunk, start, ListChunk.end(chunk), ListChunk.count(chunk) + 1);
+        ListChunk chunk = endChunkFor(need, true);
+        int start = chunk.start() - need;
+        chunk.set(start, chunk.end(), chunk.count() + 1);
         size++;
-        return ListChunk.frame(chunk, start, length);
+        return chunk.frame(start, length);
     }
 
     /** Like {@link #openFirst}, at the tail. */
     private int openLast(int length) {
         int need = ListChunk.sizeOf(length);
-        Blob chunk = endChunkFor(need, false);
-        int end = ListChunk.end(chunk);
-        ListChunk.set(chunk, ListChunk.start(chunk), end + need, ListChunk.count(chunk) + 1);
+        ListChunk chunk = endChunkFor(need, false);
+        int end = chunk.end();
+        chunk.set(chunk.start(), end + need, chunk.count() + 1);
         size++;
-        return ListChunk.frame(chunk, end, length);
+        return chunk.frame(end, length);
     }
 
     /** Returns the first or the last chunk, writable and with {@code need} spare bytes at its outer end. */
-    private Blob endChunkFor(int need, boolean atStart) {
+    private ListChunk endChunkFor(int need, boolean atStart) {
         int index = atStart ? 0 : chunkCount - 1;
         if (chunkCount > 0 && admits(chunk(index), need)) {
-            Blob chunk = writable(index);
-            int spare =
-                    atStart ? ListChunk.start(chunk) - ListChunk.HEADER_BYTES : chunk.length() - ListChunk.end(chunk);
+            ListChunk chunk = writable(index);
+            int spare = atStart ? chunk.start() : chunk.capacity() - chunk.end();
             if (spare >= need || makeSpace(index, need, atStart)) {
                 return chunk(index);
             }
@@ -192,47 +197,51 @@ public final class ListValue extends BlobCollection {
         return addEndChunk(index, need, atStart);
     }
 
-    private Blob addEndChunk(int neighbour, int need, boolean atStart) {
+    private ListChunk addEndChunk(int neighbour, int need, boolean atStart) {
         if (chunkCount > 0) {
             trim(neighbour);
         }
         int capacity = newCapacity(need, neighbour);
-        Blob chunk = newChunk(capacity, atStart ? capacity : 0, chunkCount == 0);
+        ListChunk chunk = newChunk(capacity, atStart ? capacity : 0, chunkCount == 0);
         insertChunk(atStart ? 0 : chunkCount, chunk);
         return chunk;
     }
 
     /** Returns the blob that holds the element at one end, at {@link #offset(Side)}, for {@link #length(Side)} bytes. */
     Blob blob(Side side) {
+        return endChunk(side).blob();
+    }
+
+    private ListChunk endChunk(Side side) {
         return chunk(side == Side.LEFT ? 0 : chunkCount - 1);
     }
 
     int offset(Side side) {
-        return ListChunk.offset(blob(side), position(side));
+        return endChunk(side).offset(position(side));
     }
 
     int length(Side side) {
-        return ListChunk.length(blob(side), position(side));
+        return endChunk(side).length(position(side));
     }
 
     private int position(Side side) {
-        Blob chunk = blob(side);
-        return side == Side.LEFT ? ListChunk.start(chunk) : ListChunk.previous(chunk, ListChunk.end(chunk));
+        ListChunk chunk = endChunk(side);
+        return side == Side.LEFT ? chunk.start() : chunk.previous(chunk.end());
     }
 
     /** Removes up to the given number of elements from the head. */
     public void removeFirst(long elements) {
         long left = Math.min(elements, size);
         while (left > 0) {
-            Blob chunk = chunk(0);
-            int count = ListChunk.count(chunk);
+            ListChunk chunk = chunk(0);
+            int count = chunk.count();
             if (count <= left) {
                 left -= count;
                 size -= count;
                 removeChunk(0);
             } else {
                 chunk = writable(0);
-                ListChunk.set(chunk, ListChunk.seek(chunk, (int) left), ListChunk.end(chunk), count - (int) left);
+                chunk.set(chunk.seek((int) left), chunk.end(), count - (int) left);
                 size -= left;
                 left = 0;
                 shrinkOnly();
@@ -245,16 +254,15 @@ public final class ListValue extends BlobCollection {
         long left = Math.min(elements, size);
         while (left > 0) {
             int last = chunkCount - 1;
-            Blob chunk = chunk(last);
-            int count = ListChunk.count(chunk);
+            ListChunk chunk = chunk(last);
+            int count = chunk.count();
             if (count <= left) {
                 left -= count;
                 size -= count;
                 removeChunk(last);
             } else {
                 chunk = writable(last);
-                ListChunk.set(
-                        chunk, ListChunk.start(chunk), ListChunk.seek(chunk, count - (int) left), count - (int) left);
+                chunk.set(chunk.start(), chunk.seek(count - (int) left), count - (int) left);
                 size -= left;
                 left = 0;
                 shrinkOnly();
@@ -269,7 +277,7 @@ public final class ListValue extends BlobCollection {
         private final ListValue list;
         private final boolean backward;
         private int chunkIndex;
-        private Blob chunk = ListChunk.NONE;
+        private ListChunk chunk = ListChunk.NONE;
         /** The start offset of the next element, or its end offset when iterating backwards. */
         private int nextAt;
         /** The value of {@link #nextAt} after the chunk's last element. */
@@ -290,8 +298,8 @@ public final class ListValue extends BlobCollection {
             }
             chunkIndex = index;
             chunk = list.chunk(index);
-            nextAt = backward ? ListChunk.end(chunk) : ListChunk.start(chunk);
-            stopAt = backward ? ListChunk.start(chunk) : ListChunk.end(chunk);
+            nextAt = backward ? chunk.end() : chunk.start();
+            stopAt = backward ? chunk.start() : chunk.end();
             return true;
         }
 
@@ -300,17 +308,17 @@ public final class ListValue extends BlobCollection {
             if (nextAt == stopAt && !enter(backward ? chunkIndex - 1 : chunkIndex + 1)) {
                 return false;
             }
-            int at = backward ? ListChunk.previous(chunk, nextAt) : nextAt;
-            int length = ListChunk.length(chunk, at);
+            int at = backward ? chunk.previous(nextAt) : nextAt;
+            int length = chunk.length(at);
             int size = ListChunk.sizeOf(length);
-            pointAt(chunk, at + (size - length >> 1), length);
+            pointAt(chunk.blob(), at + (size - length >> 1), length);
             nextAt = backward ? at : at + size;
             return true;
         }
 
         /** Returns whether the current element equals the given bytes. */
         public boolean same(byte[] other, int offset, int length) {
-            return length() == length && chunk.compare(at(), length, other, offset, length) == 0;
+            return length() == length && chunk.blob().compare(at(), length, other, offset, length) == 0;
         }
     }
 
@@ -321,7 +329,7 @@ public final class ListValue extends BlobCollection {
         }
         long position = index == 0 ? 0 : locate(index);
         int chunkIndex = (int) (position >>> 32);
-        return new Cursor(this, chunkIndex, ListChunk.seek(chunk(chunkIndex), (int) position), false);
+        return new Cursor(this, chunkIndex, chunk(chunkIndex).seek((int) position), false);
     }
 
     /** Returns a cursor that iterates from the index (0 to size - 1) to the head. */
@@ -331,9 +339,9 @@ public final class ListValue extends BlobCollection {
         }
         long position = locate(index);
         int chunkIndex = (int) (position >>> 32);
-        Blob chunk = chunk(chunkIndex);
-        int at = ListChunk.seek(chunk, (int) position);
-        return new Cursor(this, chunkIndex, ListChunk.next(chunk, at), true);
+        ListChunk chunk = chunk(chunkIndex);
+        int at = chunk.seek((int) position);
+        return new Cursor(this, chunkIndex, chunk.next(at), true);
     }
 
     /** Returns the element's chunk index in the high 32 bits, and its index within the chunk in the low 32 bits. */
@@ -341,16 +349,16 @@ public final class ListValue extends BlobCollection {
         if (index < size >>> 1) {
             long left = index;
             int i = 0;
-            for (int count = ListChunk.count(chunk(0)); left >= count; count = ListChunk.count(chunk(i))) {
+            for (int count = chunk(0).count(); left >= count; count = chunk(i).count()) {
                 left -= count;
                 i++;
             }
             return (long) i << 32 | left;
         }
         int i = chunkCount - 1;
-        long from = size - ListChunk.count(chunk(i));
+        long from = size - chunk(i).count();
         while (index < from) {
-            from -= ListChunk.count(chunk(--i));
+            from -= chunk(--i).count();
         }
         return (long) i << 32 | index - from;
     }
@@ -361,21 +369,21 @@ public final class ListValue extends BlobCollection {
     public void set(long index, byte[] array, int offset, int length) {
         long position = locate(index);
         int chunkIndex = (int) (position >>> 32);
-        if (ListChunk.count(chunk(chunkIndex)) == 1) {
+        if (chunk(chunkIndex).count() == 1) {
             replaceChunk(chunkIndex, single(array, offset, length));
             return;
         }
-        Blob chunk = writable(chunkIndex);
-        int at = ListChunk.seek(chunk, (int) position);
-        if (ListChunk.length(chunk, at) == length) {
-            chunk.write(ListChunk.offset(chunk, at), array, offset, length);
+        ListChunk chunk = writable(chunkIndex);
+        int at = chunk.seek((int) position);
+        if (chunk.length(at) == length) {
+            chunk.blob().write(chunk.offset(at), array, offset, length);
             return;
         }
 
-        int distance = at - ListChunk.start(chunk);
-        ListChunk.cut(chunk, at, ListChunk.next(chunk, at), 1);
+        int distance = at - chunk.start();
+        chunk.cut(at, chunk.next(at), 1);
         size--;
-        insertAt(chunkIndex, ListChunk.start(chunk) + distance, array, offset, length);
+        insertAt(chunkIndex, chunk.start() + distance, array, offset, length);
     }
 
     /**
@@ -410,15 +418,15 @@ public final class ListValue extends BlobCollection {
         long removed = 0;
         int step = fromTail ? -1 : 1;
         for (int i = fromTail ? chunkCount - 1 : 0; i >= 0 && i < chunkCount && removed < max; i += step) {
-            Blob chunk = chunk(i);
-            int matches = ListChunk.countEqual(chunk, array, offset, length);
+            ListChunk chunk = chunk(i);
+            int matches = chunk.countEqual(array, offset, length);
             if (matches > 0) {
                 int take = (int) Math.min(matches, max - removed);
                 removed += take;
-                if (take == ListChunk.count(chunk)) {
+                if (take == chunk.count()) {
                     replaceChunk(i, ListChunk.NONE);
                 } else {
-                    ListChunk.dropEqual(writable(i), array, offset, length, fromTail ? matches - take : 0, take);
+                    writable(i).dropEqual(array, offset, length, fromTail ? matches - take : 0, take);
                 }
             }
         }
@@ -432,15 +440,15 @@ public final class ListValue extends BlobCollection {
     /** Drops empty chunks, and merges adjacent chunks that together fill at most half a chunk. */
     private void rebuild() {
         int capacity = Integer.highestOneBit(Math.max(4, chunkCount - 1)) * 2;
-        Blob[] kept = new Blob[capacity];
+        ListChunk[] kept = new ListChunk[capacity];
         int count = 0;
         for (int i = 0; i < chunkCount; i++) {
-            Blob chunk = chunk(i);
-            if (chunk.length() == 0) {
+            ListChunk chunk = chunk(i);
+            if (chunk.capacity() == 0) {
                 continue;
             }
-            Blob joined = count == 0 ? ListChunk.NONE : joined(kept[count - 1], chunk);
-            if (joined.length() == 0) {
+            ListChunk joined = count == 0 ? ListChunk.NONE : joined(kept[count - 1], chunk);
+            if (joined.capacity() == 0) {
                 kept[count++] = chunk;
             } else {
                 kept[count - 1] = joined;
@@ -453,33 +461,33 @@ public final class ListValue extends BlobCollection {
     }
 
     /** Merges two chunks into a new one and frees them. Returns {@link ListChunk#NONE} if they are too large. */
-    private Blob joined(Blob left, Blob right) {
-        int leftUsed = ListChunk.used(left);
-        int rightUsed = ListChunk.used(right);
-        int count = ListChunk.count(left) + ListChunk.count(right);
+    private ListChunk joined(ListChunk left, ListChunk right) {
+        int leftUsed = left.used();
+        int rightUsed = right.used();
+        int count = left.count() + right.count();
         if ((long) leftUsed + rightUsed > chunkBytesMax() >>> 1 || count > chunkElementsMax()) {
             return ListChunk.NONE;
         }
-        Blob both = newChunk(leftUsed + rightUsed, 0, false);
-        ListChunk.append(both, left);
-        ListChunk.append(both, right);
-        free(left);
-        free(right);
+        ListChunk both = newChunk(leftUsed + rightUsed, 0, false);
+        both.append(left);
+        both.append(right);
+        free(left.blob());
+        free(right.blob());
         return both;
     }
 
     /** Inserts an element at a byte offset in the chunk, between its start and end inclusive. */
     private void insertAt(int chunkIndex, int position, byte[] array, int offset, int length) {
         int need = ListChunk.sizeOf(length);
-        Blob chunk = chunk(chunkIndex);
-        int distance = position - ListChunk.start(chunk);
-        if (!admits(chunk, need) && distance > 0 && position < ListChunk.end(chunk)) {
+        ListChunk chunk = chunk(chunkIndex);
+        int distance = position - chunk.start();
+        if (!admits(chunk, need) && distance > 0 && position < chunk.end()) {
             split(chunkIndex, position);
         }
         if (admits(chunk(chunkIndex), need)) {
             insertWithin(chunkIndex, distance, array, offset, length);
         } else if (distance == 0 && chunkIndex > 0 && admits(chunk(chunkIndex - 1), need)) {
-            insertWithin(chunkIndex - 1, ListChunk.used(chunk(chunkIndex - 1)), array, offset, length);
+            insertWithin(chunkIndex - 1, chunk(chunkIndex - 1).used(), array, offset, length);
         } else if (distance > 0 && chunkIndex + 1 < chunkCount && admits(chunk(chunkIndex + 1), need)) {
             insertWithin(chunkIndex + 1, 0, array, offset, length);
         } else {
@@ -489,43 +497,43 @@ public final class ListValue extends BlobCollection {
     }
 
     private void split(int chunkIndex, int position) {
-        Blob chunk = chunk(chunkIndex);
+        ListChunk chunk = chunk(chunkIndex);
         int left = 0;
-        for (int at = ListChunk.start(chunk); at < position; at = ListChunk.next(chunk, at)) {
+        for (int at = chunk.start(); at < position; at = chunk.next(at)) {
             left++;
         }
-        Blob right = slice(chunk, position, ListChunk.end(chunk), ListChunk.count(chunk) - left);
-        replaceChunk(chunkIndex, slice(chunk, ListChunk.start(chunk), position, left));
+        ListChunk right = slice(chunk, position, chunk.end(), chunk.count() - left);
+        replaceChunk(chunkIndex, slice(chunk, chunk.start(), position, left));
         insertChunk(chunkIndex + 1, right);
     }
 
     /** Inserts an element {@code distance} bytes after the start of a chunk that is below its size limit. */
     private void insertWithin(int chunkIndex, int distance, byte[] array, int offset, int length) {
         int need = ListChunk.sizeOf(length);
-        Blob chunk = writable(chunkIndex);
-        int used = ListChunk.used(chunk);
-        if (ListChunk.capacity(chunk) - used < need) {
+        ListChunk chunk = writable(chunkIndex);
+        int used = chunk.used();
+        if (chunk.capacity() - used < need) {
             chunk = reallocate(chunkIndex, grownCapacity(used + need), 0);
-        } else if (chunk.length() - ListChunk.end(chunk) < need) {
-            ListChunk.shift(chunk, 0);
+        } else if (chunk.capacity() - chunk.end() < need) {
+            chunk.shift(0);
         }
-        int start = ListChunk.start(chunk);
-        chunk.write(start + distance + need, chunk, start + distance, used - distance);
-        chunk.write(ListChunk.frame(chunk, start + distance, length), array, offset, length);
-        ListChunk.set(chunk, start, start + used + need, ListChunk.count(chunk) + 1);
+        int start = chunk.start();
+        chunk.blob().write(start + distance + need, chunk.blob(), start + distance, used - distance);
+        chunk.blob().write(chunk.frame(start + distance, length), array, offset, length);
+        chunk.set(start, start + used + need, chunk.count() + 1);
     }
 
-    private Blob single(byte[] array, int offset, int length) {
-        Blob chunk = newChunk(ListChunk.sizeOf(length), 0, false);
-        chunk.write(ListChunk.frame(chunk, ListChunk.HEADER_BYTES, length), array, offset, length);
-        ListChunk.set(chunk, ListChunk.HEADER_BYTES, chunk.length(), 1);
+    private ListChunk single(byte[] array, int offset, int length) {
+        ListChunk chunk = newChunk(ListChunk.sizeOf(length), 0, false);
+        chunk.blob().write(chunk.frame(0, length), array, offset, length);
+        chunk.set(0, chunk.capacity(), 1);
         return chunk;
     }
 
     /** Copies the elements between two byte offsets into a new, exactly sized chunk. */
-    private Blob slice(Blob chunk, int from, int to, int count) {
-        Blob slice = newChunk(to - from, 0, false);
-        ListChunk.append(slice, chunk, from, to, count);
+    private ListChunk slice(ListChunk chunk, int from, int to, int count) {
+        ListChunk slice = newChunk(to - from, 0, false);
+        slice.append(chunk, from, to, count);
         return slice;
     }
 
@@ -539,8 +547,8 @@ public final class ListValue extends BlobCollection {
         return limit < 0 ? Integer.MAX_VALUE : Math.max(1, limit);
     }
 
-    private boolean admits(Blob chunk, int need) {
-        return (long) ListChunk.used(chunk) + need <= chunkBytesMax() && ListChunk.count(chunk) < chunkElementsMax();
+    private boolean admits(ListChunk chunk, int need) {
+        return (long) chunk.used() + need <= chunkBytesMax() && chunk.count() < chunkElementsMax();
     }
 
     /** Returns the capacity for a new chunk next to the given one. */
@@ -548,8 +556,8 @@ public final class ListValue extends BlobCollection {
         if (chunkCount == 0) {
             return Math.max(need, Math.min(FIRST_CHUNK_BYTES, chunkBytesMax()));
         }
-        Blob beside = chunk(neighbour);
-        long wanted = ListChunk.count(beside) >= chunkElementsMax() ? ListChunk.used(beside) : grownCapacity(need);
+        ListChunk beside = chunk(neighbour);
+        long wanted = beside.count() >= chunkElementsMax() ? beside.used() : grownCapacity(need);
         int capacity = (int) Math.min(chunkBytesMax(), wanted);
         // Elements often have equal lengths; rounding down to a multiple then wastes no space.
         return Math.max(need, capacity - capacity % need);
@@ -568,15 +576,15 @@ public final class ListValue extends BlobCollection {
      * @return false if the caller should start a new chunk instead
      */
     private boolean makeSpace(int chunkIndex, int need, boolean atStart) {
-        Blob chunk = chunk(chunkIndex);
-        int used = ListChunk.used(chunk);
-        int slack = ListChunk.capacity(chunk) - used;
+        ListChunk chunk = chunk(chunkIndex);
+        int used = chunk.used();
+        int slack = chunk.capacity() - used;
         // Some space stays at the other end, so that alternating head and tail pushes do not shift the elements every
         // time.
         int other = slack >>> 2;
         if (slack - other >= need && slack >= used >>> 3) {
-            ListChunk.shift(chunk, atStart ? slack - other : other);
-        } else if (ListChunk.capacity(chunk) < chunkBytesMax() / 8 * 7) {
+            chunk.shift(atStart ? slack - other : other);
+        } else if (chunk.capacity() < chunkBytesMax() / 8 * 7) {
             int larger = grownCapacity(used + need);
             reallocate(chunkIndex, larger, atStart ? larger - used : 0);
         } else {
@@ -587,8 +595,8 @@ public final class ListValue extends BlobCollection {
 
     /** Releases the chunk's spare capacity if the saving justifies a copy. */
     private void trim(int chunkIndex) {
-        int used = ListChunk.used(chunk(chunkIndex));
-        if (ListChunk.capacity(chunk(chunkIndex)) - used > Long.BYTES + used / 16) {
+        int used = chunk(chunkIndex).used();
+        if (chunk(chunkIndex).capacity() - used > Long.BYTES + used / 16) {
             reallocate(chunkIndex, used, 0);
         }
     }
@@ -596,8 +604,8 @@ public final class ListValue extends BlobCollection {
     /** Shrinks the chunk of a single-chunk list that has become mostly empty. */
     private void shrinkOnly() {
         if (chunkCount == 1 && !isBorrowed()) {
-            int used = ListChunk.used(only);
-            int capacity = ListChunk.capacity(only);
+            int used = only.used();
+            int capacity = only.capacity();
             if (capacity > 4 * FIRST_CHUNK_BYTES && used < capacity >>> 3) {
                 int smaller = Math.max(FIRST_CHUNK_BYTES, used * 2);
                 reallocate(0, smaller, smaller - used >>> 1);
@@ -610,29 +618,27 @@ public final class ListValue extends BlobCollection {
      *
      * @param sole whether it will be the only chunk, which needs no owner up to the size of a cell
      */
-    private Blob newChunk(int capacity, int spare, boolean sole) {
-        int length = Math.addExact(ListChunk.HEADER_BYTES, capacity);
-        Blob chunk = sole && capacity <= PACKED_BYTES_MAX ? Blob.wrap(new byte[length]) : allocate(length);
-        ListChunk.set(chunk, ListChunk.HEADER_BYTES + spare, ListChunk.HEADER_BYTES + spare, 0);
-        return chunk;
+    private ListChunk newChunk(int capacity, int spare, boolean sole) {
+        return new ListChunk(
+                sole && capacity <= PACKED_BYTES_MAX ? Blob.wrap(new byte[capacity]) : allocate(capacity), spare);
     }
 
-    private Blob reallocate(int chunkIndex, int capacity, int spare) {
-        Blob moved = newChunk(capacity, spare, chunkCount == 1);
-        ListChunk.append(moved, chunk(chunkIndex));
+    private ListChunk reallocate(int chunkIndex, int capacity, int spare) {
+        ListChunk moved = newChunk(capacity, spare, chunkCount == 1);
+        moved.append(chunk(chunkIndex));
         replaceChunk(chunkIndex, moved);
         return moved;
     }
 
-    private void replaceChunk(int chunkIndex, Blob replacement) {
-        free(chunk(chunkIndex));
+    private void replaceChunk(int chunkIndex, ListChunk replacement) {
+        free(chunk(chunkIndex).blob());
         setChunk(chunkIndex, replacement);
     }
 
-    private Blob writable(int chunkIndex) {
-        Blob chunk = chunk(chunkIndex);
-        if (chunk.isFrozen()) {
-            chunk = chunk.writable();
+    private ListChunk writable(int chunkIndex) {
+        ListChunk chunk = chunk(chunkIndex);
+        if (chunk.blob().isFrozen()) {
+            chunk = chunk.thawed();
             setChunk(chunkIndex, chunk);
         }
         return chunk;
@@ -640,13 +646,13 @@ public final class ListValue extends BlobCollection {
 
     // ------------------------------------------------------------------ the ring
 
-    private Blob chunk(int index) {
-        Blob[] r = ring;
+    private ListChunk chunk(int index) {
+        ListChunk[] r = ring;
         return r == null ? only : r[head + index & r.length - 1];
     }
 
-    private void setChunk(int index, Blob chunk) {
-        Blob[] r = ring;
+    private void setChunk(int index, ListChunk chunk) {
+        ListChunk[] r = ring;
         if (r == null) {
             only = chunk;
         } else {
@@ -654,23 +660,21 @@ public final class ListValue extends BlobCollection {
         }
     }
 
-    private void insertChunk(int index, Blob chunk) {
+    private void insertChunk(int index, ListChunk chunk) {
         if (chunkCount == 0) {
             only = chunk;
             chunkCount = 1;
             return;
         }
-        Blob[] r = ring;
+        ListChunk[] r = ring;
         if (r == null) {
-            r = new Blob[4];
-            r[0] = !only.isWrapper()
-                    ? only
-                    : slice(only, ListChunk.start(only), ListChunk.end(only), ListChunk.count(only));
+            r = new ListChunk[4];
+            r[0] = !only.blob().isWrapper() ? only : slice(only, only.start(), only.end(), only.count());
             only = ListChunk.NONE;
             head = 0;
             ring = r;
         } else if (chunkCount == r.length) {
-            Blob[] larger = new Blob[r.length * 2];
+            ListChunk[] larger = new ListChunk[r.length * 2];
             for (int i = 0; i < chunkCount; i++) {
                 larger[i] = chunk(i);
             }
@@ -694,8 +698,8 @@ public final class ListValue extends BlobCollection {
     }
 
     private void removeChunk(int index) {
-        free(chunk(index));
-        Blob[] r = ring;
+        free(chunk(index).blob());
+        ListChunk[] r = ring;
         chunkCount--;
         if (r == null) {
             only = ListChunk.NONE;
@@ -719,7 +723,7 @@ public final class ListValue extends BlobCollection {
             ring = null;
             head = 0;
         } else if (r.length > 16 && chunkCount < r.length >>> 3) {
-            Blob[] smaller = new Blob[r.length >>> 2];
+            ListChunk[] smaller = new ListChunk[r.length >>> 2];
             for (int i = 0; i < chunkCount; i++) {
                 smaller[i] = chunk(i);
             }
@@ -737,7 +741,7 @@ public final class ListValue extends BlobCollection {
         }
         long bytes = 0;
         for (int i = 0; i < chunkCount; i++) {
-            bytes += ListChunk.used(chunk(i));
+            bytes += chunk(i).used();
         }
         return (int) Math.min(bytes, NOT_PACKED);
     }
@@ -745,24 +749,24 @@ public final class ListValue extends BlobCollection {
     @Override
     protected byte[] packedArray() {
         if (isWrapped()) {
-            return arrayOf(only, only.length());
+            return arrayOf(only.blob(), only.capacity());
         }
         byte[] all = new byte[packedBytes()];
         for (int i = 0, end = 0; i < chunkCount; i++) {
-            Blob chunk = chunk(i);
-            chunk.read(ListChunk.start(chunk), all, end, ListChunk.used(chunk));
-            end += ListChunk.used(chunk);
+            ListChunk chunk = chunk(i);
+            chunk.blob().read(chunk.start(), all, end, chunk.used());
+            end += chunk.used();
         }
         return all;
     }
 
     @Override
     protected int packedOffset() {
-        return isWrapped() ? ListChunk.start(only) : 0;
+        return isWrapped() ? only.start() : 0;
     }
 
     private boolean isWrapped() {
-        return chunkCount == 1 && only.isWrapper();
+        return chunkCount == 1 && only.blob().isWrapper();
     }
 
     @Override
@@ -774,24 +778,24 @@ public final class ListValue extends BlobCollection {
     protected int unpack(byte[] array, int format, int elements, int bytes) {
         limit = format + LIMIT_MIN;
         size = elements;
-        if (elements == 0 || only.heapArray() != array) {
+        if (elements == 0 || only.blob().heapArray() != array) {
             only = ListChunk.NONE;
             ring = null;
             chunkCount = 0;
             if (elements == 0) {
                 return 0;
             }
-            insertChunk(0, Blob.wrap(array));
+            insertChunk(0, new ListChunk(Blob.wrap(array), 0));
         }
-        int start = ListChunk.HEADER_BYTES + (ListChunk.capacity(only) - bytes) / 2;
-        ListChunk.set(only, start, start + bytes, elements);
+        int start = (only.capacity() - bytes) / 2;
+        only.set(start, start + bytes, elements);
         return start;
     }
 
     @Override
     protected void leaveBuffer() {
         if (isWrapped()) {
-            reallocate(0, ListChunk.used(only), 0);
+            reallocate(0, only.used(), 0);
         }
     }
 

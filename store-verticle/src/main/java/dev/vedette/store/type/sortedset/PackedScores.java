@@ -2,6 +2,9 @@ package dev.vedette.store.type.sortedset;
 
 import dev.vedette.keyspace.Blob;
 import dev.vedette.store.type.table.BlobCollection;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class PackedScores {
 
+    private static final VarHandle DOUBLES =
+            MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle SHORTS =
+            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int FIRST_BYTES = 24;
 
     private final BlobCollection owner;
-    private Blob data;
+    private Blob data = BlobCollection.EMPTY;
+    /**
+     * The array that {@link #data} wraps, or null. Scans read it directly, so that the JIT can omit the off-heap
+     * branch of {@link Blob}'s accessors from their loops.
+     */
+    private byte @Nullable [] wrapped;
+
     private int end;
     private int count;
     /** The size of each score in bytes. */
@@ -34,7 +48,7 @@ final class PackedScores {
     private PackedScores(BlobCollection owner, int capacityBytes, int width) {
         this.owner = owner;
         this.width = width;
-        data = owner.copyOf(BlobCollection.EMPTY, capacityBytes);
+        use(owner.copyOf(BlobCollection.EMPTY, capacityBytes));
     }
 
     PackedScores copy(BlobCollection newOwner) {
@@ -45,8 +59,15 @@ final class PackedScores {
         return copy;
     }
 
+    private void use(Blob blob) {
+        if (data != blob) {
+            data = blob;
+            wrapped = blob.isWrapper() ? blob.heapArray() : null;
+        }
+    }
+
     void trim() {
-        data = owner.trimmed(data, end);
+        use(owner.trimmed(data, end));
     }
 
     int count() {
@@ -59,8 +80,8 @@ final class PackedScores {
 
     /** Adopts an array that holds, or is about to hold, the given number of pairs and bytes. */
     void adopt(byte[] array, int scoreWidth, int pairs, int bytes) {
-        if (data.heapArray() != array) {
-            data = Blob.wrap(array);
+        if (wrapped != array) {
+            use(Blob.wrap(array));
         }
         width = scoreWidth;
         count = pairs;
@@ -78,26 +99,31 @@ final class PackedScores {
         return end;
     }
 
+    private byte byteAt(int at) {
+        return wrapped != null ? wrapped[at] : data.get(at);
+    }
+
     double score(int at) {
+        byte[] array = wrapped;
         return switch (width) {
-            case Short.BYTES -> (short) data.getChar(at);
-            case Integer.BYTES -> data.getInt(at);
-            default -> Double.longBitsToDouble(data.getLong(at));
+            case Short.BYTES -> array != null ? (short) SHORTS.get(array, at) : (short) data.getChar(at);
+            case Integer.BYTES -> array != null ? (int) INTS.get(array, at) : data.getInt(at);
+            default -> array != null ? (double) DOUBLES.get(array, at) : Double.longBitsToDouble(data.getLong(at));
         };
     }
 
     int memberLength(int at) {
-        int length = data.get(at + width) & 0xff;
+        int length = byteAt(at + width) & 0xff;
         return length == 0xff ? data.getInt(at + width + 1) : length;
     }
 
     int memberOffset(int at) {
-        return data.get(at + width) == (byte) 0xff ? at + width + 5 : at + width + 1;
+        return byteAt(at + width) == (byte) 0xff ? at + width + 5 : at + width + 1;
     }
 
     /** Returns the offset of the next pair. */
     int after(int at) {
-        int length = data.get(at + width) & 0xff;
+        int length = byteAt(at + width) & 0xff;
         return length == 0xff ? at + width + 5 + data.getInt(at + width + 1) : at + width + 1 + length;
     }
 
@@ -113,10 +139,9 @@ final class PackedScores {
     /** Returns the offset of the member's pair, or -1. */
     int find(byte[] member, int offset, int length) {
 
-        Blob data = this.data;
         for (int at = 0; at < end; ) {
             int from = at + width + 1;
-            int otherLength = data.get(from - 1) & 0xff;
+            int otherLength = byteAt(from - 1) & 0xff;
             if (otherLength == 0xff) {
                 otherLength = data.getInt(from);
                 from += Integer.BYTES;
@@ -125,7 +150,7 @@ final class PackedScores {
             // Members often share a prefix, so the last byte is the best filter.
             if (otherLength == length
                     && (length == 0
-                            || data.get(next - 1) == member[offset + length - 1]
+                            || byteAt(next - 1) == member[offset + length - 1]
                                     && data.compare(from, length, member, offset, length) == 0)) {
                 return at;
             }
@@ -180,7 +205,7 @@ final class PackedScores {
                 wide.insertAt(wide.end, all.score(), all.toScratch(), 0, all.length());
             }
             BlobCollection.free(data);
-            data = wide.data;
+            use(wide.data);
             end = wide.end;
         }
         width = needed;
@@ -189,7 +214,7 @@ final class PackedScores {
     private void insertAt(int at, double score, byte[] member, int offset, int length) {
         int taken = length + width + (length < 0xff ? 1 : 5);
         if (data.length() - end < taken) {
-            data = owner.fitted(data, end + taken);
+            use(owner.fitted(data, end + taken));
         }
         data.write(at + taken, data, at, end - at);
         switch (width) {
@@ -214,7 +239,7 @@ final class PackedScores {
         data.write(from, data, to, end - to);
         end -= to - from;
         count -= pairs;
-        data = owner.fitted(data, end);
+        use(owner.fitted(data, end));
     }
 
     // ------------------------------------------------------------------ by order
