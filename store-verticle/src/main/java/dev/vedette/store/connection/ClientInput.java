@@ -424,6 +424,7 @@ final class ClientInput {
     /** Stops running commands and returns the input that follows the current one. */
     byte[] handOver() {
         ended = true;
+        readSizes.reset(); // the next reader may not return buffers to the pool
         return joined(Arrays.copyOfRange(batch, batchAt, batchEnd), unread);
     }
 

@@ -217,8 +217,9 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         takenBytes = 0;
         clients.stats.add(Counter.NET_OUTPUT_BYTES, length);
         connection.beforeWrite(replies.lent().isEmpty() ? length : replies.heldBytes());
-        if (length > UNCOUNTED_BYTES) {
-            checkOutputLimits(pendingBytes() + length - UNCOUNTED_BYTES);
+        long withLent = replies.position() - replies.takenBytes();
+        if (withLent > UNCOUNTED_BYTES) {
+            checkOutputLimits(pendingBytes() + withLent - UNCOUNTED_BYTES);
         }
         List<Replies.Lent> lent = replies.lent();
         if (closed) {

@@ -36,6 +36,11 @@ final class ReadSizes extends AdaptiveRecvByteBufAllocator {
         }
     }
 
+    /** Returns to Netty's buffers. */
+    void reset() {
+        large = false;
+    }
+
     @Override
     public Handle newHandle() {
         return new Sizing((ExtendedHandle) super.newHandle());

@@ -154,6 +154,16 @@ class LongStringTest {
         expect();
     }
 
+    @Test
+    void aZeroCopyReplyCountsTowardsTheOutputLimit() {
+        send(command("SET", "a", text(100_000)));
+        client.send("CONFIG SET client-output-buffer-limit 'normal 50kb 0 0'");
+        expect("+OK", "+OK");
+        client.send("GET a");
+        expect();
+        assertFalse(client.channel.isOpen());
+    }
+
     private long allocatedBytes() {
         keyspace.defragment(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
         return keyspace.allocatedBlobBytes();

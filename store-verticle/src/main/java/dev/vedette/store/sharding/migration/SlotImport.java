@@ -131,11 +131,11 @@ final class SlotImport {
                 return "ERR a key is outside the migrating slots";
             }
         }
-        // The first piece of a large string allocates all of it.
+        // An older source sends a large string's last piece first, which allocates all of it.
         boolean allocates = command.name().equals("setrange")
                 && args.isInteger(2)
                 && host.database().peekRaw(args.array(1), args.offset(1), args.length(1)) == null;
-        return allocates && !host.headroom().hasRoomFor(args.integer(2)) ? Errors.OOM : null;
+        return allocates && !host.headroom().hasRoomForValue(args.integer(2)) ? Errors.OOM : null;
     }
 
     // ------------------------------------------------------------------ progress
