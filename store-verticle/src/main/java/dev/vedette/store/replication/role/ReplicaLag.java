@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 /**
  * Lets the replicas of a quorum group finish a full sync under writes. With a fixed output limit, the sync of a large
  * dataset would start over for ever. Unless {@code client-output-buffer-limit} is set, the limit therefore grows with the
- * dataset, and writes slow down as a syncing replica approaches it. Runs on the store's event loop.
+ * dataset for the duration of a sync, and writes slow down as the replica approaches it.
+ * Runs on the store's event loop.
  */
 public final class ReplicaLag {
 
@@ -61,21 +62,24 @@ public final class ReplicaLag {
 
     /** Handles the report of a replica that has identified itself as a copy. */
     void progressed(ToStore.ReplicaProgress progress, CopyIdentity identity) {
-        if (Math.abs(instance.clock.nowMillis() - updatedMillis) >= UPDATE_MILLIS) {
-            updateLimit();
-        }
+
         boolean loaded = progress.status() == ToStore.ReplicaStatus.ONLINE && progress.ackOffset() > 0;
         if (!identity.member() || loaded && progress.outputBytes() < CAUGHT_UP_BYTES) {
             gone(progress.clientId());
         } else if (progress.status() != ToStore.ReplicaStatus.ONLINE || syncing.containsKey(progress.clientId())) {
             syncing.put(progress.clientId(), dataset.changes.offset() - progress.outputBytes());
+            if (limitBytes == 0 || Math.abs(instance.clock.nowMillis() - updatedMillis) >= UPDATE_MILLIS) {
+                updateLimit();
+            }
             schedule();
         }
     }
 
     void gone(long clientId) {
-        syncing.remove(clientId);
-        logged &= !syncing.isEmpty();
+        if (syncing.remove(clientId) != null && syncing.isEmpty()) {
+            logged = false;
+            updateLimit();
+        }
     }
 
     private void updateLimit() {
@@ -89,7 +93,7 @@ public final class ReplicaLag {
 
     private long wantedLimit() {
         long dataBytes = dataset.keyspace.dataBytes();
-        if (dataBytes < DATA_BYTES_MIN || instance.config.isGiven("client-output-buffer-limit")) {
+        if (syncing.isEmpty() || dataBytes < DATA_BYTES_MIN || instance.config.isGiven("client-output-buffer-limit")) {
             return 0;
         }
         long configured = instance.config.outputLimits().replica().hardBytes();

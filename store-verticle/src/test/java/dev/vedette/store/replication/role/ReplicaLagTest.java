@@ -53,6 +53,7 @@ class ReplicaLagTest {
         server.advance(250);
         report(ToStore.ReplicaStatus.ONLINE, behind, true);
         assertEquals(1000, writesIn(1000), "a replica that is merely slow delays no write");
+        assertEquals(new ToReplication.LagLimit(0), sent.getLast(), "the configured limits apply again");
     }
 
     @Test
