@@ -49,6 +49,12 @@ final class Containers {
         if (container instanceof Indexed indexed) {
             return indexed.update(changes, draft);
         }
+        Node only = changes.size() == 1 ? changes.getFirst().value() : null;
+        if (only != null && container.textLength() + only.textLength() <= Packed.CONTAINER_BYTES_MAX) {
+            TextCursor replaced = new TextCursor(container);
+            replaced.skipUntil(changes.getFirst().position() + 1);
+            return replaced.withValue(only);
+        }
         ContainerBuilder result = new ContainerBuilder(container, draft);
         Cursor entry = Cursor.of(container);
         for (Change change : changes) {

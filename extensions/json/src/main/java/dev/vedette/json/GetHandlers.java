@@ -110,6 +110,9 @@ final class GetHandlers {
 
     /** Returns content that prints all matches as an array. For a legacy path it prints the first one, or is null without a match. */
     private @Nullable Consumer<Printer> select(Node root, Path path, boolean legacy) {
+        if (legacy && path.isRoot()) {
+            return printer -> printer.value(root);
+        }
         List<Match> matches = json.select(path, root);
         if (legacy) {
             Node first = matches.isEmpty() ? null : matches.getFirst().node;

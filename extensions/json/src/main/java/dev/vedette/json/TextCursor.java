@@ -9,6 +9,7 @@ final class TextCursor implements Cursor {
     private final Node container;
     private final boolean object;
     private final byte[] text;
+    private final int start;
     private final int end;
     private int entryFrom;
     private int valueFrom;
@@ -20,7 +21,8 @@ final class TextCursor implements Cursor {
         Packed packed = container.flatten();
         object = packed.kind() == Kind.OBJECT;
         text = packed.bytes;
-        valueTo = packed.from;
+        start = packed.from;
+        valueTo = start;
         end = packed.to - 1;
     }
 
@@ -81,5 +83,14 @@ final class TextCursor implements Cursor {
         return container instanceof Slice slice
                 ? Slice.of(slice.blob(), slice.from() + valueFrom, slice.from() + valueTo)
                 : new Packed(text, valueFrom, valueTo);
+    }
+
+    /** Returns the container with another value in this entry, without scanning the following entries. */
+    Packed withValue(Node value) {
+        TextBuffer out = new TextBuffer(container.textLength() - (valueTo - valueFrom) + value.textLength());
+        out.add(text, start, valueFrom);
+        value.writeTo(out);
+        out.add(text, valueTo, end + 1);
+        return out.toPacked();
     }
 }
