@@ -23,7 +23,7 @@ final class BlobHeap {
 
     /** Values that are released when the command ends, unless they have a holder by then. */
     private final Queue<Value> unheld = new ArrayDeque<>();
-    /** Lock-free, because a low-priority snapshot thread must not hold a lock that the event loop needs. */
+    /** Lock-free, because a snapshot thread must not hold a lock that the event loop needs. */
     private final Queue<ValueMemory> sweepable = new ConcurrentLinkedQueue<>();
 
     private final Queue<KeyTable> flushed = new ArrayDeque<>();

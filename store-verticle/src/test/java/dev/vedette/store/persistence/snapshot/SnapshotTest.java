@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,15 @@ class SnapshotTest {
                 new SnapshotRequest(id, target, contents, credit),
                 () -> new Snapshots.Cut(StreamIdentity.fresh(REPLID, 1000 + id), 3, false),
                 identity -> assertEquals(1000 + id, identity.offset()));
+    }
+
+    @AfterEach
+    void releaseChunks() {
+        for (ToReplication record : sent) {
+            if (record instanceof SnapshotChunk chunk) {
+                chunk.bytes().release();
+            }
+        }
     }
 
     private boolean isDone(long id) {
