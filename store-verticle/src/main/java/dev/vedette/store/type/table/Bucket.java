@@ -52,19 +52,19 @@ final class Bucket extends ElementGroup {
         this.count = count;
     }
 
-    /** Returns a new bucket with the entries whose element of {@code sides} equals {@code side}, one level deeper. */
-    Bucket half(BlobCollection owner, boolean[] sides, boolean side) {
+    /** Returns a new bucket with the entries whose next bit in {@link #hashPrefixes} is set, or clear. */
+    Bucket half(BlobCollection owner, int[] prefixes, boolean high) {
         int entries = 0;
         int bytes = 0;
         for (int i = 0; i < count; i++) {
-            if (sides[i] == side) {
+            if ((prefixes[i] << depth < 0) == high) {
                 entries++;
                 bytes += entryBytes(i);
             }
         }
         Bucket half = unfilled(owner, depth + 1, entries, bytes);
         for (int i = 0, to = 0; i < count; i++) {
-            if (sides[i] == side) {
+            if ((prefixes[i] << depth < 0) == high) {
                 half.fill(to++, this, i);
             }
         }
@@ -178,16 +178,22 @@ final class Bucket extends ElementGroup {
         return expiryBytes == 0 ? -1 : data.getLong(end);
     }
 
-    /** Returns the hash of the entry's key, with its low 32 bits cleared. */
-    long hashPrefix(int index, Slice scratch) {
-        int at = at(index);
-        int kind = kind(at);
-        if (kind == PAGED) {
-            return (long) data.getInt(at + HASH_AT) << Integer.SIZE;
+    /** Returns the top 32 bits of each key's hash. */
+    int[] hashPrefixes() {
+        int[] prefixes = new int[count];
+        Slice key = new Slice();
+        for (int i = 0; i < count; i++) {
+            int at = at(i);
+            int kind = kind(at);
+            if (kind == PAGED) {
+                prefixes[i] = data.getInt(at + HASH_AT);
+            } else {
+                int keyLength = keyLength(at, kind);
+                key.pointAt(data, at + headerBytes(keyLength), keyLength);
+                prefixes[i] = (int) (key.hash() >>> Integer.SIZE);
+            }
         }
-        int keyLength = keyLength(at, kind);
-        scratch.pointAt(data, at + headerBytes(keyLength), keyLength);
-        return scratch.hash() & -1L << Integer.SIZE;
+        return prefixes;
     }
 
     /** Returns the entry's expiry time, or -1. */

@@ -133,13 +133,9 @@ abstract class BucketDirectory {
             replaceDirectory(HashDirectory.doubled(directory, DEPTH_MAX));
         }
         long bit = Long.MIN_VALUE >>> full.depth;
-        boolean[] goesHigh = new boolean[full.count()];
-        Slice scratch = new Slice();
-        for (int i = 0; i < goesHigh.length; i++) {
-            goesHigh[i] = (full.hashPrefix(i, scratch) & bit) != 0;
-        }
-        Bucket low = full.half(owner, goesHigh, false);
-        Bucket high = full.half(owner, goesHigh, true);
+        int[] prefixes = full.hashPrefixes();
+        Bucket low = full.half(owner, prefixes, false);
+        Bucket high = full.half(owner, prefixes, true);
         install(hash & ~bit, low);
         install(hash | bit, high);
         BlobCollection.free(full.data());

@@ -194,11 +194,16 @@ public final class PackedTable extends BucketDirectory {
         Slice value = new Slice();
         long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
+        Bucket bucket = bucket(from);
+        int[] prefixes = bucket.hashPrefixes();
         do {
-            Bucket bucket = bucket(from);
+            if (bucket != bucket(from)) {
+                bucket = bucket(from);
+                prefixes = bucket.hashPrefixes();
+            }
             long next = HashDirectory.scanEnd(from, bucket.depth, bucket.count(), count);
             for (int i = 0; i < bucket.count(); i++) {
-                long hash = bucket.hashPrefix(i, key);
+                long hash = (long) prefixes[i] << Integer.SIZE;
                 if (Long.compareUnsigned(hash, from) >= 0 && (next == 0 || Long.compareUnsigned(hash, next) < 0)) {
                     visitor.pair(key, value, bucket.locate(i, pages, key, value));
                     visited++;
