@@ -446,12 +446,18 @@ public final class HashValue extends BlobCollection {
     private int offsetOf(byte[] field, int offset, int length) {
         Blob p = packed;
         int end = used;
-        // Fields often differ only in their last byte, so checking it first avoids most full comparisons.
-        byte last = length == 0 ? 0 : field[offset + length - 1];
+        // Fields often differ only at their end, so checking the last two bytes first avoids most full comparisons.
+        int suffix = 0;
+        int mask = 0;
+        for (int i = Math.max(0, length - 2); i < length; i++) {
+            suffix = suffix >>> 8 | (field[offset + i] & 0xff) << 8;
+            mask = mask >>> 8 | 0xff00;
+        }
         int at = 0;
         while (at < end) {
-            int fieldLength = p.get(at) & 0xff;
-            int valueLength = p.get(at + 1) & 0xff;
+            int lengths = p.getChar(at);
+            int fieldLength = lengths & 0xff;
+            int valueLength = lengths >>> 8;
             int data = at + 2;
             if (fieldLength == LONG || valueLength == LONG) {
                 fieldLength = fieldLengthAt(at);
@@ -459,9 +465,8 @@ public final class HashValue extends BlobCollection {
                 data = dataAt(at);
             }
             if (fieldLength == length
-                    && (length == 0
-                            || p.get(data + length - 1) == last
-                                    && p.compare(data, length, field, offset, length) == 0)) {
+                    && (p.getChar(data + length - 2) & mask) == suffix
+                    && p.compare(data, length, field, offset, length) == 0) {
                 return at;
             }
             at = data + fieldLength + valueLength;
