@@ -3,6 +3,7 @@ package dev.vedette.store.type.hash;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.type.spi.ValueLoader;
+import dev.vedette.store.type.table.LoadBatch;
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;
 import java.util.Objects;
@@ -14,6 +15,8 @@ public final class HashLoader implements ValueLoader {
     private final int entriesMax;
     private final int valueMax;
     private @Nullable HashValue value;
+    /** Null until the value is large. */
+    private @Nullable LoadBatch batch;
 
     public HashLoader(ServerConfig config) {
         entriesMax = config.getInt("hash-max-listpack-entries");
@@ -22,11 +25,24 @@ public final class HashLoader implements ValueLoader {
 
     @Override
     public void begin(int sizeHint) {
+        batch = null;
         value = new HashValue();
     }
 
     /** @param expireAtMillis the field's expiry time, or -1 */
     public void field(byte[] field, int fieldLength, byte[] text, int textLength, long expireAtMillis)
+            throws IOException {
+        if (batch != null) {
+            batch.add(field, fieldLength, text, textLength, expireAtMillis);
+            return;
+        }
+        insert(field, fieldLength, text, textLength, expireAtMillis);
+        if (value != null && value.isWorthPrefetching()) {
+            batch = new LoadBatch(value, this::insert);
+        }
+    }
+
+    private void insert(byte[] field, int fieldLength, byte[] text, int textLength, long expireAtMillis)
             throws IOException {
         HashValue hash = Objects.requireNonNull(value);
         hash.admit(fieldLength, valueMax);
@@ -45,7 +61,11 @@ public final class HashLoader implements ValueLoader {
     }
 
     @Override
-    public Value finish() {
+    public Value finish() throws IOException {
+        if (batch != null) {
+            batch.flush();
+            batch = null;
+        }
         Value finished = Objects.requireNonNull(value);
         value = null;
         return finished;

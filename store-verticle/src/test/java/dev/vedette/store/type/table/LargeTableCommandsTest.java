@@ -1,15 +1,20 @@
 package dev.vedette.store.type.table;
 
-import dev.vedette.syntax.ByteText;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.type.hash.HashLoader;
+import dev.vedette.store.type.hash.HashValue;
+import dev.vedette.store.type.set.SetLoader;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +84,9 @@ class LargeTableCommandsTest {
         client.command("BGREWRITEAOF");
         server.await(() -> String.valueOf(client.command("INFO", "persistence")).contains("aof_rewrite_in_progress:0"));
         try (Stream<Path> files = Files.walk(directory)) {
-            Path base = files.filter(file -> file.toString().endsWith(".base.aof")).findFirst().orElseThrow();
+            Path base = files.filter(file -> file.toString().endsWith(".base.aof"))
+                    .findFirst()
+                    .orElseThrow();
             assertFalse(Files.readString(base, StandardCharsets.ISO_8859_1).contains("RESTORE"));
         }
 
@@ -89,6 +96,29 @@ class LargeTableCommandsTest {
         assertEquals(new Reply.Simple("OK"), client.next());
         assertEquals(digest, client.command("DEBUG", "DIGEST-VALUE", "h"));
         assertEquals(times, client.command("HPEXPIRETIME", "h", "FIELDS", "3", "f0", "f1", "f1400"));
+    }
+
+    @Test
+    void aLoadKeepsEveryEntryOfALargeTableAndRefusesADuplicate() throws IOException {
+        HashLoader hashes = new HashLoader(server.store.instance.config);
+        SetLoader sets = new SetLoader(server.store.instance.config);
+        int size = Database.PREFETCH_SIZE_MIN + 101;
+        hashes.begin(size);
+        sets.begin(size);
+        for (int i = 0; i < size; i++) {
+            byte[] name = ByteText.bytes("n" + i);
+            byte[] text = ByteText.bytes("v".repeat(i % 50 == 0 ? 2000 : 1) + i);
+            hashes.field(name, name.length, text, text.length, i);
+            sets.member(name, name.length);
+        }
+        HashValue hash = (HashValue) hashes.finish();
+        assertEquals(size, hash.size());
+        hash.forEach((field, value, i) -> {
+            assertEquals("n" + i, ByteText.of(field.toArray()));
+            assertEquals("v".repeat(i % 50 == 0 ? 2000 : 1) + i, ByteText.of(value.toArray()));
+        });
+        sets.member(ByteText.bytes("n7"), 2);
+        assertThrows(IOException.class, sets::finish);
     }
 
     private static String member(int number) {

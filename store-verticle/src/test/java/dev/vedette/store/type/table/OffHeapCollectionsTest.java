@@ -74,7 +74,8 @@ class OffHeapCollectionsTest {
         for (int step = 0; step < STEPS; step++) {
             HashValue hash = (HashValue) writable();
             int number = random.nextInt(fields);
-            String name = number < 3 ? "\377".repeat(number) : "f".repeat(number % 13 == 0 ? 120 + number % 9 : 1) + number;
+            String name =
+                    number < 3 ? "\377".repeat(number) : "f".repeat(number % 13 == 0 ? 120 + number % 9 : 1) + number;
             Stored before = model.get(name);
             Slice found = new Slice();
             assertEquals(
