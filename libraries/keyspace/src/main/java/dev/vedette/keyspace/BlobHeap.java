@@ -1,6 +1,7 @@
 package dev.vedette.keyspace;
 
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -16,6 +17,7 @@ final class BlobHeap {
     /** An allocation takes one step for this many bytes. */
     private static final int BYTES_PER_STEP = 512;
 
+    private static final int SPARE_STRINGS_MAX = 1024;
     private static final int STEPS_MIN = 4;
     private static final int STEPS_MAX = 4096;
 
@@ -28,6 +30,9 @@ final class BlobHeap {
 
     private final Queue<KeyTable> flushed = new ArrayDeque<>();
     private long flushedCursor;
+    /** The emptied objects of removed strings. Without their reuse, a full cache would keep filling the old generation. */
+    private final Deque<StringValue> spareStrings = new ArrayDeque<>();
+
     private long liveBytes;
     private long reservedBytes;
     private long retainedBytes;
@@ -95,8 +100,23 @@ final class BlobHeap {
 
     void endCommand() {
         for (Value value = unheld.poll(); value != null; value = unheld.poll()) {
-            value.releaseIfUnheld();
+            if (value instanceof StringValue string && spareStrings.size() < SPARE_STRINGS_MAX && string.recycle()) {
+                string.retain(); // the queue may contain it again
+                spareStrings.push(string);
+            } else {
+                value.releaseIfUnheld();
+            }
         }
+    }
+
+    /** Returns a new or recycled string for {@link StringValue#assign}. */
+    StringValue takeString() {
+        StringValue string = spareStrings.poll();
+        if (string == null) {
+            return new StringValue();
+        }
+        string.release();
+        return string;
     }
 
     /** Releases the values of a table that no database and no snapshot uses any more. */

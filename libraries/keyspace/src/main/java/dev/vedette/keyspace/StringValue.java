@@ -118,6 +118,17 @@ public final class StringValue extends Value {
         growing = false;
     }
 
+    /** Frees the bytes of an abandoned string of one page, and keeps its objects for {@link #assign}. Returns false for any other. */
+    boolean recycle() {
+        if (pages.length != 1 || !isAbandoned()) {
+            return false;
+        }
+        memory().vacate(pages[0]);
+        length = 0;
+        heldBySnapshot = 0;
+        return true;
+    }
+
     /** Appends the next piece of a string that will have {@code finalLength} bytes. Allocates at most one page ahead. */
     public void append(byte[] from, int offset, int count, int finalLength) {
         int at = length;

@@ -46,7 +46,7 @@ final class StringWrites {
         int slot = db.findForSet(hash, segment, key, keyOffset, keyLength);
         if (length > Entries.PACKED_VALUE_BYTES_MAX) {
             StringValue reusable = reusable(db, segment, slot);
-            StringValue string = reusable == null ? new StringValue() : reusable;
+            StringValue string = reusable == null ? db.keyspace().blobs().takeString() : reusable;
             db.keyspace().attach(string);
             string.assign(value, offset, length);
             if (reusable == null) {

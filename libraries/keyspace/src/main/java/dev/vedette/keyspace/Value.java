@@ -74,6 +74,11 @@ public abstract class Value {
         }
     }
 
+    /** Returns whether the value has blobs that no key, holder or reader needs. */
+    final boolean isAbandoned() {
+        return holders == 0 && blobs != null && !blobs.isPinned();
+    }
+
     final void releaseIfUnheld() {
         if (holders == 0 && blobs != null) {
             blobs.release();

@@ -134,6 +134,12 @@ public final class ValueMemory {
         return blob;
     }
 
+    /** Frees the storage of a blob that is not frozen. The blob stays live, with length 0. */
+    void vacate(Blob blob) {
+        count(blob, -1);
+        discard(blob);
+    }
+
     Blob overwrite(Blob blob, byte[] from, int offset, int length) {
         checkLive(blob);
         if (isFrozen(blob)) {
@@ -141,8 +147,7 @@ public final class ValueMemory {
             return copyOf(from, offset, length);
         }
         if (length != blob.length) {
-            count(blob, -1);
-            discard(blob);
+            vacate(blob);
             place(blob, length, length);
         }
         blob.write(0, from, offset, length);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -66,6 +67,23 @@ class StringValueTest {
     }
 
     @Test
+    void aRemovedStringIsRecycledUnlessItIsPinned() {
+        StringValue first = set(new byte[20_000], -1);
+        database.remove(KEY, 0, 1);
+        keyspace.writeBack();
+        assertEquals(0, keyspace.allocatedBlobBytes());
+        assertThrows(IndexOutOfBoundsException.class, () -> first.get(0));
+        assertSame(first, set(new byte[9000], -1));
+        Runnable reader = reader(first, new byte[9000]);
+        database.remove(KEY, 0, 1);
+        keyspace.writeBack();
+        assertNotSame(first, set(new byte[7000], -1));
+        reader.run();
+        reclaim();
+        assertEquals(7000, keyspace.allocatedBlobBytes());
+    }
+
+    @Test
     void aWriteUnderAPinCopiesOnePage() {
         int length = 40 * StringValue.PAGE_BYTES;
         try (ValueMemory.Pin _ = set(new byte[length], -1).pin()) {
@@ -87,6 +105,10 @@ class StringValueTest {
             random.nextBytes(bytes);
             switch (random.nextInt(7)) {
                 case 0 -> {
+                    if (random.nextBoolean()) {
+                        database.remove(KEY, 0, 1);
+                        keyspace.writeBack();
+                    }
                     model = bytes;
                     set(bytes, -1);
                 }

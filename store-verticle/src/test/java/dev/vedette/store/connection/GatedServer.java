@@ -179,7 +179,10 @@ final class GatedServer implements ServerEnvironment {
     @Override
     public void send(ToReplication record) {
         if (record instanceof ToReplication.ChangeBatch batch) {
-            later(() -> onReplicated.accept(batch));
+            later(() -> {
+                onReplicated.accept(batch);
+                batch.bytes().release();
+            });
         }
     }
 
