@@ -13,6 +13,8 @@
   <name>Vedette: store verticle with all extensions</name>
 
   <properties>
+    <!-- The divergence test runs long enough to gain from the optimizing compiler. -->
+    <unit.test.jit/>
     <indirectly.used>dev.vedette</indirectly.used>
     <transitive.in.tests>dev.vedette</transitive.in.tests>
   </properties>
@@ -21,5 +23,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,11 +1,5 @@
 package dev.vedette.store.sharding.migration;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import dev.vedette.commands.Args;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.keyspace.ContentDigest;
@@ -42,6 +36,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Seeded property test: whatever clients write, a replica, the reloaded AOF and the target of a slot migration have the master's
@@ -52,7 +51,8 @@ public class DivergenceTest {
 
     private static final int BATCHES_PER_SEED = 10;
     private static final int COMMANDS_PER_BATCH = 500;
-    private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
+    private static final int LOGGED_BYTES_MAX = 1000;
+private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
 
     /** Runs ARGV, a sequence of commands that each follow their length. With redis.call, the first error ends it. */
     private static final String SCRIPT =
@@ -73,7 +73,13 @@ public class DivergenceTest {
         return 75_000;
     }
 
-    protected WriteGenerator generator(Random random, MemoryServer master) {
+    /** Returns the default length of a run. */
+protected int commands() { return commandsForCoverage(); }
+
+/** Lets a subclass write its own data before each batch of generated commands. */
+protected void prepareBatch(MemoryServer master) {}
+
+protected WriteGenerator generator(Random random, MemoryServer master) {
         return new WriteGenerator(random, master);
     }
 
@@ -84,7 +90,7 @@ public class DivergenceTest {
 
     @Test
     protected void everyCopyEqualsTheMaster(@TempDir Path directory) throws IOException {
-        int length = Integer.getInteger("vedette.divergence.commands", commandsForCoverage());
+        int length = Integer.getInteger("vedette.divergence.commands", commands());
         long first = Long.getLong("vedette.sim.seed", 0);
         long seeds = Math.ceilDiv(length, BATCHES_PER_SEED * COMMANDS_PER_BATCH);
         List<String> failures = new ArrayList<>();
@@ -199,7 +205,9 @@ public class DivergenceTest {
             reloaded.advance(5000);
             client.command("CONFIG", "SET", "appendonly", "yes");
             awaitRewrite();
-            for (int batch = 0; batch < BATCHES_PER_SEED; batch++) {
+            for (int batch = 0; batch < BATCHES_PER_SEED; batch++) { prepareBatch(master);
+// Starting a snapshot would pass these changes to the replication verticle, which the fixture lacks.
+replica.store.master.apply(Buffer.buffer(master.takeChanges()));
                 if (shards != null) {
                     beginMigration(shards);
                 }
@@ -214,10 +222,23 @@ public class DivergenceTest {
                 }
                 compareAof();
                 if (shards != null) {
-                    finishMigration(shards);
-                }
-            }
-        }
+                    finishMigration(shards); } } checkForLeaks(); }
+
+/** Without data, no server may keep off-heap blobs. A pin that was never closed would keep them. */
+private void checkForLeaks() {
+    blocked.forEach(MemoryClient::close);
+    Map<String, MemoryServer> servers = new TreeMap<>(Map.of("master", master, "AOF loader", reloaded));
+    if (shards != null) { servers.put("migration's target", shards.target); }
+    servers.values().forEach(server -> assertEquals(new Reply.Simple("OK"), server.client().command("FLUSHALL")));
+    compareReplica();
+    servers.put("replica", replica);
+    servers.forEach((name, server) -> Eventually.equal("off-heap bytes of the empty " + name, 0L, () -> {
+        server.advance(0);
+        server.takeChanges();
+        server.store.dataset.keyspace.defragment(System.nanoTime() + Eventually.LIMIT.toNanos());
+        return server.store.dataset.keyspace.allocatedBlobBytes();
+    }));
+}
 
         /** Sends a command, a transaction or a script, and returns the number of generated commands. */
         private int step() {
@@ -278,7 +299,7 @@ public class DivergenceTest {
 
         /** A client that blocks stays connected for a while, so that later writes serve it. */
         private void send(List<String> words) {
-            lastSteps.add(words.stream().map(Quoting::quote).collect(Collectors.joining(" ")));
+            lastSteps.add(words.stream().map(word -> word.length() > LOGGED_BYTES_MAX ? "<" + word.length() + " bytes>" : Quoting.quote(word)).collect(Collectors.joining(" ")));
             Reply reply = client.command(ByteText.bytes(words));
             if (reply == null) {
                 master.advance(1);
