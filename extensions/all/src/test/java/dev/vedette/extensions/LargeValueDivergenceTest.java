@@ -1,5 +1,8 @@
 package dev.vedette.extensions;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.MemoryClient;
@@ -16,8 +19,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /** Runs the write commands of the store and of all extensions on off-heap values, with long arguments among the short ones. */
 class LargeValueDivergenceTest extends DivergenceTest {
@@ -43,7 +44,10 @@ class LargeValueDivergenceTest extends DivergenceTest {
             new Recipe("geo", "GEOADD KEY", " 13.# 13.# #" + PADDING),
             new Recipe("hash", "HSET KEY", " # " + PADDING),
             new Recipe("stream", ("XADD KEY * f " + PADDING.repeat(8) + ";").repeat(60) + "XGROUP CREATE KEY g 0", ""),
-            new Recipe("json", "JSON.SET KEY $ {\"a\":[],\"b\":\"s\"};JSON.ARRAPPEND KEY $.a", " {\"a\":#,\"c\":\"" + PADDING + "\"}"),
+            new Recipe(
+                    "json",
+                    "JSON.SET KEY $ {\"a\":[],\"b\":\"s\"};JSON.ARRAPPEND KEY $.a",
+                    " {\"a\":#,\"c\":\"" + PADDING + "\"}"),
             new Recipe("bf", "BF.INSERT KEY CAPACITY 30000 ITEMS", " #"),
             new Recipe("cf", "CF.INSERT KEY CAPACITY 30000 ITEMS", " #"),
             new Recipe("cms", "CMS.INITBYDIM KEY 5000 2;CMS.INCRBY KEY", " # #"),
@@ -52,7 +56,17 @@ class LargeValueDivergenceTest extends DivergenceTest {
 
     private static final List<String> LONG_ARGUMENTS = List.of("m".repeat(1100), "l".repeat(5000), "h".repeat(70_000));
     private static final List<String> FILLING = List.of(
-            "append", "setrange", "hset", "rpush", "sadd", "zadd", "xadd", "xreadgroup", "json.set", "topk.add", "copy");
+            "append",
+            "setrange",
+            "hset",
+            "rpush",
+            "sadd",
+            "zadd",
+            "xadd",
+            "xreadgroup",
+            "json.set",
+            "topk.add",
+            "copy");
     private static final List<String> VALUES = List.of(
             "json:path = $ $.a $.a $.b $.b $.c $.a[0] $.a[-1] $.a[300].c $.a[::200] $.a[::200].a",
             "json = 1 true null [] {\"a\":[1,2]} \"" + "j".repeat(5000) + "\" [" + "12345,".repeat(2000) + "0]",
@@ -69,11 +83,14 @@ class LargeValueDivergenceTest extends DivergenceTest {
 
     /** The runs with small values check that every command takes effect. This one is too short for that. */
     @Override
-    protected int commands() { return 15_000; }
+    protected int commands() {
+        return 15_000;
+    }
 
     @Override
     protected WriteGenerator generator(Random random, MemoryServer master) {
-        return new WriteGenerator(random, master, RECIPES.stream().map(Recipe::group).toList(), FILLING, VALUES) {
+        return new WriteGenerator(
+                random, master, RECIPES.stream().map(Recipe::group).toList(), FILLING, VALUES) {
             @Override
             protected String value(Command command, String name) {
                 return name.matches("value|element|pivot|field|member|item") && random.nextInt(6) == 0
@@ -91,14 +108,17 @@ class LargeValueDivergenceTest extends DivergenceTest {
         for (Recipe recipe : RECIPES) {
             String key = "{t}" + recipe.group + 1;
             StringBuilder commands = new StringBuilder("DEL KEY;" + recipe.commands);
-            IntStream.range(0, ELEMENTS).forEach(i -> commands.append(recipe.element.replace("#", Integer.toString(i))));
+            IntStream.range(0, ELEMENTS)
+                    .forEach(i -> commands.append(recipe.element.replace("#", Integer.toString(i))));
             for (String command : commands.toString().replace("KEY", key).split(";", -1)) {
                 Reply reply = Objects.requireNonNull(client.command(command.split(" ", -1)));
                 assertFalse(reply.isError(), () -> key + ": " + reply);
             }
             Object entry = master.store.dataset.keyspace.database(0).peekRaw(ByteText.bytes(key), 0, key.length());
             Value value = Entries.value(Objects.requireNonNull(entry));
-            if (value != null && value.blobBytes() > Entries.PACKED_VALUE_BYTES_MAX) { largeTypes.add(value.typeName()); }
+            if (value != null && value.blobBytes() > Entries.PACKED_VALUE_BYTES_MAX) {
+                largeTypes.add(value.typeName());
+            }
         }
         client.close();
         assertEquals(RegisteredTypes.names(), largeTypes, "types that have an off-heap value");

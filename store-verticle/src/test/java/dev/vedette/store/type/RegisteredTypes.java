@@ -10,5 +10,7 @@ public final class RegisteredTypes {
     private RegisteredTypes() {}
 
     /** Returns the names that TYPE reports, for the core types and for the extensions on the class path. */
-    public static Set<String> names() { return DataTypes.ALL.stream().map(DataType::name).collect(Collectors.toSet()); }
+    public static Set<String> names() {
+        return DataTypes.ALL.stream().map(DataType::name).collect(Collectors.toSet());
+    }
 }

@@ -1,5 +1,11 @@
 package dev.vedette.system.types;
 
+import static dev.vedette.system.types.LargeValue.KEY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.store.type.RegisteredTypes;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.system.resharding.ManagedCluster;
@@ -28,11 +34,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static dev.vedette.system.types.LargeValue.KEY;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A server can keep any value that it accepts. One value of each type takes most of {@code maxmemory}, and is then read,
@@ -44,12 +45,11 @@ class EveryTypeAtTheLimitIT {
 
     private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:MaxRAM=384m -Dvedette.audit=true";
 
-/** A request or a reply may take a quarter of the heap, and MIGRATE sends the value as one request. */
-private static final int HEAP_BYTES = 8 * LargeValue.BYTES;
+    /** A request or a reply may take a quarter of the heap, and MIGRATE sends the value as one request. */
+    private static final int HEAP_BYTES = 8 * LargeValue.BYTES;
 
-/** Too small for two copies of the value, so the replica must load and save it in pieces. */
-private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
-
+    /** Too small for two copies of the value, so the replica must load and save it in pieces. */
+    private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
 
     private static final int MAX_MEMORY_BYTES = LargeValue.BYTES + (10 << 20);
     private static final int ELEMENTS_PER_BATCH = 500;
@@ -67,7 +67,8 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
     void startServers(@TempDir Path directory) throws IOException {
         master = start(directory, HEAP_BYTES);
         replica = start(directory, REPLICA_HEAP_BYTES);
-        shards = List.of(start(directory, HEAP_BYTES, "cluster-enabled yes", "cluster-port " + Ports.reserve()),
+        shards = List.of(
+                start(directory, HEAP_BYTES, "cluster-enabled yes", "cluster-port " + Ports.reserve()),
                 start(directory, HEAP_BYTES, "cluster-enabled yes", "cluster-port " + Ports.reserve()));
         nodes.forEach(Node::awaitServing);
         try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
@@ -76,9 +77,14 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
     }
 
     private Node start(Path directory, int heapBytes, String... more) throws IOException {
-        Node node = new Node(Maker.VEDETTE, Node.Kind.SERVER, directory.resolve("node" + nodes.size()), Ports.reserve());
+        Node node =
+                new Node(Maker.VEDETTE, Node.Kind.SERVER, directory.resolve("node" + nodes.size()), Ports.reserve());
         nodes.add(node);
-        List<String> lines = new ArrayList<>(List.of("maxmemory " + MAX_MEMORY_BYTES, "save \"\"", "enable-debug-command local", "repl-diskless-sync-delay 0"));
+        List<String> lines = new ArrayList<>(List.of(
+                "maxmemory " + MAX_MEMORY_BYTES,
+                "save \"\"",
+                "enable-debug-command local",
+                "repl-diskless-sync-delay 0"));
         lines.addAll(List.of(more));
         node.configure(lines);
         node.setVariable("VEDETTE_JAVA_OPTS", JAVA_OPTIONS + " -Xmx" + heapBytes);
@@ -90,7 +96,10 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
     @BeforeEach
     void emptyServers() throws IOException {
         for (Node node : nodes) {
-            if (!node.isAlive()) { node.start(); node.awaitServing(); }
+            if (!node.isAlive()) {
+                node.start();
+                node.awaitServing();
+            }
         }
         run(replica, "REPLICAOF", "NO", "ONE");
         run(master, "CONFIG", "SET", "rdb-key-save-delay", "0");
@@ -100,12 +109,16 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
     @AfterAll
     void stopServers() throws IOException {
         nodes.forEach(Node::close);
-        for (Node node : nodes) { assertEquals("", node.standardError(), node.toString()); }
+        for (Node node : nodes) {
+            assertEquals("", node.standardError(), node.toString());
+        }
     }
 
     @Test
     void everyRegisteredTypeHasACase() {
-        assertEquals(RegisteredTypes.names(), Stream.of(LargeValue.values()).map(value -> value.type).collect(Collectors.toSet()));
+        assertEquals(
+                RegisteredTypes.names(),
+                Stream.of(LargeValue.values()).map(value -> value.type).collect(Collectors.toSet()));
     }
 
     @ParameterizedTest
@@ -128,7 +141,8 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
         replica.awaitSynced(master);
         String modified = digest(master);
         assertNotEquals(saved, modified);
-        assertEquals(modified, digest(replica), "on the replica"); run(replica, "SAVE");
+        assertEquals(modified, digest(replica), "on the replica");
+        run(replica, "SAVE");
 
         migrate(modified);
     }
@@ -137,20 +151,27 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
     private int fill(LargeValue value) throws IOException {
         send(List.<byte[][]>of(value.command(value.create, 0, random)));
         int elements = 0;
-        while ((elements + ELEMENTS_PER_BATCH) * LargeValue.ELEMENT_BYTES < LargeValue.BYTES && (!value.grows() || valueBytes() < LargeValue.BYTES)) {
-            send(IntStream.rangeClosed(elements + 1, elements + ELEMENTS_PER_BATCH).mapToObj(element -> value.command(value.fill, element, random)).toList());
+        while ((elements + ELEMENTS_PER_BATCH) * LargeValue.ELEMENT_BYTES < LargeValue.BYTES
+                && (!value.grows() || valueBytes() < LargeValue.BYTES)) {
+            send(IntStream.rangeClosed(elements + 1, elements + ELEMENTS_PER_BATCH)
+                    .mapToObj(element -> value.command(value.fill, element, random))
+                    .toList());
             elements += ELEMENTS_PER_BATCH;
         }
         assertEquals(value.type, run(master, "TYPE", KEY));
-        assertTrue(valueBytes() > LargeValue.BYTES * (value == LargeValue.T_DIGEST ? 0.4 : 0.95), "size " + valueBytes());
+        assertTrue(
+                valueBytes() > LargeValue.BYTES * (value == LargeValue.T_DIGEST ? 0.4 : 0.95), "size " + valueBytes());
         return elements;
     }
 
-    private long valueBytes() { return Long.parseLong(run(master, "MEMORY", "USAGE", KEY)); }
+    private long valueBytes() {
+        return Long.parseLong(run(master, "MEMORY", "USAGE", KEY));
+    }
 
     /** Uses up the remaining memory in another database. */
     private void readWhenFull(LargeValue value) throws IOException {
-        try (TestClient filler = master.connect(); TestClient reader = master.connect()) {
+        try (TestClient filler = master.connect();
+                TestClient reader = master.connect()) {
             filler.text("SELECT", "1");
             Reply reply;
             int keys = 0;
@@ -197,8 +218,10 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
 
         String slot = Integer.toString(HashSlot.of(ByteText.bytes(KEY)));
         run(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", slot, slot, "NODE", run(target, "CLUSTER", "MYID"));
-        Map<String, String> migration = Eventually.match("the slot migration has ended",
-                () -> TestClient.fieldsOfEach(source.port(), "CLUSTER", "GETSLOTMIGRATIONS").getFirst(),
+        Map<String, String> migration = Eventually.match(
+                "the slot migration has ended",
+                () -> TestClient.fieldsOfEach(source.port(), "CLUSTER", "GETSLOTMIGRATIONS")
+                        .getFirst(),
                 task -> List.of("success", "failed").contains(task.get("state")));
         assertEquals("success", migration.get("state"), migration::toString);
         Eventually.equal("the target owns the slot", true, () -> ownsKey(target));
@@ -206,7 +229,9 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
     }
 
     private static boolean ownsKey(Node shard) throws IOException {
-        try (TestClient client = shard.connect()) { return !client.call("EXISTS", KEY).isError(); }
+        try (TestClient client = shard.connect()) {
+            return !client.call("EXISTS", KEY).isError();
+        }
     }
 
     private void send(List<byte[][]> commands) throws IOException {
@@ -217,7 +242,11 @@ private static final int REPLICA_HEAP_BYTES = 2 * LargeValue.BYTES;
         }
     }
 
-    private static String digest(Node node) { return TestClient.list(node.port(), "DEBUG", "DIGEST-VALUE", KEY).getFirst(); }
+    private static String digest(Node node) {
+        return TestClient.list(node.port(), "DEBUG", "DIGEST-VALUE", KEY).getFirst();
+    }
 
-    private static String run(Node node, String... command) { return TestClient.text(node.port(), command); }
+    private static String run(Node node, String... command) {
+        return TestClient.text(node.port(), command);
+    }
 }

@@ -23,15 +23,45 @@ enum LargeValue {
     SET("set", 0, "SADD k first", "SADD k <text>", "SPOP k", "SMEMBERS k"),
     SORTED_SET("zset", 0, "ZADD k 0 first", "ZADD k <n> <text>", "ZREMRANGEBYSCORE k <n> <n>", "ZRANGE k 0 -1"),
     STREAM("stream", 0, "XGROUP CREATE k g 0 MKSTREAM", "XADD k <n>-0 f <text>", "XDEL k <n>-0", "XRANGE k - +"),
-    JSON("ReJSON-RL", 0, "JSON.SET k $ [0]", "JSON.ARRAPPEND k $ \"<text>\"", "JSON.SET k $[<n>] \"<text>\"", "JSON.GET k"),
+    JSON(
+            "ReJSON-RL",
+            0,
+            "JSON.SET k $ [0]",
+            "JSON.ARRAPPEND k $ \"<text>\"",
+            "JSON.SET k $[<n>] \"<text>\"",
+            "JSON.GET k"),
     // Loading chunks makes the filter as incompressible as millions of items would.
-    BLOOM("MBbloom--", 1.378, "BF.RESERVE k 0.01 <size>", "BF.LOADCHUNK k <iterator> <text>", "BF.MADD k <numbers>", "BF.SCANDUMP k 1"),
+    BLOOM(
+            "MBbloom--",
+            1.378,
+            "BF.RESERVE k 0.01 <size>",
+            "BF.LOADCHUNK k <iterator> <text>",
+            "BF.MADD k <numbers>",
+            "BF.SCANDUMP k 1"),
     // The number of buckets is rounded to a power of two, so the bucket size sets the size.
-    CUCKOO("MBbloomCF", 1 << 20, "CF.RESERVE k <bytes> BUCKETSIZE <size>", "CF.INSERT k ITEMS <numbers>", "CF.INSERT k ITEMS <numbers>", "CF.SCANDUMP k 1"),
-    COUNT_MIN("CMSk-TYPE", 16, "CMS.INITBYDIM k <size> 4", "CMS.INCRBY k <numbers>", "CMS.INCRBY k <numbers>", "CMS.QUERY k 1"),
+    CUCKOO(
+            "MBbloomCF",
+            1 << 20,
+            "CF.RESERVE k <bytes> BUCKETSIZE <size>",
+            "CF.INSERT k ITEMS <numbers>",
+            "CF.INSERT k ITEMS <numbers>",
+            "CF.SCANDUMP k 1"),
+    COUNT_MIN(
+            "CMSk-TYPE",
+            16,
+            "CMS.INITBYDIM k <size> 4",
+            "CMS.INCRBY k <numbers>",
+            "CMS.INCRBY k <numbers>",
+            "CMS.QUERY k 1"),
     TOP_K("TopK-TYPE", 32, "TOPK.RESERVE k 1000 <size> 4 0.9", "TOPK.ADD k <text>", "TOPK.ADD k <text>", "TOPK.LIST k"),
     // The limit on compression keeps a digest below 10 MB. Ascending observations fill it without moving centroids.
-    T_DIGEST("TDIS-TYPE", 0, "TDIGEST.CREATE k COMPRESSION 100000", "TDIGEST.ADD k" + " <n>".repeat(30), "TDIGEST.ADD k <n>", "TDIGEST.QUANTILE k 0.5");
+    T_DIGEST(
+            "TDIS-TYPE",
+            0,
+            "TDIGEST.CREATE k COMPRESSION 100000",
+            "TDIGEST.ADD k" + " <n>".repeat(30),
+            "TDIGEST.ADD k <n>",
+            "TDIGEST.QUANTILE k 0.5");
 
     static final String KEY = "k";
 
@@ -52,22 +82,34 @@ enum LargeValue {
     private final double unitBytes;
 
     LargeValue(String type, double unitBytes, String create, String fill, String write, String read) {
-        this.type = type; this.unitBytes = unitBytes; this.create = create; this.fill = fill; this.write = write; this.read = read;
+        this.type = type;
+        this.unitBytes = unitBytes;
+        this.create = create;
+        this.fill = fill;
+        this.write = write;
+        this.read = read;
     }
 
-    boolean grows() { return unitBytes == 0; }
+    boolean grows() {
+        return unitBytes == 0;
+    }
 
     /** Replaces the placeholders. */
     byte[][] command(String template, int element, RandomGenerator random) {
         List<String> words = new ArrayList<>();
         for (String word : template.split(" ", -1)) {
             switch (word) {
-                case "<numbers>" -> random.ints(NUMBERS, 0, 1 << 24).forEach(number -> words.add(Integer.toString(number)));
+                case "<numbers>" ->
+                    random.ints(NUMBERS, 0, 1 << 24).forEach(number -> words.add(Integer.toString(number)));
                 case "<offset>" -> words.add(Integer.toString((element - 1) * ELEMENT_BYTES));
                 case "<iterator>" -> words.add(Integer.toString(element * ELEMENT_BYTES + 1));
                 case "<bytes>" -> words.add(Integer.toString(BYTES));
                 case "<size>" -> words.add(Integer.toString((int) (BYTES / unitBytes)));
-                default -> words.add(word.contains("<text>") ? word.replace("<text>", text(random)) : word.replace("<n>", Integer.toString(element)));
+                default ->
+                    words.add(
+                            word.contains("<text>")
+                                    ? word.replace("<text>", text(random))
+                                    : word.replace("<n>", Integer.toString(element)));
             }
         }
         return ByteText.bytes(words);
@@ -76,7 +118,9 @@ enum LargeValue {
     private static String text(RandomGenerator random) {
         byte[] letters = new byte[ELEMENT_BYTES];
         random.nextBytes(letters);
-        for (int i = 0; i < letters.length; i++) { letters[i] = (byte) ('a' + (letters[i] & 15)); }
+        for (int i = 0; i < letters.length; i++) {
+            letters[i] = (byte) ('a' + (letters[i] & 15));
+        }
         return ByteText.of(letters);
     }
 }

@@ -243,7 +243,7 @@ public final class RequestParser {
                 if (!canonical && limits.isFile() && end - from > LINE_BYTES_MAX) {
                     return broken("expected CRLF after a bulk string");
                 }
-                if (awaits(header, from, at, end, count - i)) {
+                if (awaits(header, in, from, at, end, count - i)) {
                     return Found.MORE;
                 }
                 partial = new Partial(args.copy(), count - i);
@@ -266,7 +266,7 @@ public final class RequestParser {
         for (; missing > 0; missing--) {
             Found header = bulkHeader(in, at, end);
             if (header != Found.COMMAND || end - lineEnd < number + 2) {
-                return header != Found.BROKEN && awaits(header, from, at, end, missing);
+                return header != Found.BROKEN && awaits(header, in, from, at, end, missing);
             }
             at = lineEnd + (int) number + 2;
             if (!isEnded(in, at - 2)) {
@@ -277,9 +277,11 @@ public final class RequestParser {
     }
 
     /** Leaves a command whose argument at {@code at} is incomplete in the input. Returns false if it is too long for that. */
-    private boolean awaits(Found header, int from, int at, int end, int missing) {
+    private boolean awaits(Found header, byte[] in, int from, int at, int end, int missing) {
         long bytes = (header == Found.COMMAND ? lineEnd + number + 2 : end) - from;
-        if (bytes > limits.contiguousBytesMax() || bytes > 2L * FIRST_LARGE_BYTES && !limits.hasRoomFor(bytes)) {
+        // The input array already counts as used, so only a command that fills it needs more memory.
+        boolean grows = bytes > 2L * FIRST_LARGE_BYTES && bytes >= in.length - from;
+        if (bytes > limits.contiguousBytesMax() || grows && !limits.hasRoomFor(bytes)) {
             return false;
         }
         unscanned = missing;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.feed.RequestParser.Found;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /** Tests the buffering of incomplete commands. */
@@ -14,6 +15,7 @@ class RequestParserTest {
     private static final int PART_BYTES = 1 << 20;
 
     private long roomBytes = Long.MAX_VALUE;
+    private int contiguousBytes;
     private final RequestParser parser = new RequestParser(new RequestParser.Limits() {
         @Override
         public long bulkBytesMax() {
@@ -28,6 +30,11 @@ class RequestParserTest {
         @Override
         public boolean hasRoomFor(long bytes) {
             return bytes <= roomBytes;
+        }
+
+        @Override
+        public int contiguousBytesMax() {
+            return contiguousBytes > 0 ? contiguousBytes : RequestParser.Limits.super.contiguousBytesMax();
         }
     });
 
@@ -62,5 +69,15 @@ class RequestParserTest {
         assertEquals(Found.BROKEN, found);
         assertEquals("OOM no memory for an argument of 500000000 bytes", parser.error());
         assertTrue(parts <= 50, parts + " MB were taken");
+    }
+
+    @Test
+    void aCommandThatFitsItsInputArrayNeedsNoFurtherMemory() {
+        contiguousBytes = 16 << 20;
+        roomBytes = 0;
+        byte[] command = ("*1\r\n$3000000\r\n" + "x".repeat(3_000_000) + "\r\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] input = Arrays.copyOf(command, 4 << 20);
+        assertEquals(Found.MORE, parser.parse(input, 0, 2_500_000, new Args()));
+        assertEquals(Found.COMMAND, parser.parse(input, 0, command.length, new Args()));
     }
 }

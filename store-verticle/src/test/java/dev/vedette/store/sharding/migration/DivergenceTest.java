@@ -1,5 +1,11 @@
 package dev.vedette.store.sharding.migration;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.commands.Args;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.keyspace.ContentDigest;
@@ -36,11 +42,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Seeded property test: whatever clients write, a replica, the reloaded AOF and the target of a slot migration have the master's
@@ -52,7 +53,7 @@ public class DivergenceTest {
     private static final int BATCHES_PER_SEED = 10;
     private static final int COMMANDS_PER_BATCH = 500;
     private static final int LOGGED_BYTES_MAX = 1000;
-private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
+    private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
 
     /** Runs ARGV, a sequence of commands that each follow their length. With redis.call, the first error ends it. */
     private static final String SCRIPT =
@@ -74,12 +75,14 @@ private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
     }
 
     /** Returns the default length of a run. */
-protected int commands() { return commandsForCoverage(); }
+    protected int commands() {
+        return commandsForCoverage();
+    }
 
-/** Lets a subclass write its own data before each batch of generated commands. */
-protected void prepareBatch(MemoryServer master) {}
+    /** Lets a subclass write its own data before each batch of generated commands. */
+    protected void prepareBatch(MemoryServer master) {}
 
-protected WriteGenerator generator(Random random, MemoryServer master) {
+    protected WriteGenerator generator(Random random, MemoryServer master) {
         return new WriteGenerator(random, master);
     }
 
@@ -205,9 +208,10 @@ protected WriteGenerator generator(Random random, MemoryServer master) {
             reloaded.advance(5000);
             client.command("CONFIG", "SET", "appendonly", "yes");
             awaitRewrite();
-            for (int batch = 0; batch < BATCHES_PER_SEED; batch++) { prepareBatch(master);
-// Starting a snapshot would pass these changes to the replication verticle, which the fixture lacks.
-replica.store.master.apply(Buffer.buffer(master.takeChanges()));
+            for (int batch = 0; batch < BATCHES_PER_SEED; batch++) {
+                prepareBatch(master);
+                // Starting a snapshot would pass these changes to the replication verticle, which the fixture lacks.
+                replica.store.master.apply(Buffer.buffer(master.takeChanges()));
                 if (shards != null) {
                     beginMigration(shards);
                 }
@@ -222,23 +226,31 @@ replica.store.master.apply(Buffer.buffer(master.takeChanges()));
                 }
                 compareAof();
                 if (shards != null) {
-                    finishMigration(shards); } } checkForLeaks(); }
+                    finishMigration(shards);
+                }
+            }
+            checkForLeaks();
+        }
 
-/** Without data, no server may keep off-heap blobs. A pin that was never closed would keep them. */
-private void checkForLeaks() {
-    blocked.forEach(MemoryClient::close);
-    Map<String, MemoryServer> servers = new TreeMap<>(Map.of("master", master, "AOF loader", reloaded));
-    if (shards != null) { servers.put("migration's target", shards.target); }
-    servers.values().forEach(server -> assertEquals(new Reply.Simple("OK"), server.client().command("FLUSHALL")));
-    compareReplica();
-    servers.put("replica", replica);
-    servers.forEach((name, server) -> Eventually.equal("off-heap bytes of the empty " + name, 0L, () -> {
-        server.advance(0);
-        server.takeChanges();
-        server.store.dataset.keyspace.defragment(System.nanoTime() + Eventually.LIMIT.toNanos());
-        return server.store.dataset.keyspace.allocatedBlobBytes();
-    }));
-}
+        /** Without data, no server may keep off-heap blobs. A pin that was never closed would keep them. */
+        private void checkForLeaks() {
+            blocked.forEach(MemoryClient::close);
+            Map<String, MemoryServer> servers = new TreeMap<>(Map.of("master", master, "AOF loader", reloaded));
+            if (shards != null) {
+                servers.put("migration's target", shards.target);
+            }
+            servers.values()
+                    .forEach(server ->
+                            assertEquals(new Reply.Simple("OK"), server.client().command("FLUSHALL")));
+            compareReplica();
+            servers.put("replica", replica);
+            servers.forEach((name, server) -> Eventually.equal("off-heap bytes of the empty " + name, 0L, () -> {
+                server.advance(0);
+                server.takeChanges();
+                server.store.dataset.keyspace.defragment(System.nanoTime() + Eventually.LIMIT.toNanos());
+                return server.store.dataset.keyspace.allocatedBlobBytes();
+            }));
+        }
 
         /** Sends a command, a transaction or a script, and returns the number of generated commands. */
         private int step() {
@@ -299,7 +311,10 @@ private void checkForLeaks() {
 
         /** A client that blocks stays connected for a while, so that later writes serve it. */
         private void send(List<String> words) {
-            lastSteps.add(words.stream().map(word -> word.length() > LOGGED_BYTES_MAX ? "<" + word.length() + " bytes>" : Quoting.quote(word)).collect(Collectors.joining(" ")));
+            lastSteps.add(words.stream()
+                    .map(word ->
+                            word.length() > LOGGED_BYTES_MAX ? "<" + word.length() + " bytes>" : Quoting.quote(word))
+                    .collect(Collectors.joining(" ")));
             Reply reply = client.command(ByteText.bytes(words));
             if (reply == null) {
                 master.advance(1);
