@@ -45,7 +45,8 @@ public final class Propagation {
         forced = false;
     }
 
-    private boolean propagates() {
+    /** Returns whether the change stream records this call. If not, a command that reported a change need not be rewritten. */
+    public boolean propagates() {
         return changes.wantsEffects()
                 && (!call.onReplica() || call.command().has(CommandFlag.WRITE))
                 && (!call.inScript() || call.dispatcher().scripts().propagates());

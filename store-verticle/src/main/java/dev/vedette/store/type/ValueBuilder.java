@@ -192,8 +192,13 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void streamBlock(long millis, long sequence, byte[] listpack) throws IOException {
-        attachIfLarge(listpack.length);
-        streams.streamBlock(millis, sequence, listpack);
+        streamBlock(millis, sequence, listpack, listpack.length);
+    }
+
+    @Override
+    public void streamBlock(long millis, long sequence, byte[] array, int length) throws IOException {
+        attachIfLarge(length);
+        streams.streamBlock(millis, sequence, array, length);
     }
 
     @Override

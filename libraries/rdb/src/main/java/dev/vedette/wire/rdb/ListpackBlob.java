@@ -7,13 +7,20 @@ final class ListpackBlob extends PackedBlob {
 
     private static final int END = 0xff;
 
+    private final int size;
+
     ListpackBlob(byte[] bytes) {
+        this(bytes, bytes.length);
+    }
+
+    /** Reads only the first {@code size} bytes of the array. */
+    ListpackBlob(byte[] bytes, int size) {
         super(bytes);
+        this.size = size;
     }
 
     @Override
     int validate() {
-        int size = bytes.length;
         if (size < Listpack.HEADER_BYTES + 1 || (int) INT_LE.get(bytes, 0) != size || unsigned(size - 1) != END) {
             return -1;
         }
@@ -44,7 +51,7 @@ final class ListpackBlob extends PackedBlob {
 
     @Override
     boolean hasNext() {
-        return at < bytes.length - 1;
+        return at < size - 1;
     }
 
     @Override

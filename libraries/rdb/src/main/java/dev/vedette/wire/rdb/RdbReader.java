@@ -273,7 +273,7 @@ public final class RdbReader {
                     TYPE_STREAM_LISTPACKS_4,
                     TYPE_STREAM_LISTPACKS_5 -> {
                 visitor.beginStream(key, meta);
-                new StreamReader(in, type, visitor).read();
+                new StreamReader(in, type, visitor, values).read();
                 visitor.endValue();
             }
             case TYPE_MODULE_2 -> {

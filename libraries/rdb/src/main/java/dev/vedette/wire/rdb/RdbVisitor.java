@@ -212,6 +212,12 @@ public interface RdbVisitor {
         }
     }
 
+    /** Receives the next block of stream entries at the start of a reused array. */
+    @ApiStatus.Internal
+    default void streamBlock(long millis, long sequence, byte[] array, int length) throws IOException {
+        streamBlock(millis, sequence, Arrays.copyOf(array, length));
+    }
+
     /** Receives a module value. The visitor must finish with {@link ModuleReader#end} or {@link ModuleReader#skipRest}. */
     @ApiStatus.Internal
     default void moduleValue(byte[] key, RdbMeta meta, ModuleReader fields) throws IOException {

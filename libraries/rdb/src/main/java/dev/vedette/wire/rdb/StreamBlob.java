@@ -21,8 +21,8 @@ final class StreamBlob {
     private long live;
     private boolean wrong;
 
-    StreamBlob(byte[] bytes) {
-        listpack = new ListpackBlob(bytes);
+    StreamBlob(byte[] bytes, int size) {
+        listpack = new ListpackBlob(bytes, size);
     }
 
     /** Returns the number of live entries, or -1 if the block is corrupt. */

@@ -18,11 +18,13 @@ final class StreamReader {
     private final RdbInput in;
     private final int type;
     private final RdbVisitor visitor;
+    private final ElementBuffer buffer;
 
-    StreamReader(RdbInput in, int type, RdbVisitor visitor) {
+    StreamReader(RdbInput in, int type, RdbVisitor visitor, ElementBuffer buffer) {
         this.in = in;
         this.type = type;
         this.visitor = visitor;
+        this.buffer = buffer;
     }
 
     void read() throws IOException {
@@ -62,13 +64,13 @@ final class StreamReader {
         if (id.length != ID_BYTES) {
             throw in.corrupt("Stream node key entry is not the size of a stream ID");
         }
-        byte[] listpack = in.string();
-        long live = new StreamBlob(listpack).validate();
+        byte[] listpack = buffer.read(in.openString());
+        long live = new StreamBlob(listpack, buffer.length()).validate();
         if (live < 0) {
             throw in.corrupt("Stream listpack integrity check failed.");
         }
         ByteBuffer parts = ByteBuffer.wrap(id);
-        visitor.streamBlock(parts.getLong(), parts.getLong(), listpack);
+        visitor.streamBlock(parts.getLong(), parts.getLong(), listpack, buffer.length());
         return live;
     }
 

@@ -44,6 +44,11 @@ final class BlobList {
         return blob;
     }
 
+    /** Replaces a blob without freeing it. The caller becomes its owner. */
+    void set(int index, Blob blob) {
+        blobs[head + index] = blob;
+    }
+
     void insert(int index, Blob blob) {
         if (head + size == blobs.length) {
             reallocate();

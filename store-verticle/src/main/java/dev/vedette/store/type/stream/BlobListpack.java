@@ -70,6 +70,11 @@ final class BlobListpack {
         return pack.getLong(at + 1 - missing) >> Byte.SIZE * missing;
     }
 
+    /** Returns the offset of an integer element's least significant byte. */
+    static int lowByteOffset(Blob pack, int at) {
+        return kind(pack, at) < TEXT_6 ? at : at + 1;
+    }
+
     private static int integerBytes(int kind) {
         return kind == INTEGER_64 ? Long.BYTES : kind - TEXT_32 + 1;
     }

@@ -2,6 +2,7 @@ package dev.vedette.store.type.stream;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -19,7 +20,14 @@ final class EntryReplies {
 
     /** Formats an ID as a command argument for propagation. */
     static byte[] word(StreamId id) {
-        return word(id.toString());
+        if (id.millis() < 0 || id.sequence() < 0) {
+            return word(id.toString());
+        }
+        byte[] text = new byte[Decimals.length(id.millis()) + 1 + Decimals.length(id.sequence())];
+        int hyphen = Decimals.write(id.millis(), text, 0);
+        text[hyphen] = '-';
+        Decimals.write(id.sequence(), text, hyphen + 1);
+        return text;
     }
 
     static byte[] word(String text) {

@@ -35,7 +35,7 @@ final class IdempotencyCommands {
 
     /** Returns the state of a stream that may be modified, with the directives' limits if it has none yet. */
     static StreamIdempotency state(Call call, StreamValue stream) {
-        StreamIdempotency state = stream.idempotency();
+        StreamIdempotency state = stream.writableIdempotency();
         state.inherit(call.settings().streamIdmpDurationSeconds, call.settings().streamIdmpMaxSize);
         return state;
     }
@@ -45,7 +45,7 @@ final class IdempotencyCommands {
         StreamValue stream = new StreamValue();
         // A small stream grows in many steps, each of which would leave garbage on the heap.
         call.keyspace().attach(stream);
-        state(call, stream);
+        stream.initIdempotency(call.settings().streamIdmpDurationSeconds, call.settings().streamIdmpMaxSize);
         return stream;
     }
 

@@ -35,34 +35,34 @@ record StreamBlock(Blob pack) {
 
     private static final int SPARE_BYTES = 256;
 
-    private static StreamBlock allocate(ValueMemory memory, StreamId id, int listpackBytes) {
-        Blob pack = memory.allocate(LISTPACK_AT + listpackBytes);
+    private static StreamBlock initialize(Blob pack, StreamId id) {
         pack.setLong(0, id.millis());
         pack.setLong(SEQUENCE_AT, id.sequence());
+        pack.setInt(TRIMMED_AT, 0);
+        pack.setChar(ELEMENTS_AT, (char) 0);
         return new StreamBlock(pack);
     }
 
     /** Creates a block with a copy of a valid listpack. */
-    static StreamBlock of(ValueMemory memory, StreamId id, byte[] listpack) {
-        StreamBlock block = allocate(memory, id, listpack.length);
-        block.pack.write(LISTPACK_AT, listpack, 0, listpack.length);
+    static StreamBlock of(ValueMemory memory, StreamId id, byte[] listpack, int length) {
+        StreamBlock block = initialize(memory.allocate(LISTPACK_AT + length), id);
+        block.pack.write(LISTPACK_AT, listpack, 0, length);
         return block;
     }
 
-    /**
-     * Creates an empty block for the entry whose fields and values start at index {@code first}. Its capacity is that
-     * entry's size, or {@code expectedBytes} if that is more.
-     */
-    static StreamBlock begin(ValueMemory memory, StreamId id, Args words, int first, int fields, int expectedBytes) {
+    /** Returns the blob length for a block of one entry, whose fields and values start at index {@code first}. */
+    static int capacityFor(Args words, int first, int fields) {
         // The header and the first entry each have three small integers and a count.
-        int bytes = Listpack.HEADER_BYTES
-                + 2 * (3 * BlobListpack.sizeOf(0) + BlobListpack.sizeOf(3L + fields))
-                + Listpack.END_BYTES;
+        int bytes = LIVE_AT + 2 * (3 * BlobListpack.sizeOf(0) + BlobListpack.sizeOf(3L + fields)) + Listpack.END_BYTES;
         for (int i = 0; i < 2 * fields; i++) {
             bytes = Math.addExact(bytes, BlobListpack.sizeOfText(words.length(first + i)));
         }
-        StreamBlock block = allocate(memory, id, Math.max(bytes, expectedBytes));
-        Blob pack = block.pack;
+        return bytes;
+    }
+
+    /** Overwrites the blob with an empty block for the entry. The blob must have the {@link #capacityFor} that entry. */
+    static StreamBlock begin(Blob pack, StreamId id, Args words, int first, int fields) {
+        StreamBlock block = initialize(pack, id);
         int at = BlobListpack.write(pack, LIVE_AT, 0);
         at = BlobListpack.write(pack, at, 0);
         at = BlobListpack.write(pack, at, fields);
@@ -219,9 +219,10 @@ record StreamBlock(Blob pack) {
         return true;
     }
 
-    /** Marks the entry at the offset as deleted. Its flags must take one byte, so that nothing shifts. */
+    /** Marks the entry at the offset as deleted. Nothing shifts, even if a restored entry has wide flags. */
     void markDeleted(int at) {
-        BlobListpack.write(pack, at, BlobListpack.integer(pack, at) | DELETED);
+        int flagsAt = BlobListpack.lowByteOffset(pack, at);
+        pack.set(flagsAt, (byte) (pack.get(flagsAt) | DELETED));
     }
 
     /** Returns the offset of the last entry, which may be a tombstone. */
@@ -262,8 +263,13 @@ record StreamBlock(Blob pack) {
         }
     }
 
+    /** Returns the blob's length without its spare capacity. */
+    int usedBytes() {
+        return LISTPACK_AT + bytes();
+    }
+
     private int spareBytes() {
-        return pack.length() - LISTPACK_AT - bytes();
+        return pack.length() - usedBytes();
     }
 
     /** Returns whether {@link #shrink} saves enough to justify a copy. */
@@ -273,6 +279,6 @@ record StreamBlock(Blob pack) {
 
     /** Releases spare capacity. */
     void shrink() {
-        pack.resized(LISTPACK_AT + bytes());
+        pack.resized(usedBytes());
     }
 }

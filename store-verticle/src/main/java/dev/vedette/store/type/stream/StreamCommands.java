@@ -15,7 +15,6 @@ import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.state.instance.Settings;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -184,7 +183,7 @@ public final class StreamCommands {
 
     /** Propagates a deterministic form of the command, with the generated ID and an exact trimming threshold. */
     private static void propagate(Call call, Trimming trimming, StreamValue stream, @Nullable StreamId given) {
-        if (given == null && !trimming.isApproximate()) {
+        if (given == null && !trimming.isApproximate() || !call.propagation().propagates()) {
             return;
         }
         call.propagation().begin(call.argc());
@@ -194,7 +193,7 @@ public final class StreamCommands {
             } else if (trimming.isApproximate() && i == trimming.boundArg() - 1) {
                 call.propagation().arg(EQUALS);
             } else if (trimming.isApproximate() && i == trimming.boundArg()) {
-                call.propagation().arg(trimming.bound(stream).getBytes(StandardCharsets.US_ASCII));
+                call.propagation().arg(trimming.bound(stream));
             } else {
                 call.propagation().copyArg(i);
             }

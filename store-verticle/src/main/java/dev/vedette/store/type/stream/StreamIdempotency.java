@@ -22,6 +22,11 @@ final class StreamIdempotency {
     /** Redis's default for both the duration in seconds and the number of records per producer. */
     public static final int DEFAULT_LIMIT = 100;
 
+    /** The {@linkplain #isShared shared} state of the streams that have no limits yet. */
+    static final StreamIdempotency UNSET = new StreamIdempotency();
+
+    private static final StreamIdempotency DEFAULT = withLimits(DEFAULT_LIMIT, DEFAULT_LIMIT);
+
     private static final int PRODUCER_BYTES = 280;
     private static final int RECORD_BYTES = 144;
 
@@ -39,6 +44,24 @@ final class StreamIdempotency {
     private long duplicates;
     private long bytes;
 
+    /** Returns an empty state with the server's limits, which may be {@linkplain #isShared shared}. */
+    static StreamIdempotency inheriting(int durationSeconds, int maxSize) {
+        return durationSeconds == DEFAULT_LIMIT && maxSize == DEFAULT_LIMIT
+                ? DEFAULT
+                : withLimits(durationSeconds, maxSize);
+    }
+
+    private static StreamIdempotency withLimits(int durationSeconds, int maxSize) {
+        StreamIdempotency state = new StreamIdempotency();
+        state.inherit(durationSeconds, maxSize);
+        return state;
+    }
+
+    /** Returns whether the streams that never used IDMP share this instance. It must then not be modified. */
+    boolean isShared() {
+        return this == UNSET || this == DEFAULT;
+    }
+
     /** Returns a copy that shares each producer's records copy-on-write. */
     StreamIdempotency copy() {
         StreamIdempotency copy = new StreamIdempotency();
@@ -49,7 +72,9 @@ final class StreamIdempotency {
         copy.added = added;
         copy.duplicates = duplicates;
         copy.bytes = bytes;
-        owner = new Object();
+        if (producers != null) {
+            owner = new Object();
+        }
         return copy;
     }
 

@@ -26,8 +26,8 @@ public final class StreamLoader implements ValueLoader {
         ownerless = 0;
     }
 
-    public void streamBlock(long millis, long sequence, byte[] listpack) throws IOException {
-        if (!Objects.requireNonNull(value).load(millis, sequence, listpack)) {
+    public void streamBlock(long millis, long sequence, byte[] listpack, int length) throws IOException {
+        if (!Objects.requireNonNull(value).load(millis, sequence, listpack, length)) {
             throw RdbFormatException.corrupt("Listpack re-added with existing key");
         }
     }
@@ -91,7 +91,10 @@ public final class StreamLoader implements ValueLoader {
     }
 
     public void streamIdempotence(RdbIdempotence state) {
-        StreamIdempotency idempotency = Objects.requireNonNull(value).idempotency();
+        if (state.equals(RdbIdempotence.UNUSED)) {
+            return;
+        }
+        StreamIdempotency idempotency = Objects.requireNonNull(value).writableIdempotency();
         if (!state.isDefault()) {
             idempotency.configure((int) state.durationSeconds(), (int) state.maxSize());
         }

@@ -1,6 +1,7 @@
 package dev.vedette.store.type.stream;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueFeature;
@@ -38,10 +39,10 @@ public final class StreamValue extends Value {
      */
     private static final int MEASURED_GROUPS_MAX = 1024;
 
-    /** From this many blocks on, a new block starts with the size of the previous one, which saves growing it. */
-    private static final int PREALLOCATING_BLOCKS_MIN = 8;
+    /** Shorter streams do not reuse the last block's blob, because its spare capacity would be a large share. */
+    private static final int REUSING_BLOCKS_MIN = 8;
 
-    private static final int PREALLOCATED_BYTES_MAX = 8192;
+    private static final int REUSED_BYTES_MAX = 8192;
 
     /** The blobs of the {@link StreamBlock}s. */
     private BlobList blocks = new BlobList();
@@ -54,7 +55,7 @@ public final class StreamValue extends Value {
     /** Sorted by name. */
     private List<StreamGroup> groups = List.of();
 
-    private StreamIdempotency idempotency = new StreamIdempotency();
+    private StreamIdempotency idempotency = StreamIdempotency.UNSET;
 
     /** Creates an empty stream. */
     public StreamValue() {}
@@ -123,7 +124,7 @@ public final class StreamValue extends Value {
         copy.firstId = firstId;
         copy.maxDeletedId = maxDeletedId;
         copy.entriesAdded = entriesAdded;
-        copy.idempotency = idempotency.copy();
+        copy.idempotency = idempotency.isShared() ? idempotency : idempotency.copy();
         for (StreamGroup group : groups) {
             copy.modifiableGroups().add(group.copy(copy.memory()));
         }
@@ -174,9 +175,21 @@ public final class StreamValue extends Value {
         return features;
     }
 
-    /** Returns the state of XADD's IDMP option. */
+    /** Returns the state of XADD's IDMP option, for reading only. */
     public StreamIdempotency idempotency() {
         return idempotency;
+    }
+
+    StreamIdempotency writableIdempotency() {
+        if (idempotency.isShared()) {
+            idempotency = idempotency.copy();
+        }
+        return idempotency;
+    }
+
+    /** Gives a new stream the server's IDMP limits. */
+    void initIdempotency(int durationSeconds, int maxSize) {
+        idempotency = StreamIdempotency.inheriting(durationSeconds, maxSize);
     }
 
     public void setLastId(StreamId id) {
@@ -302,11 +315,8 @@ public final class StreamValue extends Value {
         }
         int last = blocks.size() - 1;
         if (last < 0 || isFull(block(last), bytes, nodeMaxBytes, nodeMaxEntries)) {
-            compact();
-            int expectedBytes = blocks.size() < PREALLOCATING_BLOCKS_MIN
-                    ? 0
-                    : Math.min(block(last).bytes(), PREALLOCATED_BYTES_MAX);
-            last = insert(id, StreamBlock.begin(memory(), id, words, first, fields, expectedBytes));
+            Blob pack = finishLastBlock(StreamBlock.capacityFor(words, first, fields));
+            last = insert(id, StreamBlock.begin(pack, id, words, first, fields));
         }
         writable(last).add(id, words, first, fields);
         length++;
@@ -316,6 +326,25 @@ public final class StreamValue extends Value {
         if (length == 1) {
             firstId = id;
         }
+    }
+
+    /**
+     * Releases the last block's spare capacity, and returns a blob of at least the given length for the next block.
+     *
+     * <p>A long stream fills each block in the same blob, and then moves it to one of the exact size. Growing and
+     * shrinking each block instead would leave gaps in the allocator that are slightly too small for later blocks.
+     */
+    private Blob finishLastBlock(int capacity) {
+        int last = blocks.size() - 1;
+        if (blocks.size() >= REUSING_BLOCKS_MIN) {
+            Blob pack = blocks.get(last);
+            if (Math.max(capacity, pack.length()) <= REUSED_BYTES_MAX) {
+                blocks.set(last, memory().copyOf(pack, block(last).usedBytes()));
+                return pack.resized(Math.max(capacity, pack.length()));
+            }
+        }
+        compact();
+        return memory().allocate(capacity);
     }
 
     private static boolean isFull(StreamBlock block, long more, long nodeMaxBytes, long nodeMaxEntries) {
@@ -419,7 +448,10 @@ public final class StreamValue extends Value {
             boolean whole =
                     minId == null ? length - live >= lengthMax : block.lastId().compareTo(minId) < 0;
             if (!whole) {
-                removed += about ? 0 : trimWithin(lengthMax, minId);
+                long marked = about ? 0 : trimWithin(lengthMax, minId);
+                if (marked > 0) {
+                    return removed + marked;
+                }
                 break;
             }
             blocks.remove(0);
@@ -432,12 +464,13 @@ public final class StreamValue extends Value {
         return removed;
     }
 
-    /** Turns the first block's entries within the threshold into tombstones, and returns their number. */
+    /** Turns the first block's entries within the threshold into tombstones, updates {@link #firstId}, and returns their number. */
     private long trimWithin(long lengthMax, @Nullable StreamId minId) {
         StreamBlock block = writable(0);
         long marked = 0;
         StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, false);
-        while (cursor.next() && cursor.blockNumber() == 0) {
+        boolean more = cursor.next();
+        for (; more && cursor.blockNumber() == 0; more = cursor.next()) {
             if (minId == null ? length <= lengthMax : cursor.id().compareTo(minId) >= 0) {
                 block.setTrimmedUpTo(cursor.entryAt());
                 break;
@@ -447,6 +480,7 @@ public final class StreamValue extends Value {
             length--;
         }
         if (marked > 0) {
+            firstId = more ? cursor.id() : StreamId.MIN;
             block.count(block.live() - marked, block.deleted() + marked);
         }
         return marked;
@@ -579,13 +613,13 @@ public final class StreamValue extends Value {
     /**
      * Adds a block from an RDB file. The listpack must be valid. Returns false if a block with this ID already exists.
      */
-    public boolean load(long millis, long sequence, byte[] listpack) {
+    public boolean load(long millis, long sequence, byte[] listpack, int bytes) {
         StreamId id = new StreamId(millis, sequence);
         int before = blockOf(id);
         if (before >= 0 && block(before).compareTo(id) == 0) {
             return false;
         }
-        StreamBlock block = StreamBlock.of(memory(), id, listpack);
+        StreamBlock block = StreamBlock.of(memory(), id, listpack, bytes);
         blocks.insert(before + 1, block.pack());
         length += block.live();
         return true;

@@ -3,6 +3,7 @@ package dev.vedette.store.type.stream;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
+import dev.vedette.syntax.Decimals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +91,8 @@ final class Trimming {
     }
 
     /** Returns the exact MAXLEN or MINID threshold that reproduces the trimmed stream. */
-    String bound(StreamValue stream) {
-        return byLength ? Long.toString(stream.size()) : stream.firstMarkedId().toString();
+    byte[] bound(StreamValue stream) {
+        return byLength ? Decimals.bytes(stream.size()) : EntryReplies.word(stream.firstMarkedId());
     }
 
     /** Trims the stream if a strategy was given. Returns the number of entries removed. */

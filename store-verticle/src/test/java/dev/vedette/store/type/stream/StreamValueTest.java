@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
@@ -14,6 +15,7 @@ import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -247,6 +249,44 @@ class StreamValueTest {
         assertTrue(next.delete(new StreamId(500, 0)));
         reclaim();
         assertEquals(huge, entries(stream, StreamId.MIN, StreamId.MAX, true).get(new StreamId(500, 0)));
+    }
+
+    @Test
+    void appendingLeavesNoGapsInTheAllocator() {
+        Random random = new Random(1);
+        StreamValue stream = storedOffHeap();
+        long before = keyspace.freeCellBytes();
+        for (int i = 1; i <= 50_000; i++) {
+            add(stream, new StreamId(i, 0), List.of("f", "x".repeat(150 + random.nextInt(100))), 100);
+        }
+        long gaps = keyspace.freeCellBytes() - before;
+        assertTrue(gaps < 30_000, () -> gaps + " bytes");
+    }
+
+    @Test
+    void aRestoredEntryWithWideFlagsCanBeDeleted() {
+        String header = "270000000f00" + "020100010101816602" + "0001";
+        String wide = "c00202" + "0001000107010401";
+        String narrow = "0201" + "0101000108010401";
+        byte[] listpack = HexFormat.of().parseHex(header + wide + narrow + "ff");
+        StreamValue stream = storedOffHeap();
+        assertTrue(stream.load(1, 0, listpack, listpack.length));
+        stream.loaded(new StreamId(2, 0));
+
+        assertTrue(stream.delete(new StreamId(1, 0)));
+        assertEquals(Map.of(new StreamId(2, 0), List.of("f", "8")), entries(stream, StreamId.MIN, StreamId.MAX, false));
+    }
+
+    @Test
+    void streamsShareTheirIdempotencyStateOnlyUntilItIsModified() {
+        StreamValue stream = new StreamValue();
+        stream.initIdempotency(100, 100);
+        StreamValue copy = stream.copy();
+        assertSame(stream.idempotency(), copy.idempotency());
+
+        copy.writableIdempotency().record(bytes("p"), bytes("i"), new StreamId(1, 0));
+        assertEquals(1, copy.idempotency().liveRecords(1));
+        assertEquals(0, stream.idempotency().liveRecords(1));
     }
 
     @Test
