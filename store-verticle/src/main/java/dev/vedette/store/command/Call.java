@@ -254,7 +254,7 @@ public final class Call extends Request {
 
     @Override
     public boolean hasRoomFor(long bytes) {
-        return headroom.hasRoomFor(bytes);
+        return headroom.hasRoomForTemporary(bytes);
     }
 
     @Override

@@ -94,7 +94,7 @@ public interface ModuleCall {
     /** Returns whether the command comes from this node's master and must therefore not be rejected. */
     boolean fromMaster();
 
-    /** Returns whether the process has the memory for a value of this size. */
+    /** Returns whether the heap has space for temporary objects of this size. */
     boolean hasRoomFor(long bytes);
 
     /** Returns whether the process has memory for this many more off-heap bytes of a stored value. */

@@ -20,7 +20,7 @@ public final class SketchLoader {
         this.attach = attach;
     }
 
-    /** Announces that the value grows by this many bytes. From the first call on, it can no longer be kept as opaque. */
+    /** Announces that the value grows by this many bytes. Once it is large, it can no longer be kept as opaque. */
     public void expect(SketchValue value, long bytes) throws IOException {
         if (bytes > Integer.MAX_VALUE - PagedBytes.PAGE_BYTES) {
             throw in.corrupt("a field of " + bytes + " bytes is too long");

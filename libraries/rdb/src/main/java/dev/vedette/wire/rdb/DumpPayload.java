@@ -46,7 +46,10 @@ public final class DumpPayload {
     /** Serializes one value in the given format and appends the footer. */
     @ApiStatus.Internal
     public static byte[] write(boolean compression, RdbVersion version, Value value) {
-        return new Encoder(compression, version, value).toArray();
+        // Unlike an encoder's value, this one may be writable only once.
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new Encoder(compression, version, value).writeToMemory(bytes::write);
+        return bytes.toByteArray();
     }
 
     /** A payload that is serialized on demand. Only a short one is kept; a long one is serialized again for each use. */

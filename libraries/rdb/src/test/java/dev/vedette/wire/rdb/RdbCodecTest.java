@@ -387,4 +387,15 @@ class RdbCodecTest {
                 .read(new Transcriber(new RdbWriter(again::write, compression, true)));
         assertArrayEquals(dump, again.toByteArray());
     }
+
+    @Test
+    void aLongPayloadRequestsItsValueOnce() {
+        byte[] text = new byte[3 << 20];
+        int[] requests = {0};
+        DumpPayload.write(false, out -> {
+            requests[0]++;
+            out.string(text, 0, text.length);
+        });
+        assertEquals(1, requests[0]);
+    }
 }

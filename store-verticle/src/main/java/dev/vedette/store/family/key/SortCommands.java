@@ -93,8 +93,8 @@ public final class SortCommands {
             call.fail(Errors.WRONGTYPE);
             return;
         }
-        if (!sorting.run(value)) {
-            call.fail("ERR One or more scores can't be converted into double");
+        sorting.run(value);
+if (call.failed()) {
             return;
         }
         if (sorting.storeArg == 0) {

@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** One execution of SORT: its options, elements and result. */
 final class Sorting {
 
+    /** The heap size of an element besides its content. */
+    private static final int ELEMENT_BYTES = 64;
+
+    private static final long MEMORY_CHECK_BYTES = 8 << 20;
+
     /** An element with its sort key. */
     private static final class Element {
         final byte[] array;
@@ -55,6 +60,8 @@ final class Sorting {
     private final ServerCollation collation;
     private @Nullable SortPattern by;
     private List<Element> elements = new ArrayList<>();
+    private long heapBytes;
+    private long checkedBytes = MEMORY_CHECK_BYTES;
 
     Sorting(Call call, ServerCollation collation) {
         this.call = call;
@@ -67,8 +74,8 @@ final class Sorting {
         unsorted = by.isConstant();
     }
 
-    /** Sorts a list, set or sorted set; null is treated as empty. Returns false if a sort key is not a number. */
-    boolean run(@Nullable Value value) {
+    /** Sorts a list, set or sorted set; null is treated as empty. Fails the call if a sort key is not a number or the heap is too small. */
+    void run(@Nullable Value value) {
         if (unsorted && value instanceof SetValue && (storeArg != 0 || call.inScript())) {
             // A set has no defined order. Sort it anyway, so that stored results and scripts are deterministic.
             unsorted = false;
@@ -79,17 +86,13 @@ final class Sorting {
         int size = value == null ? 0 : (int) value.size();
         int start = Math.clamp(limitStart, 0, size);
         int end = limitCount < 0 ? size : (int) Math.min(size, start + Math.min(limitCount, size));
-        if (value == null || start == end && unsorted) {
-            return true;
-        }
+        if (value == null || start == end && unsorted) { return; }
         if (unsorted) {
-            collect(value, start, end - start);
-            return true;
+            collect(value, start, end - start); return;
         }
         collect(value, 0, size);
-        if (!computeSortKeys()) {
-            return false;
-        }
+        computeSortKeys();
+if (call.failed()) { return; }
         // STORE uses byte order, so that replicas with another locale store the same result.
         Collation words = alphabetical && storeArg == 0 ? collation.current() : null;
         if (words == null) {
@@ -98,7 +101,6 @@ final class Sorting {
             sort(words);
         }
         elements = elements.subList(start, end);
-        return true;
     }
 
     private void sort(Comparator<Element> order) {
@@ -126,7 +128,7 @@ final class Sorting {
         switch (value) {
             case ListValue list -> {
                 ListValue.Cursor cursor = down ? list.backward(first) : list.forward(first);
-                while (elements.size() < count && cursor.next()) {
+                while (elements.size() < count && cursor.next() && reserve(cursor.length())) {
                     elements.add(new Element(cursor.toArray()));
                 }
             }
@@ -135,13 +137,13 @@ final class Sorting {
                 for (int passed = 0; passed < from; passed++) {
                     members.next();
                 }
-                while (elements.size() < count && members.next()) {
+                while (elements.size() < count && members.next() && reserve(members.length())) {
                     elements.add(new Element(Arrays.copyOf(members.array(), members.length())));
                 }
             }
             case SortedSetValue sorted -> {
                 MemberCursor ranked = sorted.ranked(first, down);
-                while (elements.size() < count && ranked.next()) {
+                while (elements.size() < count && ranked.next() && reserve(ranked.length())) {
                     elements.add(new Element(ranked.toArray()));
                 }
             }
@@ -149,22 +151,31 @@ final class Sorting {
         }
     }
 
-    /** Computes each element's sort key. Returns false if one should be a number and is not. */
-    private boolean computeSortKeys() {
-        for (Element element : elements) {
+    /** Accounts for a copy on the heap. Fails the call and returns false if the copies do not fit. */
+    private boolean reserve(int length) {
+        heapBytes += (long) ELEMENT_BYTES + length;
+        if (heapBytes > checkedBytes && !call.fromMaster()) {
+            checkedBytes = heapBytes + MEMORY_CHECK_BYTES;
+            if (!call.hasRoomFor(checkedBytes)) {
+                call.fail("OOM SORT cannot hold the elements in the Java heap; sort a smaller collection, or raise -Xmx");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void computeSortKeys() {
+        for (int i = 0; i < elements.size() && !call.failed(); i++) {
+            Element element = elements.get(i);
             SortPattern pattern = by;
             byte[] weight =
                     pattern == null ? element.array : pattern.value(call, element.array, 0, element.array.length);
             if (alphabetical) {
                 element.weight = weight;
+if (pattern != null && weight != null) { reserve(weight.length); }
             } else if (weight != null) {
                 element.score = score(weight);
-                if (Double.isNaN(element.score)) {
-                    return false;
-                }
-            }
-        }
-        return true;
+                if (Double.isNaN(element.score)) { call.fail("ERR One or more scores can't be converted into double"); } } }
     }
 
     /**

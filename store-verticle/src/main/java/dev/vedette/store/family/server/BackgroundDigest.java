@@ -1,5 +1,6 @@
 package dev.vedette.store.family.server;
 
+import dev.vedette.keyspace.SegmentVisitor;
 import dev.vedette.keyspace.HeldEntries;
 import dev.vedette.keyspace.KeyspaceSnapshot;
 import dev.vedette.store.command.BlockedClients;
@@ -41,19 +42,30 @@ public final class BackgroundDigest {
         environment.loop().execute(job::scan);
     }
 
-    private final class Job extends EndlessWait {
+    private final class Job extends EndlessWait implements SegmentVisitor {
         private final DatasetDigest digest = new DatasetDigest();
         private final List<Batch> visited = new ArrayList<>();
         private final Session session;
         private final KeyspaceSnapshot snapshot;
+        private volatile boolean aborted;
 
         Job(Call call) {
             session = call.session();
-            snapshot = call.keyspace().beginSnapshot((database, entries) -> visited.add(new Batch(database, entries)));
+            snapshot = call.keyspace().beginSnapshot(this);
+        }
+
+        @Override
+        public void visit(int database, HeldEntries entries) {
+            visited.add(new Batch(database, entries));
+        }
+
+        @Override
+        public void abort() {
+            aborted = true;
         }
 
         void scan() {
-            if (session.waiting() != this) {
+            if (aborted || session.waiting() != this) {
                 end(null);
                 return;
             }
@@ -74,7 +86,7 @@ public final class BackgroundDigest {
 
         private void hash(Batch batch) {
             HeldEntries.Reader reader = batch.entries.reader();
-            for (Object entry = reader.next(); entry != null; entry = reader.next()) {
+            for (Object entry = reader.next(); entry != null && !aborted; entry = reader.next()) {
                 digest.addEntry(batch.database, entry);
             }
             batch.entries.release();
@@ -86,7 +98,9 @@ public final class BackgroundDigest {
             if (session.waiting() != this) {
                 return;
             }
-            if (result == null) {
+            if (aborted) {
+                blocked.endWait(session, "OOM not enough memory for the values that changed during the digest");
+            } else if (result == null) {
                 blocked.endWait(session, "ERR could not compute the digest; see the server's log");
             } else {
                 session.replies().simple(result);

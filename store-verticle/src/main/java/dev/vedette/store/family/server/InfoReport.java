@@ -311,7 +311,7 @@ public final class InfoReport {
         zeros("mem_cluster_links", "mem_aof_buffer");
         field("mem_allocator", "jvm");
         zeros("mem_overhead_db_hashtable_rehashing");
-        // The GC frees deleted values, so no lazy free is ever pending.
+        // Deleted values are not counted; their bytes stay in mem_large_values until they are freed.
         zeros("active_defrag_running", "lazyfree_pending_objects");
         field("lazyfreed_objects", Counter.LAZY_FREED_OBJECTS);
         field("maxmemory_effective", memory.limitBytes());

@@ -73,6 +73,11 @@ public final class MemoryHeadroom {
         return bytes < memory.bounds.machineLeftBytes(memory.onHeapBytes(), memory.offHeapBytes());
     }
 
+    /** Like {@link #hasRoomForCopy}, for temporary objects on the heap. */
+    public boolean hasRoomForTemporary(long bytes) {
+        return bytes < memory.bounds.leftBytes(memory.onHeapBytes(), memory.offHeapBytes());
+    }
+
     /** Returns whether a single allocation of this size fits on the heap. */
     public boolean hasRoomFor(long bytes) {
         measure();

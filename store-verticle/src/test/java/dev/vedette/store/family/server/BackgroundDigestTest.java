@@ -1,5 +1,7 @@
 package dev.vedette.store.family.server;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -35,5 +37,19 @@ class BackgroundDigestTest {
 
         server.await(() -> asking.session().waiting() == null);
         assertEquals(expected, Objects.requireNonNull(asking.next()).text());
+    }
+
+    @Test
+    void anAbortEndsTheSnapshotWithAnError() {
+        MemoryServer server = new MemoryServer("enable-debug-command yes");
+        MemoryClient client = server.client();
+        client.command("DEBUG", "POPULATE", "400", "large", "100000");
+        assertNull(client.command("DEBUG", "DIGEST"));
+
+        server.store.dataset.keyspace.abortSnapshots();
+
+        server.await(() -> client.session().waiting() == null);
+        assertTrue(Objects.requireNonNull(client.next()).isError());
+        assertFalse(server.store.dataset.keyspace.isSnapshotActive());
     }
 }

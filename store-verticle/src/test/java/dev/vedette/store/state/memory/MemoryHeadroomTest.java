@@ -1,5 +1,6 @@
 package dev.vedette.store.state.memory;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -103,5 +104,23 @@ class MemoryHeadroomTest {
         assertTrue(sets > 200, () -> sets + " values of 500 KB on a machine of 256 MB");
         assertEquals(announced, info("used_memory"), announced / 8);
         assertEquals(info("used_memory"), info("maxmemory_effective"), announced / 100);
+    }
+
+    @Test
+    void temporaryCopiesNeedFreeHeapButNoSpaceForValues() {
+        client.command("RPUSH", "list", "a");
+        for (int i = 0; i < 20; i++) {
+            client.command("RPUSH", "list", "x".repeat(500_000));
+        }
+        String[] sort = {"SORT_RO", "list", "ALPHA", "LIMIT", "0", "1"};
+        Reply sorted = Objects.requireNonNull(client.command(sort));
+        assertFalse(sorted.isError());
+
+        server.store.memory.headroom.setBounds(new MemoryBounds(64 << 20, Long.MAX_VALUE));
+        setsUntilRefused(500_000, 128);
+        assertEquals(sorted, client.command(sort));
+
+        server.store.memory.headroom.setBounds(new MemoryBounds(16 << 20, Long.MAX_VALUE));
+        assertTrue(client.command(sort) instanceof Reply.Error(String text) && text.startsWith("OOM SORT"));
     }
 }
