@@ -19,6 +19,9 @@ final class PieceParser {
 
     private final InputStream in;
     private final Draft draft;
+    /** False to discard the content of containers and strings. */
+    private final boolean builds;
+
     private final byte[] window = new byte[4 * LOOKAHEAD_BYTES_MAX];
     private final TextBuffer piece = new TextBuffer(LOOKAHEAD_BYTES_MAX + 2);
     /** The offset of the window in the input. */
@@ -29,19 +32,28 @@ final class PieceParser {
     private boolean exhausted;
     private int deepest;
 
-    private PieceParser(InputStream in, Draft draft) {
+    private PieceParser(InputStream in, Draft draft, boolean builds) {
         this.in = in;
         this.draft = draft;
+        this.builds = builds;
     }
 
     static CanonicalWriter.Parsed parse(InputStream in, Draft draft) throws IOException {
-        PieceParser parser = new PieceParser(in, draft);
-        Node value = parser.value(0);
-        if (parser.peekToken() != END) {
-            throw parser.unexpected();
+        return new PieceParser(in, draft, true).document();
+    }
+
+    /** Refuses the same texts as {@link #parse}, without building the document. */
+    static void check(InputStream in, Draft draft) throws IOException {
+        new PieceParser(in, draft, false).document();
+    }
+
+    private CanonicalWriter.Parsed document() throws IOException {
+        Node value = value(0);
+        if (peekToken() != END) {
+            throw unexpected();
         }
         draft.budget.checkGrowth(0, value.textLength());
-        return new CanonicalWriter.Parsed(value, parser.deepest);
+        return new CanonicalWriter.Parsed(value, deepest);
     }
 
     /** Parses a value that has {@code depth} containers around it. */
@@ -67,7 +79,7 @@ final class PieceParser {
                 if (to > at) {
                     addEntries(takePiece(object ? '{' : '[', to, closing), depth, result);
                 } else {
-                    result.add(object ? name() : null, value(depth + 1));
+                    addEntry(object, depth, result);
                 }
             } while (accept(','));
         }
@@ -75,9 +87,17 @@ final class PieceParser {
         return result.finish();
     }
 
+    private void addEntry(boolean object, int depth, ContainerBuilder result) throws IOException {
+        Packed name = object ? name() : null;
+        Node value = value(depth + 1);
+        if (builds) {
+            result.add(name, value);
+        }
+    }
+
     private void addEntries(CanonicalWriter.Parsed entries, int depth, ContainerBuilder result) {
         reach(depth + entries.depth());
-        for (Cursor entry = Cursor.of(entries.node()); entry.next(); ) {
+        for (Cursor entry = Cursor.of(entries.node()); builds && entry.next(); ) {
             result.add(entry.nameOrNull(), ContainerBuilder.index(entry.value().flatten(), draft));
         }
     }
@@ -124,8 +144,9 @@ final class PieceParser {
 
     private Node stringPiece() throws IOException {
         fill();
-        return takePiece('"', TextScanner.pieceEnd(window, at, end, LongString.PAGE_BYTES), '"')
+        Node text = takePiece('"', TextScanner.pieceEnd(window, at, end, LongString.PAGE_BYTES), '"')
                 .node();
+        return builds ? text : Strings.quote("");
     }
 
     private Node scalar() {

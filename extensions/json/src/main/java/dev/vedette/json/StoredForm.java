@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes and reads the one field of a document in a dump. */
 final class StoredForm {
 
-    /** Keeping an unsupported document needs a second copy during the load. A longer text fails to load instead. */
-    private static final int OPAQUE_BYTES_MAX = 16 << 20;
+    /** The stored bytes are kept until a document proves to be supported. A longer text is checked first, so that it is not in memory twice. */
+    private static final int SINGLE_PASS_BYTES_MAX = 16 << 20;
 
     private record FieldSink(RdbPieces.Sink field) implements TextSink {
         @Override
@@ -85,8 +85,10 @@ final class StoredForm {
         if (text.length() <= PieceParser.UNSPLIT_BYTES_MAX) {
             return TextParser.parse(text.toArray(), 0, text.length(), draft).node();
         }
-        if (text.length() > OPAQUE_BYTES_MAX) {
-            in.commit();
+        if (text.length() > SINGLE_PASS_BYTES_MAX) {
+            PieceParser.check(text, draft);
+            in.rewind();
+            text = in.openString();
         }
         return PieceParser.parse(text, draft).node();
     }

@@ -145,6 +145,21 @@ class StoredJsonTest {
     }
 
     @Test
+    void aHugeTextIsLoadedOrKeptUnchanged() {
+        String entry = "{\"a\":\"" + "x".repeat(40_000) + "\",\"b\":[1,2]},";
+        String start = "[" + entry.repeat(450);
+        byte[] supported = (start + "1]").getBytes(ISO_8859_1);
+        assertEquals("OK", restore(payload(3, supported)).text());
+        assertEquals("OK", restore(dump()).text());
+        assertArrayEquals(supported, server.get().getBytes(ISO_8859_1));
+
+        byte[] unsupported = payload(3, (start + "1e999]").getBytes(ISO_8859_1));
+        assertEquals("OK", restore(unsupported).text());
+        assertInstanceOf(OpaqueValue.class, server.value());
+        assertArrayEquals(unsupported, dump());
+    }
+
+    @Test
     void commandsFromAMasterAreExemptFromTheRulesForClients() {
         server.client.session().becomeMaster();
         String deep = "[".repeat(500) + "]".repeat(500);

@@ -42,6 +42,24 @@ public final class OpaqueValue extends Value {
         }
     }
 
+    /**
+     * Reads up to {@code count} bytes of the payload, and frees a page once its last byte is read. Only for a value that will
+     * not be stored. Returns the number of bytes, or -1 at the end.
+     */
+    public int drain(long position, byte[] array, int offset, int count) {
+        if (position == length) {
+            return -1;
+        }
+        int page = (int) (position / PAGE_BYTES);
+        int at = (int) (position % PAGE_BYTES);
+        int step = Math.min(count, usedBytes(page) - at);
+        pages.get(page).read(at, array, offset, step);
+        if (at + step == usedBytes(page)) {
+            pages.get(page).free();
+        }
+        return step;
+    }
+
     @Override
     public void compact() {
         int last = pages.size() - 1;

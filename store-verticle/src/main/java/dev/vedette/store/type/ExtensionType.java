@@ -41,7 +41,7 @@ record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V>
     /** Reads a value with this type's name; see {@link ModuleType#readFields}. */
     Value read(ModuleReader in, Consumer<Value> attach) throws IOException {
         OpaqueLoader stored = new OpaqueLoader(name(), RdbFormat.TYPE_MODULE_2, attach);
-        in.captureTo(stored);
+        in.captureTo(stored, stored::drain);
         Value value = type.readFields(in, attach);
         if (value == null) {
             in.skipRest();

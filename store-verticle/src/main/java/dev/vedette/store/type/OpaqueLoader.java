@@ -11,6 +11,7 @@ final class OpaqueLoader implements RdbSink {
     private final OpaqueValue value;
     private final Consumer<Value> attach;
     private boolean attached;
+    private long drainedBytes;
 
     OpaqueLoader(String typeName, int rdbType, Consumer<Value> attach) {
         this.value = new OpaqueValue(typeName, rdbType);
@@ -24,6 +25,13 @@ final class OpaqueLoader implements RdbSink {
             attach.accept(value);
         }
         value.append(array, offset, length);
+    }
+
+    /** Reads the payload back and frees it, instead of {@link #finish}. Returns the number of bytes, or -1 at the end. */
+    int drain(byte[] array, int offset, int length) {
+        int count = value.drain(drainedBytes, array, offset, length);
+        drainedBytes += Math.max(0, count);
+        return count;
     }
 
     OpaqueValue finish() {

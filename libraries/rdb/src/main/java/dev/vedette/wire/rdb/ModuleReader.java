@@ -1,7 +1,9 @@
 package dev.vedette.wire.rdb;
 
 import java.io.IOException;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the fields of a module value ({@link RdbFormat#TYPE_MODULE_2}) straight from its file, socket or payload.
@@ -10,9 +12,12 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ModuleReader {
 
-    private final RdbInput in;
+    private static final int REWIND_BUFFER_BYTES = 64 * 1024;
+
+    private RdbInput in;
     private final long typeId;
     private boolean committed;
+    private @Nullable RdbSource captured;
 
     /** Reads a payload that {@link RdbVisitor#opaque} received. */
     public ModuleReader(byte[] payload) throws IOException {
@@ -33,6 +38,23 @@ public final class ModuleReader {
     /** Also passes the stored bytes to the sink while the fields are read. Call before the first field. */
     public void captureTo(RdbSink sink) throws IOException {
         in.captureTo(sink);
+    }
+
+    /** Like {@link #captureTo(RdbSink)}, and enables {@link #rewind}. The source returns the bytes that the sink received. */
+    public void captureTo(RdbSink sink, RdbSource source) throws IOException {
+        captureTo(sink);
+        captured = source;
+    }
+
+    /**
+     * Declares the value to be supported, and returns to its first field. The second pass consumes the copy of the stored bytes.
+     * Use this instead of {@link #commit} if only a large field's content shows whether the value is supported.
+     */
+    public void rewind() throws IOException {
+        skipRest();
+        in = new RdbInput(Objects.requireNonNull(captured), false, new byte[REWIND_BUFFER_BYTES], 0);
+        in.count64();
+        commit();
     }
 
     /** Declares the value to be supported, so that no copy of its stored bytes is kept. Call before a large field. */

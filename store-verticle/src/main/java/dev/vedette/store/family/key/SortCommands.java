@@ -94,7 +94,7 @@ public final class SortCommands {
             return;
         }
         sorting.run(value);
-if (call.failed()) {
+        if (call.failed()) {
             return;
         }
         if (sorting.storeArg == 0) {

@@ -86,13 +86,18 @@ final class Sorting {
         int size = value == null ? 0 : (int) value.size();
         int start = Math.clamp(limitStart, 0, size);
         int end = limitCount < 0 ? size : (int) Math.min(size, start + Math.min(limitCount, size));
-        if (value == null || start == end && unsorted) { return; }
+        if (value == null || start == end && unsorted) {
+            return;
+        }
         if (unsorted) {
-            collect(value, start, end - start); return;
+            collect(value, start, end - start);
+            return;
         }
         collect(value, 0, size);
         computeSortKeys();
-if (call.failed()) { return; }
+        if (call.failed()) {
+            return;
+        }
         // STORE uses byte order, so that replicas with another locale store the same result.
         Collation words = alphabetical && storeArg == 0 ? collation.current() : null;
         if (words == null) {
@@ -157,7 +162,8 @@ if (call.failed()) { return; }
         if (heapBytes > checkedBytes && !call.fromMaster()) {
             checkedBytes = heapBytes + MEMORY_CHECK_BYTES;
             if (!call.hasRoomFor(checkedBytes)) {
-                call.fail("OOM SORT cannot hold the elements in the Java heap; sort a smaller collection, or raise -Xmx");
+                call.fail(
+                        "OOM SORT cannot hold the elements in the Java heap; sort a smaller collection, or raise -Xmx");
                 return false;
             }
         }
@@ -172,10 +178,16 @@ if (call.failed()) { return; }
                     pattern == null ? element.array : pattern.value(call, element.array, 0, element.array.length);
             if (alphabetical) {
                 element.weight = weight;
-if (pattern != null && weight != null) { reserve(weight.length); }
+                if (pattern != null && weight != null) {
+                    reserve(weight.length);
+                }
             } else if (weight != null) {
                 element.score = score(weight);
-                if (Double.isNaN(element.score)) { call.fail("ERR One or more scores can't be converted into double"); } } }
+                if (Double.isNaN(element.score)) {
+                    call.fail("ERR One or more scores can't be converted into double");
+                }
+            }
+        }
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.keyspace.SegmentVisitor;
 import dev.vedette.keyspace.HeldEntries;
 import dev.vedette.keyspace.KeyspaceSnapshot;
+import dev.vedette.keyspace.SegmentVisitor;
 import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
