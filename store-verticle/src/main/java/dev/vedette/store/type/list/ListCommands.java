@@ -1,5 +1,6 @@
 package dev.vedette.store.type.list;
 
+import dev.vedette.keyspace.Blob;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.INSERT;
@@ -287,20 +288,19 @@ final class ListCommands {
             call.out().nil();
             return;
         }
-        ListValue.Cursor cursor = list.forward(index);
-        cursor.next();
-        replyElement(call.out(), list, cursor, 1);
+        list.read(index, 1, new ReplyElements(call.out(), list, 1));
     }
 
-    /** Writes one of a reply's {@code count} elements. The command must not modify the list. */
-    private static void replyElement(Replies out, ListValue list, ListValue.Cursor element, int count) {
-        // A zero-copy reply pins the list, so the next write copies its ring of chunks. That must be the smaller copy.
-        if ((long) count * element.length() > ListValue.PACKED_BYTES_MAX + 16L * list.chunks()) {
-            out.bulk(list, element.blob(), element.at(), element.length());
-        } else {
-            element.writeTo(out);
-        }
-    }
+/** Writes a reply's {@code count} elements. The command must not modify the list. */
+private record ReplyElements(Replies out, ListValue list, int count) implements ElementSink<RuntimeException> {
+@Override public void element(byte[] array, int offset, int length) { out.bulk(array, offset, length); }
+
+@Override public void element(Blob blob, int at, int length) {
+// A zero-copy reply pins the list, so the next write copies its ring of chunks.
+// That must be the smaller copy.
+if ((long) count * length > ListValue.PACKED_BYTES_MAX + 16L * list.chunks()) { out.bulk(list, blob, at, length); } else { out.bulk(blob, at, length); }
+}
+}
 
     /** Converts a negative index (-1 is the last element) to an index from the head. */
     private static long fromHead(long index, long size) {
@@ -327,10 +327,7 @@ final class ListCommands {
         }
         int count = (int) (to - from + 1);
         out.array(count);
-        ListValue.Cursor cursor = list.forward(from);
-        for (int i = 0; i < count && cursor.next(); i++) {
-            replyElement(out, list, cursor, count);
-        }
+        list.read(from, count, new ReplyElements(out, list, count));
     }
 
     private static void lpos(Call call) {

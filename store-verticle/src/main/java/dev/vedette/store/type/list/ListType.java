@@ -1,5 +1,6 @@
 package dev.vedette.store.type.list;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
@@ -34,9 +35,7 @@ public final class ListType implements DataType<ListValue> {
     @Override
     public void write(ListValue list, RdbWriter out) throws IOException {
         out.beginList(list.size());
-        for (ListValue.Cursor at = list.forward(0); at.next(); ) {
-            at.writeTo(out);
-        }
+        list.read(0, list.size(), new RdbElements(out));
     }
 
     @Override
@@ -70,4 +69,10 @@ public final class ListType implements DataType<ListValue> {
         }
         return spare >= 0;
     }
+
+private record RdbElements(RdbWriter out) implements ElementSink<IOException> {
+@Override public void element(byte[] array, int offset, int length) throws IOException { out.element(array, offset, length); }
+
+@Override public void element(Blob blob, int at, int length) throws IOException { out.element(blob.view(at, length)); }
+}
 }

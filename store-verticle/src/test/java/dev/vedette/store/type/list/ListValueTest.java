@@ -55,9 +55,20 @@ class ListValueTest {
         return all;
     }
 
-    private static void assertSame(List<String> model, ListValue list) {
+    private static List<String> read(ListValue list, long from, long count) {
+List<String> all = new ArrayList<>();
+list.read(from, count, new ElementSink<RuntimeException>() {
+@Override public void element(byte[] array, int offset, int length) { all.add(new String(array, offset, length, StandardCharsets.ISO_8859_1)); }
+
+@Override public void element(Blob blob, int at, int length) { element(blob.toArray(at, length), 0, length); }
+});
+return all;
+}
+
+private static void assertSame(List<String> model, ListValue list) {
         assertEquals(model.size(), list.size());
         assertEquals(model, forward(list, 0));
+assertEquals(model, read(list, 0, model.size()));
         List<String> reversed = new ArrayList<>(model);
         Collections.reverse(reversed);
         assertEquals(reversed, backward(list, model.size() - 1));
@@ -162,6 +173,8 @@ class ListValueTest {
                     }
                 }
                 case 9 -> {
+int count = 1 + random.nextInt(model.size() - index);
+assertEquals(model.subList(index, index + count), read(list, index, count));
                     assertEquals(model.subList(index, model.size()), forward(list, index));
                     List<String> front = new ArrayList<>(model.subList(0, index + 1));
                     Collections.reverse(front);
