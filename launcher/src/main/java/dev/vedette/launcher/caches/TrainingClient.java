@@ -155,7 +155,7 @@ final class TrainingClient {
             String size = random.nextInt(4) == 0 ? "small:" + random.nextInt(WORK_KEYS / 20) : "large";
             String element = "element:" + random.nextInt(WORK_KEYS / 4);
             String value = "v".repeat(random.nextInt(8) == 0 ? 300 : 10);
-            return switch (random.nextInt(12)) {
+            return switch (random.nextInt(18)) {
                 case 0, 1 -> "SADD set:" + size + " " + element;
                 case 2 -> "SISMEMBER set:" + size + " " + element;
                 case 3, 4 -> "HSET hash:" + size + " " + element + " " + value;
@@ -163,9 +163,26 @@ final class TrainingClient {
                 case 6, 7 -> "ZADD sorted:" + size + " " + random.nextInt(100) + " " + element;
                 case 8, 9 -> "LPUSH list:" + size + " " + value;
                 case 10 -> "RPOP list:" + size;
+                case 11 -> "LRANGE list:" + size + " 0 9";
+                case 12 -> "ZSCORE sorted:" + size + " " + element;
+                case 13 -> "ZRANGE sorted:" + size + " 0 4";
+                case 14 -> "ZPOPMIN sorted:" + size;
+                case 15 -> "XADD stream:" + size + " * field " + value;
+                case 16 -> "XRANGE stream:" + size + " - + COUNT 2";
                 default -> "INCR " + element;
             };
         });
+    }
+
+    /** Like {@link #work}, for off-heap strings that exceed maxmemory. Evicts other keys too. */
+    static void workOnFullCache(int port, int batches) throws IOException {
+        Random random = new Random(batches);
+        send(port, "CONFIG SET maxmemory-policy allkeys-lru maxmemory 16mb");
+        work(port, batches, () -> {
+            String key = "page:" + random.nextInt(WORK_KEYS / 50);
+            return random.nextBoolean() ? "GET " + key : "SET " + key + " " + "v".repeat(random.nextInt(5000, 20_000));
+        });
+        send(port, "CONFIG SET maxmemory-policy noeviction maxmemory 0");
     }
 
     private static void work(int port, int batches, Supplier<String> commands) throws IOException {

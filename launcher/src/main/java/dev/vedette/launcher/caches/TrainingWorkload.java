@@ -87,13 +87,14 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
 
     /** Exercises the hot paths, so that the cache holds their profiles and the JIT compiles them early (JEP 515). */
     private void exerciseHotPaths(int port) throws IOException, InterruptedException {
+        TrainingClient.workOnFullCache(port, batches() / 10);
         TrainingClient.send(port, "DEBUG POPULATE " + TrainingClient.WORK_KEYS + " key 100");
         TrainingClient.work(port, batches());
         TrainingClient.send(port, "BGSAVE");
         TrainingClient.work(port, batches());
         TimeUnit.MILLISECONDS.sleep(1000);
-        TrainingClient.send(port, "DEBUG RELOAD");
         TrainingClient.workOnCollections(port, 3 * batches());
+        TrainingClient.send(port, "DEBUG RELOAD");
     }
 
     /** Makes the server do a full sync as a replica and then apply the replication stream. It stays a replica. */

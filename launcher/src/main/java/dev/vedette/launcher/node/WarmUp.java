@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Warms up the JIT by running temporary in-process servers for a few seconds, so that request handling and replication
@@ -85,9 +87,13 @@ final class WarmUp {
     private static final int POOL_SIZE = 16;
     private static final int POOL_ROUNDS = 30;
     private static final int SCRIPT_PIPELINES = 24;
+    private static final int ROUNDS_PER_OFF_HEAP = 3;
+    private static final int OFF_HEAP_PIPELINES = 24;
+    private static final int CACHE_PIPELINES = 48;
     private static final long TIMEOUT_SECONDS = 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
     private static final long POLL_MILLIS = 5;
+    private static final Pattern USED_MEMORY = Pattern.compile("used_memory:(\\d+)");
     /** After each step, sleep for this multiple of the step's duration. */
     private static final int SLEEP_FACTOR = TRAINING ? 0 : 2;
 
@@ -221,9 +227,7 @@ final class WarmUp {
         RareRequests ofReplica = new RareRequests(replicaPort, TIMEOUT, password);
         try (ClientPool master = new ClientPool(masterPort);
                 ClientPool replica = new ClientPool(replicaPort)) {
-            for (int i = 0; i < KEYS; i++) {
-                master.ask(set(i));
-            }
+            fill(master);
             for (int round = 0; round < ROUNDS; round++) {
                 if (aof == Aof.FSYNC_ALWAYS) {
                     master.ask(
@@ -233,6 +237,9 @@ final class WarmUp {
                     replica.ask("REPLICAOF NO ONE");
                     writePipelines(master);
                 });
+                if (round % ROUNDS_PER_OFF_HEAP == 1) {
+                    throttled(() -> useOffHeapValues(master, replica));
+                }
                 throttled(() -> follow(replica, masterPort));
                 throttled(() -> sendSingly(master, replica));
                 throttled(() -> sendConcurrently(master, replica));
@@ -259,6 +266,35 @@ final class WarmUp {
             replica.ask("REPLICAOF NO ONE");
             replica.ask("FLUSHALL");
         }
+    }
+
+    /** Writes the data that each full sync saves and loads. */
+    private void fill(ClientPool master) throws IOException {
+        for (int i = 0; i < KEYS; i++) {
+            master.ask(set(i));
+        }
+        for (int i = 0; i < OffHeapRequests.ELEMENTS; i++) {
+            master.ask(OffHeapRequests.add(i));
+        }
+        master.ask(OffHeapRequests.strings(random));
+    }
+
+    /** Uses the master's large collections, and the detached replica as a full cache of large strings. */
+    private void useOffHeapValues(ClientPool master, ClientPool cache) throws IOException {
+        cache.ask("FLUSHALL SYNC");
+        Matcher used = USED_MEMORY.matcher(cache.ask("INFO memory").text());
+        if (!used.find()) {
+            throw new IOException("INFO memory has no used_memory field");
+        }
+        long limit = Long.parseLong(used.group(1)) + OffHeapRequests.CACHE_BYTES;
+        cache.ask("CONFIG SET maxmemory-policy allkeys-lru maxmemory " + limit);
+        for (int i = 0; i < OFF_HEAP_PIPELINES; i++) {
+            master.ask(OffHeapRequests.collections(random));
+        }
+        for (int i = 0; i < CACHE_PIPELINES; i++) {
+            cache.ask(OffHeapRequests.strings(random));
+        }
+        cache.ask("CONFIG SET maxmemory-policy noeviction maxmemory 0");
     }
 
     /** Writes more data than the backlog holds. */

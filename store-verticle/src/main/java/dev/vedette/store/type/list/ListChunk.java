@@ -24,14 +24,13 @@ final class ListChunk {
 
     private static final int LONG = 0xff;
 
-/** Above this length, an extra copy of an element costs more than an off-heap access. */
-private static final int COPIED_BYTES_MAX = 1024;
+    /** Above this length, an extra copy of an element costs more than an off-heap access. */
+    private static final int COPIED_BYTES_MAX = 1024;
 
-private static final int WINDOW_BYTES = 8192;
+    private static final int WINDOW_BYTES = 8192;
 
-/** The buffer of {@link #read}. Snapshot threads and the event loop may read the same chunk concurrently. */
-private static final ThreadLocal<byte[]> WINDOW = ThreadLocal.withInitial(() -> new byte[WINDOW_BYTES]);
-
+    /** The buffer of {@link #read}. Snapshot threads and the event loop may read the same chunk concurrently. */
+    private static final ThreadLocal<byte[]> WINDOW = ThreadLocal.withInitial(() -> new byte[WINDOW_BYTES]);
 
     private final Blob blob;
     private int start;
@@ -129,40 +128,40 @@ private static final ThreadLocal<byte[]> WINDOW = ThreadLocal.withInitial(() -> 
     }
 
     /**
- * Passes elements to the sink, starting at the index. Off-heap accesses cost more than array accesses, especially
- * before JIT compilation, so consecutive short elements are copied to the heap together.
- */
-<E extends Exception> void read(int index, int elements, ElementSink<E> sink) throws E {
-    byte[] array = blob.heapArray();
-    // The window holds the blob's bytes from windowStart to windowEnd.
-    byte[] window = array != null ? array : WINDOW.get();
-    int windowStart = 0;
-    int windowEnd = array != null ? end : 0;
-    int at = seek(index);
-    for (int left = elements; left > 0; left--) {
-        int length = at < windowEnd ? window[at - windowStart] & 0xff : LONG;
-        if (length == LONG) {
-            length = length(at);
-        }
-        int size = sizeOf(length);
-        int content = at + (size - length >> 1);
-        if (length > COPIED_BYTES_MAX) {
-            sink.element(blob, content, length);
-        } else {
-            if (at + size > windowEnd) {
-                // Assumes that the remaining elements have a similar size.
-                int bytes = Math.min(left * size, Math.min(end - at, WINDOW_BYTES));
-                blob.read(at, window, 0, bytes);
-                windowStart = at;
-                windowEnd = at + bytes;
+     * Passes elements to the sink, starting at the index. Off-heap accesses cost more than array accesses, especially
+     * before JIT compilation, so consecutive short elements are copied to the heap together.
+     */
+    <E extends Exception> void read(int index, int elements, ElementSink<E> sink) throws E {
+        byte[] array = blob.heapArray();
+        // The window holds the blob's bytes from windowStart to windowEnd.
+        byte[] window = array != null ? array : WINDOW.get();
+        int windowStart = 0;
+        int windowEnd = array != null ? end : 0;
+        int at = seek(index);
+        for (int left = elements; left > 0; left--) {
+            int length = at < windowEnd ? window[at - windowStart] & 0xff : LONG;
+            if (length == LONG) {
+                length = length(at);
             }
-            sink.element(window, content - windowStart, length);
+            int size = sizeOf(length);
+            int content = at + (size - length >> 1);
+            if (length > COPIED_BYTES_MAX) {
+                sink.element(blob, content, length);
+            } else {
+                if (at + size > windowEnd) {
+                    // Assumes that the remaining elements have a similar size.
+                    int bytes = Math.min(left * size, Math.min(end - at, WINDOW_BYTES));
+                    blob.read(at, window, 0, bytes);
+                    windowStart = at;
+                    windowEnd = at + bytes;
+                }
+                sink.element(window, content - windowStart, length);
+            }
+            at += size;
         }
-        at += size;
     }
-}
 
-/** Writes an element's two lengths, and returns the offset for its content. The caller updates the bounds. */
+    /** Writes an element's two lengths, and returns the offset for its content. The caller updates the bounds. */
     int frame(int at, int length) {
         if (length < LONG) {
             blob.set(at, (byte) length);

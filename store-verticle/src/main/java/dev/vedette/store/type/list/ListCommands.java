@@ -1,6 +1,5 @@
 package dev.vedette.store.type.list;
 
-import dev.vedette.keyspace.Blob;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.INSERT;
@@ -15,6 +14,7 @@ import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -291,16 +291,24 @@ final class ListCommands {
         list.read(index, 1, new ReplyElements(call.out(), list, 1));
     }
 
-/** Writes a reply's {@code count} elements. The command must not modify the list. */
-private record ReplyElements(Replies out, ListValue list, int count) implements ElementSink<RuntimeException> {
-@Override public void element(byte[] array, int offset, int length) { out.bulk(array, offset, length); }
+    /** Writes a reply's {@code count} elements. The command must not modify the list. */
+    private record ReplyElements(Replies out, ListValue list, int count) implements ElementSink<RuntimeException> {
+        @Override
+        public void element(byte[] array, int offset, int length) {
+            out.bulk(array, offset, length);
+        }
 
-@Override public void element(Blob blob, int at, int length) {
-// A zero-copy reply pins the list, so the next write copies its ring of chunks.
-// That must be the smaller copy.
-if ((long) count * length > ListValue.PACKED_BYTES_MAX + 16L * list.chunks()) { out.bulk(list, blob, at, length); } else { out.bulk(blob, at, length); }
-}
-}
+        @Override
+        public void element(Blob blob, int at, int length) {
+            // A zero-copy reply pins the list, so the next write copies its ring of chunks.
+            // That must be the smaller copy.
+            if ((long) count * length > ListValue.PACKED_BYTES_MAX + 16L * list.chunks()) {
+                out.bulk(list, blob, at, length);
+            } else {
+                out.bulk(blob, at, length);
+            }
+        }
+    }
 
     /** Converts a negative index (-1 is the last element) to an index from the head. */
     private static long fromHead(long index, long size) {

@@ -70,9 +70,15 @@ public final class ListType implements DataType<ListValue> {
         return spare >= 0;
     }
 
-private record RdbElements(RdbWriter out) implements ElementSink<IOException> {
-@Override public void element(byte[] array, int offset, int length) throws IOException { out.element(array, offset, length); }
+    private record RdbElements(RdbWriter out) implements ElementSink<IOException> {
+        @Override
+        public void element(byte[] array, int offset, int length) throws IOException {
+            out.element(array, offset, length);
+        }
 
-@Override public void element(Blob blob, int at, int length) throws IOException { out.element(blob.view(at, length)); }
-}
+        @Override
+        public void element(Blob blob, int at, int length) throws IOException {
+            out.element(blob.view(at, length));
+        }
+    }
 }

@@ -323,19 +323,19 @@ public final class ListValue extends BlobCollection {
     }
 
     /** Passes {@code count} existing elements to the sink, starting at the index. This is faster than a cursor. */
-<E extends Exception> void read(long index, long count, ElementSink<E> sink) throws E {
-    long position = index == 0 ? 0 : locate(index);
-    int skipped = (int) position;
-    long left = count;
-    for (int i = (int) (position >>> 32); left > 0; i++) {
-        int elements = (int) Math.min(left, chunk(i).count() - skipped);
-        chunk(i).read(skipped, elements, sink);
-        left -= elements;
-        skipped = 0;
+    <E extends Exception> void read(long index, long count, ElementSink<E> sink) throws E {
+        long position = index == 0 ? 0 : locate(index);
+        int skipped = (int) position;
+        long left = count;
+        for (int i = (int) (position >>> 32); left > 0; i++) {
+            int elements = (int) Math.min(left, chunk(i).count() - skipped);
+            chunk(i).read(skipped, elements, sink);
+            left -= elements;
+            skipped = 0;
+        }
     }
-}
 
-/** Returns a cursor that iterates from the index (0 to size - 1) to the tail. */
+    /** Returns a cursor that iterates from the index (0 to size - 1) to the tail. */
     public Cursor forward(long index) {
         if (index >= size) {
             return new Cursor(this, chunkCount, 0, false);
@@ -539,7 +539,7 @@ public final class ListValue extends BlobCollection {
     private ListChunk single(byte[] array, int offset, int length) {
         ListChunk chunk = newChunk(ListChunk.sizeOf(length), 0, false);
         chunk.blob().write(chunk.frame(0, length), array, offset, length);
-chunk.set(0, chunk.capacity(), 1);
+        chunk.set(0, chunk.capacity(), 1);
         return chunk;
     }
 

@@ -56,19 +56,25 @@ class ListValueTest {
     }
 
     private static List<String> read(ListValue list, long from, long count) {
-List<String> all = new ArrayList<>();
-list.read(from, count, new ElementSink<RuntimeException>() {
-@Override public void element(byte[] array, int offset, int length) { all.add(new String(array, offset, length, StandardCharsets.ISO_8859_1)); }
+        List<String> all = new ArrayList<>();
+        list.read(from, count, new ElementSink<RuntimeException>() {
+            @Override
+            public void element(byte[] array, int offset, int length) {
+                all.add(new String(array, offset, length, StandardCharsets.ISO_8859_1));
+            }
 
-@Override public void element(Blob blob, int at, int length) { element(blob.toArray(at, length), 0, length); }
-});
-return all;
-}
+            @Override
+            public void element(Blob blob, int at, int length) {
+                element(blob.toArray(at, length), 0, length);
+            }
+        });
+        return all;
+    }
 
-private static void assertSame(List<String> model, ListValue list) {
+    private static void assertSame(List<String> model, ListValue list) {
         assertEquals(model.size(), list.size());
         assertEquals(model, forward(list, 0));
-assertEquals(model, read(list, 0, model.size()));
+        assertEquals(model, read(list, 0, model.size()));
         List<String> reversed = new ArrayList<>(model);
         Collections.reverse(reversed);
         assertEquals(reversed, backward(list, model.size() - 1));
@@ -173,8 +179,8 @@ assertEquals(model, read(list, 0, model.size()));
                     }
                 }
                 case 9 -> {
-int count = 1 + random.nextInt(model.size() - index);
-assertEquals(model.subList(index, index + count), read(list, index, count));
+                    int count = 1 + random.nextInt(model.size() - index);
+                    assertEquals(model.subList(index, index + count), read(list, index, count));
                     assertEquals(model.subList(index, model.size()), forward(list, index));
                     List<String> front = new ArrayList<>(model.subList(0, index + 1));
                     Collections.reverse(front);
