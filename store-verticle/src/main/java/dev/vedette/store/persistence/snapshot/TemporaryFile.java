@@ -2,12 +2,15 @@ package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /** A temporary file that is deleted unless it is completed. Used by one thread. */
@@ -21,6 +24,8 @@ final class TemporaryFile {
     private final System.Logger log;
     private @Nullable FileChannel channel;
     private long unsyncedBytes;
+    /** The last incremental fsync, which runs while the next bytes are encoded. */
+    private @Nullable FutureTask<Boolean> syncing;
 
     TemporaryFile(Path file, boolean syncOften, System.Logger log) {
         this.file = file;
@@ -51,13 +56,33 @@ final class TemporaryFile {
         unsyncedBytes += length;
         if (syncOften && unsyncedBytes >= SYNC_BYTES) {
             unsyncedBytes = 0;
-            to.force(false);
+            awaitIncrementalSync();
+            syncing = new FutureTask<>(() -> {
+                to.force(false);
+                return true;
+            });
+            Thread.ofPlatform().daemon().name("vedette-fsync").start(syncing);
+        }
+    }
+
+    /** Throws the fsync's error, which the OS would not report a second time. */
+    private void awaitIncrementalSync() throws IOException {
+        try {
+            if (syncing != null) {
+                syncing.get();
+            }
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for an fsync");
         }
     }
 
     /** Fsyncs and closes the file. */
     void sync() throws IOException {
         try (FileChannel written = opened()) {
+            awaitIncrementalSync();
             written.force(true);
         }
     }
