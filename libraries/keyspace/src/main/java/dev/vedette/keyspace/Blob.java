@@ -28,6 +28,8 @@ public final class Blob {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, LITTLE_ENDIAN);
 
+    private static final int CACHE_LINE_BYTES = 64;
+
     /** The memory that a blob needs besides its content. */
     public static final int OVERHEAD_BYTES = 64;
 
@@ -128,6 +130,19 @@ public final class Blob {
 
     public long getLong(int at) {
         return array != null ? (long) LONGS.get(array, at) : ALL.get(LONG, address(at, Long.BYTES));
+    }
+
+    /** Loads an off-heap range into the CPU cache, with one bounds check. The result only keeps the JIT from eliminating the loads. */
+    public int prefetch(int at, int count) {
+        if (array != null) {
+            return 0;
+        }
+        long from = address(at, count);
+        int sum = 0;
+        for (long line = from & -CACHE_LINE_BYTES; line < from + count; line += CACHE_LINE_BYTES) {
+            sum += ALL.get(JAVA_BYTE, line);
+        }
+        return sum;
     }
 
     /** Copies {@code count} bytes to the array. */

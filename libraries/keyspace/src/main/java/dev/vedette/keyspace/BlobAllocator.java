@@ -31,6 +31,9 @@ final class BlobAllocator {
     /** A region with a smaller gap is not worth the copy. */
     private static final int EVACUATED_GAP_BYTES_MIN = REGION_BYTES / 15;
 
+    /** Huge pages would double the size of a smaller dataset. */
+    private static final int SMALL_DATASET_BYTES = 4 << 20;
+
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Spans spans = new Spans();
@@ -96,7 +99,11 @@ final class BlobAllocator {
         Region region = requireNonNull(regions.get(Spans.rangeId(span)));
         gapBytes -= region.gapBytes();
         region.usedBytes += Spans.size(span);
-        region.touchedBytes = Math.max(region.touchedBytes, (int) (span - region.memory.address()) + Spans.size(span));
+        int end = (int) (span - region.memory.address()) + Spans.size(span);
+        if (region.touchedBytes < SMALL_DATASET_BYTES && end >= SMALL_DATASET_BYTES) {
+            region.memory.preferHugePages(0);
+        }
+        region.touchedBytes = Math.max(region.touchedBytes, end);
         gapBytes += region.gapBytes();
         move(blob, region, span, length);
         if (zerosFrom < length) {
@@ -110,8 +117,7 @@ final class BlobAllocator {
         if (memory == null) {
             return false;
         }
-        // Huge pages would add 4 MB to a small dataset.
-        if (usedBytes > REGION_BYTES / 2) {
+        if (usedBytes > SMALL_DATASET_BYTES) {
             memory.preferHugePages(0);
         }
         if (!regions.contains(null)) {

@@ -261,10 +261,10 @@ final class Bucket extends ElementGroup {
         return data.length();
     }
 
-    /** Prefetches the tags. */
+    /** Prefetches the tags and the end offsets. */
     @Override
     public int prefetchSlot(long hash) {
-        return data.get(0) + data.get(count >>> 1) + data.get(count);
+        return data.prefetch(0, SLOT_BYTES * slots(count));
     }
 
     /** Returns the index of the first entry whose tag matches, or else the index that a new entry would get. */
