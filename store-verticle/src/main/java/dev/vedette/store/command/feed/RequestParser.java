@@ -90,6 +90,8 @@ public final class RequestParser {
 
     /** The offset in that command at which this argument ends, as far as is known. */
     private int needed;
+/** The length of this argument's header if the argument is large, and otherwise 0. */
+private int largeHeader;
 
     // Results of line().
     private int lineEnd;
@@ -158,9 +160,9 @@ public final class RequestParser {
         return held == null ? 0 : held.argumentBytes + (held.large == null ? 0 : held.large.length);
     }
 
-    /** Returns the length of the complete arguments of an incomplete command in the caller's input. */
+    /** Returns the parsed length of an incomplete command in the caller's input, which Redis omits from the query buffer. */
     public int scannedBytes() {
-        return unscanned == 0 ? 0 : scanned;
+        return unscanned == 0 ? 0 : scanned + largeHeader;
     }
 
     /**
@@ -286,7 +288,7 @@ public final class RequestParser {
         }
         unscanned = missing;
         scanned = at - from;
-        needed = (int) bytes;
+        needed = (int) bytes; largeHeader = header == Found.COMMAND && number >= LARGE_BYTES ? lineEnd - at : 0;
         return true;
     }
 
