@@ -68,7 +68,7 @@ final class Housekeeping {
                 && !server.dataset.persistence.isLoading()) {
             Runtime heap = Runtime.getRuntime();
             long data = server.memory.usage.usedBytes()
-                    - server.dataset.keyspace.cellBytes()
+                    - server.dataset.keyspace.offHeapBytes()
                     - server.memory.usage.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
         }

@@ -115,9 +115,9 @@ class CapacityTrimmingTest {
     void freePagesAreGivenBackAndUsedAgain() {
         int keys = 4 * KEYS;
         set(0, keys);
-        long before = keyspace.freeCellBytes();
+        long before = keyspace.gapBytes();
         trim();
-        assertTrue(keyspace.freeCellBytes() < before, keyspace.freeCellBytes() + " of " + before);
+        assertTrue(keyspace.gapBytes() < before, keyspace.gapBytes() + " of " + before);
         set(keys, 2 * keys);
         for (int i = 0; i < 2 * keys; i++) {
             byte[] key = key(i);

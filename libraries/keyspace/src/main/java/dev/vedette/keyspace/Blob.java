@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * afterwards; {@link ValueMemory} has the ownership rule. Numbers are little-endian.
  *
  * <p>Every access is bounds-checked, and a freed blob has length 0. A use after free therefore throws {@link
- * IndexOutOfBoundsException}, and never returns another value's bytes.
+ * IndexOutOfBoundsException}, and never returns another value's bytes. Only {@link StringValue} reuses its
+ * handles, which it never exposes.
  */
 public final class Blob {
 

@@ -203,7 +203,7 @@ public final class Keyspace {
     }
 
     /** Returns the off-heap part of {@link #dataBytes}. */
-    public long cellBytes() {
+    public long offHeapBytes() {
         // A flushed table's blobs count as live until they are released.
         return Math.min(dataBytes(), packedBytes() + blobs.liveBytes() + blobs.reservedBytes());
     }
@@ -216,7 +216,7 @@ public final class Keyspace {
     /** Returns the off-heap memory that new values cannot reuse: current values, and old ones that snapshots retain. */
     public long occupiedOffHeapBytes() {
         if (!isSnapshotActive()) {
-            return cellBytes();
+            return offHeapBytes();
         }
         long bytes = allocatedBlobBytes()
                 + blobs.reservedBytes()
@@ -249,7 +249,7 @@ public final class Keyspace {
     }
 
     /** Returns the resident bytes in free cells and between blobs, which {@link #dataBytes} does not include. */
-    public long freeCellBytes() {
+    public long gapBytes() {
         return sum(Database::freeCellBytes) + blobs.allocator.gapBytes();
     }
 

@@ -77,7 +77,7 @@ class BlobOwnershipTest {
         keyspace.release();
         assertEquals(0, keyspace.allocatedBlobBytes());
         assertEquals(0, keyspace.blobs().liveBytes());
-        assertEquals(0, keyspace.freeCellBytes());
+        assertEquals(0, keyspace.gapBytes());
     }
 
     @Test
@@ -151,12 +151,12 @@ class BlobOwnershipTest {
                     remove(keys.remove(random.nextInt(keys.size())));
                 }
                 reclaim();
-                assertTrue(keyspace.freeCellBytes() < 48 << 20, () -> keyspace.freeCellBytes() + " at " + size);
+                assertTrue(keyspace.gapBytes() < 48 << 20, () -> keyspace.gapBytes() + " at " + size);
             }
         }
         keys.stream().filter(key -> key % 20 != 0).forEach(this::remove);
         reclaim();
-        assertTrue(keyspace.freeCellBytes() < 16 << 20, () -> keyspace.freeCellBytes() + " are free");
+        assertTrue(keyspace.gapBytes() < 16 << 20, () -> keyspace.gapBytes() + " are free");
     }
 
     @ParameterizedTest

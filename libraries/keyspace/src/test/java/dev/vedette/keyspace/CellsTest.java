@@ -110,7 +110,7 @@ class CellsTest {
                 assertTrue(database.remove(key, 0, key.length));
             }
         }
-        long before = keyspace.freeCellBytes();
+        long before = keyspace.gapBytes();
         assertTrue(before > 10 << 20, () -> "only " + before + " bytes are free");
         int turns = 0;
         while (keyspace.defragment(System.nanoTime() + 200_000)) {
@@ -125,12 +125,12 @@ class CellsTest {
             expected.remove(new String(gone, StandardCharsets.US_ASCII));
             assertTrue(turns < 1_000_000);
         }
-        assertTrue(keyspace.freeCellBytes() < 9 << 20, () -> keyspace.freeCellBytes() + " bytes are still free");
+        assertTrue(keyspace.gapBytes() < 9 << 20, () -> keyspace.gapBytes() + " bytes are still free");
         // When idle, defragmentation frees more, and terminates again.
         for (int look = 0; look < 2; look++) {
             assertFalse(keyspace.defragment(System.nanoTime() + TimeUnit.MINUTES.toNanos(1)));
         }
-        assertTrue(keyspace.freeCellBytes() <= 4 << 20, () -> keyspace.freeCellBytes() + " bytes are free at rest");
+        assertTrue(keyspace.gapBytes() <= 4 << 20, () -> keyspace.gapBytes() + " bytes are free at rest");
         assertFalse(keyspace.defragment(System.nanoTime()));
         assertNull(database.checkInvariants());
         assertEquals(expected.size(), database.size());

@@ -35,9 +35,9 @@ class DefragmentationTest {
     @ValueSource(longs = {1, 2, 3})
     void freeCellsOfSomeSizesGoBackAlthoughOtherSizesAreFull(long seed) {
         thinOutTheShorterValues(new Random(seed));
-        assertTrue(keyspace.freeCellBytes() > 16 << 20, keyspace.freeCellBytes() + " bytes are free");
+        assertTrue(keyspace.gapBytes() > 16 << 20, keyspace.gapBytes() + " bytes are free");
         settle();
-        assertTrue(keyspace.freeCellBytes() < 6 << 20, keyspace.freeCellBytes() + " bytes are still free");
+        assertTrue(keyspace.gapBytes() < 6 << 20, keyspace.gapBytes() + " bytes are still free");
         checkContent();
     }
 

@@ -29,8 +29,8 @@ final class ClientInput {
     private static final int LONG_COMMAND_BYTES = 32 * 1024;
 
     /** A longer input array grows in smaller steps, because its capacity counts towards maxmemory-clients. */
-private static final int DOUBLED_BYTES_MAX = 2 << 20;
-/** Spare capacity for the arguments that follow a long one, such as EX 3600. */
+    private static final int DOUBLED_BYTES_MAX = 2 << 20;
+    /** Spare capacity for the arguments that follow a long one, such as EX 3600. */
     private static final int OPTIONS_BYTES = 256;
 
     final ReadSizes readSizes;
@@ -182,9 +182,9 @@ private static final int DOUBLED_BYTES_MAX = 2 << 20;
     /** Appends as many bytes to the pending input as fit, after growing its array if that is full. */
     private void append(ByteBuf bytes) {
         boolean grows = inputLength == input.length;
-if (grows) {
-int step = inputLength < DOUBLED_BYTES_MAX ? Math.max(inputLength, bytes.readableBytes()) : inputLength / 4;
-long wanted = Math.max(capacityFor(inputLength), (long) inputLength + step);
+        if (grows) {
+            int step = inputLength < DOUBLED_BYTES_MAX ? Math.max(inputLength, bytes.readableBytes()) : inputLength / 4;
+            long wanted = Math.max(capacityFor(inputLength), (long) inputLength + step);
             byte[] full = input;
             input = clients.inputArrays.take((int) Math.min(wanted, Integer.MAX_VALUE - 16));
             System.arraycopy(full, 0, input, 0, inputLength);
@@ -192,9 +192,11 @@ long wanted = Math.max(capacityFor(inputLength), (long) inputLength + step);
         }
         int count = Math.min(bytes.readableBytes(), input.length - inputLength);
         bytes.readBytes(input, inputLength, count);
-        inputLength += count; if (grows) {
-// One read may complete the command, so a check after it would miss this array.
-clients.memory.clients.check(client); }
+        inputLength += count;
+        if (grows) {
+            // One read may complete the command, so a check after it would miss this array.
+            clients.memory.clients.check(client);
+        }
     }
 
     /** Returns the array length for pending input. Only a long argument gets capacity in advance. */

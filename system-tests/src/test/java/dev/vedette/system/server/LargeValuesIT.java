@@ -1,9 +1,9 @@
 package dev.vedette.system.server;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
@@ -52,17 +52,17 @@ class LargeValuesIT {
     }
 
     @Test
-void aLongArgumentCountsTowardsMaxmemoryClients() throws Exception {
-  client.call("CONFIG", "SET", "maxmemory-clients", "3000000");
-  try (TestClient writer = server.connect()) {
-    assertEquals(new Reply.Simple("OK"), writer.call(bytes("SET"), bytes("big"), new byte[2_200_000]));
-    assertThrows(IOException.class, () -> writer.call(bytes("SET"), bytes("big"), new byte[3_000_000]));
-  }
-  assertEquals("1", server.info("stats", "evicted_clients"));
-  assertEquals(new Reply.Int(2_200_000), client.call("STRLEN", "big"));
-}
+    void aLongArgumentCountsTowardsMaxmemoryClients() throws Exception {
+        client.call("CONFIG", "SET", "maxmemory-clients", "3000000");
+        try (TestClient writer = server.connect()) {
+            assertEquals(new Reply.Simple("OK"), writer.call(bytes("SET"), bytes("big"), new byte[2_200_000]));
+            assertThrows(IOException.class, () -> writer.call(bytes("SET"), bytes("big"), new byte[3_000_000]));
+        }
+        assertEquals("1", server.info("stats", "evicted_clients"));
+        assertEquals(new Reply.Int(2_200_000), client.call("STRLEN", "big"));
+    }
 
-@Test
+    @Test
     void anAnswerIsTheValueAsItWasThen() throws Exception {
         byte[] value = new byte[16 * MEGABYTE];
         new Random(1).nextBytes(value);

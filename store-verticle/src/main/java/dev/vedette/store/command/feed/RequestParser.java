@@ -90,8 +90,8 @@ public final class RequestParser {
 
     /** The offset in that command at which this argument ends, as far as is known. */
     private int needed;
-/** The length of this argument's header if the argument is large, and otherwise 0. */
-private int largeHeader;
+    /** The length of this argument's header if the argument is large, and otherwise 0. */
+    private int largeHeader;
 
     // Results of line().
     private int lineEnd;
@@ -288,7 +288,8 @@ private int largeHeader;
         }
         unscanned = missing;
         scanned = at - from;
-        needed = (int) bytes; largeHeader = header == Found.COMMAND && number >= LARGE_BYTES ? lineEnd - at : 0;
+        needed = (int) bytes;
+        largeHeader = header == Found.COMMAND && number >= LARGE_BYTES ? lineEnd - at : 0;
         return true;
     }
 

@@ -48,10 +48,10 @@ record MemoryMetrics(
         long replication = memory.replicationBytes();
         long backlog = Math.min(replication - memory.retainedBytes(), config.getLong("repl-backlog-size"));
         long retained = dataset.replication.replicas().isEmpty() ? replication - backlog : memory.retainedBytes();
-        long cells = dataset.keyspace.cellBytes();
+        long cells = dataset.keyspace.offHeapBytes();
         long onHeap = memory.usedBytes() - cells - replication;
         long resident = MemoryUse.residentBytes();
-        long gaps = dataset.keyspace.freeCellBytes();
+        long gaps = dataset.keyspace.gapBytes();
         long blocks = cells + gaps;
         long heapUsed = MemoryUse.heapUsedBytes();
         long heap = residentHeap(heapUsed, MemoryUse.heapCommittedBytes(), resident, blocks + replication);

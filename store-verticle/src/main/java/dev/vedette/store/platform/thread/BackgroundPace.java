@@ -15,7 +15,7 @@ public final class BackgroundPace {
 
     private static final Duration SHORTEST_SLEEP = Duration.ofNanos(1);
 
-    /** The shortest sleep lasts about 60 µs, so shorter bursts would slow a snapshot by more than a tenth. */
+    /** Much longer than the kernel's timer slack of 50 µs, which every sleep adds to a snapshot. */
     private static final long BURST_NANOS = 800_000;
 
     private long burstBeganNanos = System.nanoTime();

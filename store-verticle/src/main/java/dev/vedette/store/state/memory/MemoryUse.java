@@ -136,7 +136,7 @@ public final class MemoryUse {
 
     /** Returns the heap bytes used by data. */
     long heapDataBytes() {
-        return dataset.keyspace.dataBytes() - dataset.keyspace.cellBytes();
+        return dataset.keyspace.dataBytes() - dataset.keyspace.offHeapBytes();
     }
 
     /**

@@ -91,7 +91,7 @@ class EvictionTest {
             for (int i = 0; i < 130_000 / kilobytes; i++) {
                 assertEquals(OK, client.command("SET", kilobytes + ":" + i, value));
             }
-            long gaps = server.store.dataset.keyspace.freeCellBytes();
+            long gaps = server.store.dataset.keyspace.gapBytes();
             assertTrue(gaps < 56 << 20, () -> gaps + " bytes are unused at " + kilobytes + " KB");
         }
         server.store.dataset.keyspace.release();

@@ -255,11 +255,11 @@ class StreamValueTest {
     void appendingLeavesNoGapsInTheAllocator() {
         Random random = new Random(1);
         StreamValue stream = storedOffHeap();
-        long before = keyspace.freeCellBytes();
+        long before = keyspace.gapBytes();
         for (int i = 1; i <= 50_000; i++) {
             add(stream, new StreamId(i, 0), List.of("f", "x".repeat(150 + random.nextInt(100))), 100);
         }
-        long gaps = keyspace.freeCellBytes() - before;
+        long gaps = keyspace.gapBytes() - before;
         assertTrue(gaps < 30_000, () -> gaps + " bytes");
     }
 
