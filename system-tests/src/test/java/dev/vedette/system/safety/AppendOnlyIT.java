@@ -120,9 +120,8 @@ class AppendOnlyIT {
         try (Servers servers = new Servers(folder)) {
             Node ours = servers.start(Maker.VEDETTE, "appendonly yes");
             Node redis = new Node(Maker.REDIS, Node.Kind.SERVER, folder.resolve("redis"), ours.port());
-            redis.configure(
-                    List.of("dir " + ours.file("."), "appendonly yes", "save \"\"", "enable-debug-command local"));
-            for (String end : new String[] {"KILL", "TERM"}) {
+            // With everysec, Redis postpones writes during a slow fsync, and a kill loses them.
+redis.configure(List.of("dir " + ours.file("."), "appendonly yes", "appendfsync always", "save \"\"", "enable-debug-command local")); for (String end : new String[] {"KILL", "TERM"}) {
                 fill(ours, "ours" + end);
                 String digest = digest(ours);
                 ours.signal(end);
