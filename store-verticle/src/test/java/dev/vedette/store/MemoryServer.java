@@ -60,6 +60,12 @@ public final class MemoryServer {
         store.dataset.replication.keepStream();
     }
 
+    /** Frees the off-heap data and changes. A test that writes many megabytes calls this last. */
+    public void release() {
+        store.dataset.changes.close();
+        store.dataset.keyspace.release();
+    }
+
     /** Whether the server has shut down. */
     public boolean hasEnded() {
         return environment.ended;

@@ -121,7 +121,13 @@ class AppendOnlyIT {
             Node ours = servers.start(Maker.VEDETTE, "appendonly yes");
             Node redis = new Node(Maker.REDIS, Node.Kind.SERVER, folder.resolve("redis"), ours.port());
             // With everysec, Redis postpones writes during a slow fsync, and a kill loses them.
-redis.configure(List.of("dir " + ours.file("."), "appendonly yes", "appendfsync always", "save \"\"", "enable-debug-command local")); for (String end : new String[] {"KILL", "TERM"}) {
+            redis.configure(List.of(
+                    "dir " + ours.file("."),
+                    "appendonly yes",
+                    "appendfsync always",
+                    "save \"\"",
+                    "enable-debug-command local"));
+            for (String end : new String[] {"KILL", "TERM"}) {
                 fill(ours, "ours" + end);
                 String digest = digest(ours);
                 ours.signal(end);

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,11 @@ class EvictionTest {
 
     private MemoryServer server = new MemoryServer("maxmemory-eviction-tenacity 100", "maxmemory-samples 10");
     private MemoryClient client = server.client();
+
+    @AfterEach
+    void release() {
+        server.release();
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -94,7 +100,6 @@ class EvictionTest {
             long gaps = server.store.dataset.keyspace.gapBytes();
             assertTrue(gaps < 56 << 20, () -> gaps + " bytes are unused at " + kilobytes + " KB");
         }
-        server.store.dataset.keyspace.release();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;
 import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests which commands are refused when the process is nearly out of memory, without maxmemory. */
@@ -21,6 +22,11 @@ class MemoryHeadroomTest {
 
     private final MemoryServer server = new MemoryServer();
     private final MemoryClient client = server.client();
+
+    @AfterEach
+    void release() {
+        server.release();
+    }
 
     private int setsUntilRefused(int valueBytes, int most) {
         String value = "x".repeat(valueBytes);
