@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  *
  * <p>There are three servers: a master, its replica and one that runs {@link EveryCommand}. They use their own Vert.x
  * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. The warm-up works a
- * third of the time and sleeps for the rest, and it slows down further while other processes are busy. A failure stops only
+ * third of the time and sleeps for the rest, and it pauses while the real server or other processes are busy. A failure stops only
  * the warm-up.
  *
  * <p>The master writes an AOF if the real server does. Replies then wait for the disk, and compiled code that has never seen
@@ -68,6 +68,7 @@ final class WarmUp {
     /** The warm-up needs about 80 file descriptors, and is skipped if the limit is below this value. */
     private static final int DESCRIPTORS_MIN = 1024;
 
+    private static final Path PROC = Path.of("/proc");
     private static final int ROUNDS = 30;
 
     /** The longest total wait for spare CPU. Several servers that start together would saturate a small machine. */
@@ -131,7 +132,7 @@ final class WarmUp {
     }
 
     /**
-     * Starts the warm-up on its own thread.
+     * Starts the warm-up on its own thread. Call it on the real server's event loop.
      *
      * @param aof the real server's use of the AOF
      * @param progress receives the state: pending, running, then done or failed; or off if skipped
@@ -140,9 +141,10 @@ final class WarmUp {
      */
     static Thread begin(Aof aof, Consumer<String> progress, System.Logger outcomeLog) {
         progress.accept("pending");
+        Path loop = SpareCpu.currentThread(PROC);
         return Thread.ofPlatform().daemon().name("vedette-warm-up").start(() -> {
             try {
-                SpareCpu cpu = new SpareCpu(Path.of("/proc"), BUSY_WAIT_MAX);
+                SpareCpu cpu = new SpareCpu(PROC, loop, BUSY_WAIT_MAX);
                 TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
                 if (ProcessLimits.descriptors() < DESCRIPTORS_MIN) {
                     progress.accept("off");

@@ -29,7 +29,7 @@ class WarmUpIT {
         Path forgotten = Files.createDirectory(temporary.resolve("vedette-warm-up1"));
         Files.writeString(forgotten.resolve("log"), "of a process that was killed");
         Files.setLastModifiedTime(forgotten, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
-        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc"), Duration.ZERO), aof);
+        WarmUp.runOnce(temporary, new SpareCpu(temporary, temporary, Duration.ZERO), aof);
         assertEquals(List.of(), files());
     }
 
