@@ -29,11 +29,31 @@ public record QuorumAdvice(ClusterMap map, Shard shard) {
         if (!slowReplicas.isEmpty()) {
             return slow(slowReplicas);
         }
+        String absent = absentReplicas(nonMembers);
+        if (absent != null) {
+            return absent;
+        }
         return nonMembers.isEmpty() || 1 + map.replicasOf(shard).size() - nonMembers.size() > shard.minInSync()
                 ? null
                 : "Writes need " + shard.minInSync()
                         + " copies and there is no spare, because these replicas have write-quorum-member no: "
                         + addresses(nonMembers) + ". Add a replica, or set write-quorum to a lower number";
+    }
+
+    /** Returns the advice if the minimum leaves no spare copy only because it counts replicas that may have been retired. */
+    private @Nullable String absentReplicas(List<Copy> nonMembers) {
+        List<Node> replicas = map.replicasOf(shard);
+        List<String> absent = replicas.stream()
+                .filter(node -> shard.inSyncCopyOf(node.id()) == null)
+                .filter(node -> nonMembers.stream().noneMatch(copy -> copy.nodeId().equals(node.id())))
+                .map(node -> node.endpoint().toString())
+                .toList();
+        int lowered = map.writeQuorum().minInSync(1 + replicas.size() - absent.size());
+        return absent.isEmpty() || shard.inSync().size() > shard.minInSync() || lowered >= shard.minInSync()
+                ? null
+                : "Writes need " + shard.minInSync() + " copies and there is no spare, because these replicas are not in sync: "
+                        + String.join(" ", absent) + ". Start them, or remove them with " + (map.sharded() ? "CLUSTER" : "SENTINEL QUORUM")
+                        + " FORGET, which lowers the minimum to " + lowered;
     }
 
     public String slow(List<Copy> replicas) {

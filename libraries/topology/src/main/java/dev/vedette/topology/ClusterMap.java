@@ -125,7 +125,11 @@ public record ClusterMap(
 
     /** Returns the number of voters that a cluster of this size should have. */
     public int wantedVoters() {
-        return nodes.size() >= 5 ? 5 : nodes.size() >= MIN_VOTERS ? MIN_VOTERS : 1;
+        return wantedVoters(nodes.size());
+    }
+
+    public static int wantedVoters(int nodeCount) {
+        return nodeCount >= 5 ? 5 : nodeCount >= MIN_VOTERS ? MIN_VOTERS : 1;
     }
 
     /** Returns false while a new cluster is still adding voters. Losing one node can then cost it its majority. */

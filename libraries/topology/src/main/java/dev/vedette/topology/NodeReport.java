@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param claimedCopies the ids that its data had before a crash; the data is complete unless its volume was rolled back
  * @param lineage null from a version that does not record it
  * @param fitness null from a version that does not report it
+ * @param zone its {@code availability-zone}; null if that is not set, and from a version that does not report it
+ * @param zonesDigest the {@link Zones#digest} of the zones that it has received
  */
 public record NodeReport(
         long sequence,
@@ -53,7 +55,7 @@ public record NodeReport(
         boolean autoRecover,
         @Nullable List<String> claimedCopies,
         @Nullable Lineage lineage,
-        @Nullable Fitness fitness) {
+        @Nullable Fitness fitness, @Nullable String zone, @Nullable String zonesDigest) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);
@@ -85,5 +87,9 @@ public record NodeReport(
 
     public boolean isQuorumMember() {
         return fitness == null || fitness.member();
+    }
+
+    public String zoneOrEmpty() {
+        return zone == null ? "" : zone;
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record Environment(
         Context context,
         Path directory,
-        long electionTimeoutMs,
+        long electionTimeoutMs, String zone,
         Optional<String> bindSourceAddress,
         @Nullable Encryption encryption,
         Credentials credentials,

@@ -165,6 +165,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     }
 
     @Override
+    public String zone() {
+        return environment.zone();
+    }
+
+    @Override
     public long keys(String address) {
         DataNode node = views.master().nodeAt(linkTo(HostPort.parse(address)).address());
         return node == null || node.contents().keys() == DatasetSummary.KEYS_UNKNOWN

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.quorum;
 
+import dev.vedette.controller.HostPort;
 import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.QuorumStatus;
@@ -160,7 +161,8 @@ public final class QuorumGroups {
                 master,
                 group -> group.mode.commands.forget(
                         voter -> GroupViews.matches(address, voter),
-                        server -> address.equals(group.views.locate(server))));
+                        // The name of a server that has been shut down may no longer resolve.
+ server -> GroupViews.matches(address, HostPort.of(server, environment.encryption() != null)) || address.equals(group.views.locate(server))));
     }
 
     /** Runs SENTINEL QUORUM RECOVER-VOTERS. */

@@ -94,7 +94,7 @@ final class QuorumCommands {
     }
 
     private static Reply status(QuorumStatus status) {
-        return group(new ReplyValues.Fields(), "", status)
+        ReplyValues.Fields fields = group(new ReplyValues.Fields(), "", status)
                 .put("voter-addresses", String.join(" ", status.voters()))
                 .put("unreachable-voters", String.join(" ", status.unreachableVoters()))
                 .put("peers-on-bus", status.peersOnBus())
@@ -107,7 +107,8 @@ final class QuorumCommands {
                 .put("min-in-sync", status.minInSync())
                 .put("advice", status.advice())
                 .put("feature-level", status.featureLevel())
-                .build();
+ .put("unreachable-servers", String.join(" ", status.unreachableServers()));
+        return (status.zoneWarning().isEmpty() ? fields : fields.put("zone-warning", status.zoneWarning())).build();
     }
 
     /** Adds the state of the Raft group, which SENTINEL MASTER shows too. */

@@ -98,7 +98,7 @@ public final class SentinelServer {
                 encryption);
         table.add(List.of(
                 server.commands(),
-                new ConnectionFamily(context).commands(),
+                new ConnectionFamily(context, access.config().show("availability-zone")).commands(),
                 new PubSubFamily(access).commands(),
                 List.of(SentinelCommand.of(new AclCommands(acl).command(), SentinelCall::client)),
                 new SentinelFamily(access).commands()));

@@ -184,6 +184,10 @@ final class ServerFamily {
         line(text, "uptime_in_days", upSeconds / 86_400);
         line(text, "executable", facts.executable);
         line(text, "config_file", facts.configFile);
+        String zone = access.config().show("availability-zone");
+        if (!zone.isEmpty()) {
+            line(text, "availability_zone", zone.replaceAll("[\r\n]", " "));
+        }
     }
 
     private void clients(StringBuilder text) {

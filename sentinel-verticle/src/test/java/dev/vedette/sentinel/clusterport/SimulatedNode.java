@@ -65,7 +65,7 @@ final class SimulatedNode implements ClusterNode {
                         "endpoint",
                         endpoint,
                         "condition",
-                        new Store.Condition(0, 0, 100, false, true, false, false, false)));
+                        new Store.Condition(0, 0, 100, false, true, false, false, false, "")));
         Platform platform =
                 new Platform(new EventLoop(context), stub(Disk.class, Map.of()), new Random(), (_, _) -> {});
         try {
@@ -105,7 +105,7 @@ final class SimulatedNode implements ClusterNode {
                 List.of(endpoint.host()),
                 endpoint.clusterPort(),
                 "",
-                new ShardedMode.Settings(timeoutMs, ""),
+                new ShardedMode.Settings(timeoutMs, "", false),
                 500,
                 List.of());
     }

@@ -214,6 +214,11 @@ public final class ClusterState {
         return node.id().equals(layout.nodeId()) ? agent.state().endpoint() : node.endpoint();
     }
 
+    /** Returns the node's availability zone, or an empty string. */
+    public String zone(Node node) {
+        return node.id().equals(layout.nodeId()) ? config.getString("availability-zone") : agent.zones().of(node.id());
+    }
+
     /** Returns {@code ip}, {@code hostname} or {@code unknown-endpoint}. */
     public String endpointType() {
         return config.getString("cluster-preferred-endpoint-type");

@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import java.util.ArrayList;
 import static dev.vedette.vertx.impl.QuorumDeployment.send;
 import static dev.vedette.vertx.impl.QuorumDeployment.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -218,6 +219,47 @@ class QuorumOperationsIT {
                     "the shard is recovered",
                     () -> assertStarts("OK Promoted", send(sentinel, "SENTINEL QUORUM RECOVER-SHARD group")));
             assertEquals(saved, group.awaitHealthy(3));
+            group.write();
+        }
+    }
+
+    @Test
+    void fiveServersShrinkToThreeThatSurviveTheLossOfAZone() throws IOException {
+        try (QuorumDeployment group = new QuorumDeployment(directory, ON + "\navailability-zone a", "availability-zone s")) {
+            DeployedNode master = group.awaitHealthy(3);
+            DeployedNode sentinel = group.sentinels.getFirst();
+            assertEquals("s", TestClient.info(sentinel.port(), "server").get("availability_zone"));
+            assertEquals("s", TestClient.fields(sentinel.port(), "HELLO").get("availability_zone"));
+            group.await("the warnings", () -> assertTrue(status(sentinel).getOrDefault("zone-warning", "")
+                    .matches("Losing zone s would prevent failovers.*Losing zone a would stop the shard.*")));
+            List<DeployedNode> leaving = new ArrayList<>();
+            for (DeployedNode replica : without(group.servers, master)) {
+                assertEquals("OK", send(replica, "CONFIG SET availability-zone z" + replica.port()));
+                leaving.add(group.addServer("replicaof 127.0.0.1 " + master.port()));
+                leaving.add(group.addSentinel(master));
+            }
+            group.awaitHealthy(5);
+            group.awaitStatus(sentinel, "min-in-sync", "3");
+
+            for (DeployedNode member : leaving) {
+                group.write();
+                group.stop(member);
+                if (group.servers.contains(member)) {
+                    group.awaitStatus(sentinel, "unreachable-servers", "127.0.0.1:" + member.port());
+                }
+                group.await(member + " is forgotten", () -> assertEquals("OK", forget(sentinel, member)));
+            }
+            group.sentinels.removeAll(leaving);
+            for (DeployedNode remaining : group.sentinels) {
+                assertEquals("1", send(remaining, "SENTINEL RESET group"));
+            }
+            group.awaitHealthy(3);
+            group.awaitStatus(sentinel, "min-in-sync", "2");
+            group.await("zone a may fail", () -> assertFalse(status(sentinel).toString().contains("zone a")));
+
+            setDownAfter(group, 1000);
+            group.kill(master, sentinel);
+            awaitOtherMaster(group, master);
             group.write();
         }
     }

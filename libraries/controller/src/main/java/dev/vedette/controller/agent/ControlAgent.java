@@ -1,5 +1,6 @@
 package dev.vedette.controller.agent;
 
+import dev.vedette.topology.Zones;
 import dev.vedette.controller.Platform;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -43,6 +44,7 @@ public final class ControlAgent {
     private final Reporter reporter;
     private final LineageKeeper lineage;
     private final List<Consumer<ClusterMap>> mapListeners = new ArrayList<>();
+    private Zones zones = Zones.NONE;
     private String host;
     private boolean hostLearned;
     private long registeredVersion;
@@ -236,6 +238,18 @@ public final class ControlAgent {
         action.accept(error::complete);
         return error.future()
                 .compose(text -> text == null ? Future.succeededFuture(report()) : Future.failedFuture(text));
+    }
+
+    /** Returns the zones of the cluster's nodes, as the Raft leader last sent them. */
+    public Zones zones() {
+        return zones;
+    }
+
+    public void setZones(Zones next) {
+        if (!next.equals(zones)) {
+            zones = next;
+            reporter.zonesReceived(next);
+        }
     }
 
     public NodeReport report() {

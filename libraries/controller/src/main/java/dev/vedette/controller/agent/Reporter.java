@@ -1,5 +1,6 @@
 package dev.vedette.controller.agent;
 
+import dev.vedette.topology.Zones;
 import dev.vedette.controller.Clock;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.FeatureLevel;
@@ -22,6 +23,7 @@ final class Reporter {
     private final LineageKeeper lineage;
     private final List<Promise<NodeReport>> polls = new ArrayList<>();
     private @Nullable NodeReport lastEssentials;
+    private @Nullable String zonesDigest;
     private boolean wasLinked;
     private long sequence;
     private long polledSequence;
@@ -89,7 +91,13 @@ final class Reporter {
                 condition.autoRecover(),
                 driver.copies.claimedIds(),
                 lineage.report(condition.linked() || state.role() instanceof Role.Leading),
-                driver.fitness.report(whole, state.leadership().slowReplicas()));
+                driver.fitness.report(whole, state.leadership().slowReplicas()),
+ condition.zone().isEmpty() ? null : condition.zone(), zonesDigest);
+    }
+
+    void zonesReceived(Zones zones) {
+        zonesDigest = zones.digest();
+        changed();
     }
 
     Future<NodeReport> poll(long knownSequence, long timeoutMs) {

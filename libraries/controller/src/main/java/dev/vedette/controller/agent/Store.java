@@ -17,6 +17,7 @@ public interface Store {
      *
      * @param offset the replication offset, or 0 if the data does not match it
      * @param linked true for a replica that is synchronized with its master and connected to it
+     * @param zone the {@code availability-zone} directive
      */
     record Condition(
             long offset,
@@ -26,7 +27,7 @@ public interface Store {
             boolean linked,
             boolean stale,
             boolean diskFailing,
-            boolean autoRecover) {}
+            boolean autoRecover, String zone) {}
 
     /**
      * The replication position of the data that was loaded at start-up.

@@ -312,7 +312,7 @@ public final class GroupMode implements Mode {
                 view.agreedMaster(),
                 view.currentEpoch(),
                 view.downEpoch(),
-                identity.featureLevel());
+                identity.featureLevel(), monitor.zone());
     }
 
     /** Returns the status of another sentinel that is the Raft leader, or null. */

@@ -1,5 +1,8 @@
 package dev.vedette.controller.group;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.vedette.controller.voter.ZoneStatus;
 import dev.vedette.controller.QuorumAdvice;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
@@ -48,9 +51,11 @@ public final class GroupStatus {
         boolean voting = raft.hasVoter(self.voterId());
         List<String> voters = voting ? raft.addresses() : map.voters();
         List<String> unreachable = new ArrayList<>(voters);
+ Map<String, String> voterZones = new HashMap<>();
         Stream.concat(Stream.of(self), group.peers().stream())
                 .filter(peer -> peer.votesIn().equals(map.clusterId()) && (!voting || raft.hasVoter(peer.voterId())))
-                .forEach(peer -> unreachable.remove(peer.address()));
+                .forEach(peer -> {
+ if (unreachable.remove(peer.address())) { voterZones.put(peer.address(), peer.zoneOrEmpty()); } });
         PeerStatus leadingPeer = voting ? null : group.leadingPeer(map);
         Voter known = controller.hasMajority() ? raft.leader() : null;
         String leader = known != null ? known.address() : leadingPeer == null ? "" : leadingPeer.address();
@@ -58,6 +63,8 @@ public final class GroupStatus {
         String voter = new QuorumAdvice(map, map.onlyShard()).unmetQuorum() == null ? "ok" : "degraded";
         String healthy = voting ? voter : voters.size() >= MembershipRules.MAX_VOTERS ? "observing" : "joining";
         Shard shard = map.onlyShard();
+        String advice = error != null ? error : advice(map, !leader.isEmpty(), obstacle, voters.size(), unreachable);
+        String zoneWarning = ZoneStatus.warning(map, controller.nodes.reports(), voterZones, voters.size());
         return new QuorumStatus(
                 error != null ? "error" : leader.isEmpty() ? "no-majority" : obstacle != null ? "blocked" : healthy,
                 controller.isLeading() ? "leader" : voting ? "follower" : "none",
@@ -78,7 +85,15 @@ public final class GroupStatus {
                         .toList(),
                 shard.minInSync(),
                 map.featureLevel(),
-                error != null ? error : advice(map, !leader.isEmpty(), obstacle, voters.size(), unreachable));
+                advice.isEmpty() ? zoneWarning : advice, unreachableServers(group.rules(map)), zoneWarning);
+    }
+
+    private static List<String> unreachableServers(PromotionRules rules) {
+        return rules.map().nodes().values().stream()
+                .filter(node -> rules.reportOf(node.id()) == null)
+                .map(node -> node.endpoint().toString())
+                .sorted()
+                .toList();
     }
 
     private QuorumStatus beforeFounding(boolean expected) {

@@ -26,6 +26,9 @@ public interface Monitor {
 
     View view();
 
+    /** Returns the sentinel's {@code availability-zone}, or an empty string. */
+    String zone();
+
     /** Returns the number of keys in a node's last INFO, or -1. Needed for nodes that do not report it. */
     long keys(String node);
 

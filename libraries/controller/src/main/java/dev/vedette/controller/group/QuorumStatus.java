@@ -11,6 +11,8 @@ import java.util.List;
  * @param majority true if the group has a leader, and so can change the map
  * @param peersOnBus the number of other sentinels that reply on the event bus
  * @param advice what an operator should do, or empty
+ * @param unreachableServers the servers in the map that do not reply to this sentinel
+ * @param zoneWarning the availability zones whose loss would stop the group, with remedies, or empty
  */
 public record QuorumStatus(
         String state,
@@ -27,15 +29,14 @@ public record QuorumStatus(
         String master,
         List<String> inSync,
         int minInSync,
-        int featureLevel,
-        String advice) {
+        int featureLevel, String advice, List<String> unreachableServers, String zoneWarning) {
 
     /** The status of a master that does not use quorum mode. */
     public static final QuorumStatus OFF = withoutMap("off", "");
 
     static QuorumStatus withoutMap(String state, String advice) {
         return new QuorumStatus(
-                state, "none", "", List.of(), List.of(), false, 0, "", 0, 0, "off", "", List.of(), 0, 0, advice);
+                state, "none", "", List.of(), List.of(), false, 0, "", 0, 0, "off", "", List.of(), 0, 0, advice, List.of(), "");
     }
 
     public boolean isOff() {

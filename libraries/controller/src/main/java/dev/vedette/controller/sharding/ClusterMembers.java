@@ -1,5 +1,9 @@
 package dev.vedette.controller.sharding;
 
+import dev.vedette.topology.Zones;
+import java.util.HashMap;
+import java.util.function.Predicate;
+import dev.vedette.controller.voter.ZoneStatus;
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Transport.Empty;
 import dev.vedette.controller.Transport.Topic;
@@ -32,13 +36,23 @@ final class ClusterMembers implements OperatorCommands.Members {
 
     record Fence(String clusterId, long generation) {}
 
-    /** The Raft group's state as its leader sees it. {@code advice} is null unless an operator must act. */
+    /**
+     * The Raft group's state as its leader sees it.
+     *
+     * @param advice null unless an operator must act
+     * @param zoneWarning empty if there is none; null from an older version
+     * @param spreading true while the leader is changing the voters of a cluster that has zones
+     */
     record Group(
             String address,
             long term,
             List<String> voters,
             List<String> unresponsive,
-            @Nullable String advice) {}
+            @Nullable String advice, @Nullable String zoneWarning, boolean spreading) {
+        static Group withoutLeader(List<String> voters, @Nullable String advice) {
+            return new Group("", 0, voters, List.of(), advice, "", false);
+        }
+    }
 
     private static final Topic<Query, Group> LEADER = new Topic<>("leader", Query.class, Group.class);
     private static final Topic<Proposal, Verdict> PROPOSE = new Topic<>("propose", Proposal.class, Verdict.class);
@@ -53,11 +67,13 @@ final class ClusterMembers implements OperatorCommands.Members {
     private final Transport transport;
     private final AddressBook addresses;
     private final NodeLinks links;
+    private final Predicate<ClusterMap> voterChangeDue;
 
-    ClusterMembers(LocalNode node, AddressBook addresses, NodeLinks links) {
+    ClusterMembers(LocalNode node, AddressBook addresses, NodeLinks links, Predicate<ClusterMap> voterChangeDue) {
         this.node = node;
         this.addresses = addresses;
         this.links = links;
+this.voterChangeDue = voterChangeDue;
         transport = node.transport();
         commands = new OperatorCommands(node.platform(), node.log(), this);
         transport.serve(LEADER, (query, _) -> describe(query.clusterId));
@@ -96,8 +112,16 @@ final class ClusterMembers implements OperatorCommands.Members {
             String advice = links.anyFenced(map)
                     ? "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS"
                     : null;
-            return Future.succeededFuture(
-                    new Group(node.address(), status.term(), status.addresses(), unresponsive, advice));
+            Map<String, String> running = new HashMap<>();
+            for (String address : status.addresses()) {
+                NodeReport report = links.report(address);
+                if (report != null && !unresponsive.contains(address)) {
+                    running.put(address, report.zoneOrEmpty());
+                }
+            }
+            String warning = ZoneStatus.warning(map, links.reports(), running, status.voters().size());
+            boolean spreading = !node.agent().zones().equals(Zones.NONE) && (voterChangeDue.test(map) || !map.voters().containsAll(status.addresses()));
+            return Future.succeededFuture(new Group(node.address(), status.term(), status.addresses(), unresponsive, advice, warning, spreading));
         });
     }
 
@@ -128,25 +152,30 @@ final class ClusterMembers implements OperatorCommands.Members {
     Future<String> status() {
         ClusterMap map = node.map();
         if (map == null || node.isLone()) {
-            return Future.succeededFuture(format("lone", new Group("", 0, List.of(), List.of(), null)));
+            return Future.succeededFuture(format("lone", Group.withoutLeader(List.of(), null)));
         }
         return leader(map)
                 .map(group -> format("ok", group))
                 .otherwise(failure ->
-                        format("no-leader", new Group("", 0, map.voters(), List.of(), failure.getMessage())));
+                        format("no-leader", Group.withoutLeader(map.voters(), failure.getMessage())));
     }
 
     private String format(String status, Group group) {
         VoterStatus own = node.log().status();
-        return String.join(
-                "\r\n",
-                "status:" + status,
+        List<String> lines = new ArrayList<>(List.of("status:" + status,
                 "role:" + own.role().name().toLowerCase(Locale.ROOT),
                 "leader:" + group.address,
                 "term:" + group.term,
                 "voters:" + String.join(" ", group.voters),
-                "unresponsive:" + String.join(" ", group.unresponsive),
-                "error:" + Objects.toString(own.error(), Objects.toString(group.advice, "")) + "\r\n");
+                "unresponsive:" + String.join(" ", group.unresponsive)));
+        if (group.spreading) {
+            lines.add("spreading:1");
+        }
+        if (group.zoneWarning != null && !group.zoneWarning.isEmpty()) {
+            lines.add("zone_warning:" + group.zoneWarning);
+        }
+        lines.add("error:" + Objects.toString(own.error(), Objects.toString(group.advice, "")));
+        return String.join("\r\n", lines) + "\r\n";
     }
 
     @Override

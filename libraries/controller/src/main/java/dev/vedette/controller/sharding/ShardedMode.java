@@ -41,7 +41,7 @@ public final class ShardedMode implements Mode {
     private static final long FOLLOWER_DELAY_MS = 300;
 
     /** @param announcedHost {@code cluster-announce-ip}, or empty */
-    public record Settings(long nodeTimeoutMs, String announcedHost) {}
+    public record Settings(long nodeTimeoutMs, String announcedHost, boolean autoRejoin) {}
 
     public final Controller controller;
 
@@ -53,6 +53,8 @@ public final class ShardedMode implements Mode {
     private final ManualFailover failover;
     private final FailureDetector detector;
     private final Suspicions suspicions;
+    private final ZoneDirectory zones;
+    private final Rejoin rejoin;
     private Supplier<List<String>> discovered = List::of;
     private Timing timing;
     private @Nullable ClusterMap delivered;
@@ -70,11 +72,13 @@ public final class ShardedMode implements Mode {
         controller = new Controller(process, log, transport, this);
         node = new LocalNode(controller.platform, agent, log, transport, settings);
         addresses = new AddressBook(node);
-        members = new ClusterMembers(node, addresses, controller.nodes);
+        members = new ClusterMembers(node, addresses, controller.nodes, map -> nextVoters(map, Set.of()) != null);
         admission = new Admission(node, members);
         failover = new ManualFailover(node, members);
         detector = new FailureDetector(controller.nodes, addresses);
         suspicions = new Suspicions(node, controller::schedule);
+ zones = new ZoneDirectory(node, controller.nodes);
+ rejoin = new Rejoin(node, this::meet);
         log.setAddress(node.address());
         Introduction.serve(node);
         transport.serve(Suspicions.TOPIC, (_, _) -> Future.succeededFuture(new Suspicions.View(detector.suspects())));
@@ -92,7 +96,7 @@ public final class ShardedMode implements Mode {
         Shard shard = node.agent().state().shard();
         return switch (command) {
             case ToVoter.Meet meet ->
-                new Meeting(node, admission, addresses, meet.host() + ":" + meet.clusterPort()).start();
+                meet(meet.host() + ":" + meet.clusterPort());
             case ToVoter.Failover request -> failover.start(request.mode());
             case ToVoter.Status _ -> members.status();
             case ToVoter.Discover _ ->
@@ -108,6 +112,10 @@ public final class ShardedMode implements Mode {
             case ToVoter.RecoverVoters _, ToVoter.RaiseFeatureLevel _ ->
                 Future.failedFuture("This node has met no other node, so it needs no voters");
         };
+    }
+
+    private Future<String> meet(String address) {
+        return new Meeting(node, admission, addresses, address).start();
     }
 
     private Future<String> recoverShard(ClusterMap map, Shard shard, ToVoter.RecoverShard request) {
@@ -133,6 +141,13 @@ public final class ShardedMode implements Mode {
             searchedMs = nowMs;
             leaveIfOutdated(own, nowMs);
             searchForVoters(own, nowMs - polledMs);
+            rejoin.advance(own);
+            if (map != null && controller.isLeading()) {
+                rejoin.invite(map, controller.nodes);
+            }
+        }
+        if (map != null && controller.isLeading()) {
+            zones.distribute(map);
         }
         if (controller.isLeading() || nowMs >= nextDeliveryMs) {
             delivered = controller.isLeading() ? map : nextDelivery;
@@ -213,7 +228,7 @@ public final class ShardedMode implements Mode {
                 eligible.add(report.nodeId());
             }
         });
-        return VoterRules.next(map, log.status(), eligible, timing);
+        return VoterRules.next(map, node.agent().zones(), log.status(), eligible, timing);
     }
 
     /** Adds Hazelcast as a source of addresses. {@code servers} returns the client addresses of its servers. */

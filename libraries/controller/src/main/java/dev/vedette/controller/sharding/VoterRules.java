@@ -1,5 +1,6 @@
 package dev.vedette.controller.sharding;
 
+import dev.vedette.topology.Zones;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
@@ -16,22 +17,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's choice of voters, as a pure function: one for up to two nodes, three for up to four, and otherwise five,
- * spread over as many hosts as possible.
+ * spread evenly over the availability zones, and then over the hosts. Nodes without a zone count as one zone.
  */
 final class VoterRules {
 
     /** A voter that is unresponsive for this long while its node replies has lost or damaged its Raft files. */
     private static final long BROKEN_MS = 2_000;
 
+    /** The numbers of voters that share a zone and a host with one node. */
+    private record Neighbors(long inZone, long onHost) implements Comparable<Neighbors> {
+        @Override
+        public int compareTo(Neighbors other) {
+            return inZone != other.inZone ? Long.compare(inZone, other.inZone) : Long.compare(onHost, other.onHost);
+        }
+    }
+
     private final ClusterMap map;
+    private final Zones zones;
     private final VoterStatus status;
     private final Set<String> eligible;
     private final Timing timing;
     private final Map<String, Node> nodesByAddress = new HashMap<>();
     private final List<Voter> kept;
 
-    private VoterRules(ClusterMap map, VoterStatus status, Set<String> eligible, Timing timing) {
+    private VoterRules(ClusterMap map, Zones zones, VoterStatus status, Set<String> eligible, Timing timing) {
         this.map = map;
+this.zones = zones;
         this.status = status;
         this.eligible = eligible;
         this.timing = timing;
@@ -47,8 +58,8 @@ final class VoterRules {
      *
      * @param eligible the ids of the nodes that reply and could vote
      */
-    static Mode.@Nullable VoterChange next(ClusterMap map, VoterStatus status, Set<String> eligible, Timing timing) {
-        return new VoterRules(map, status, eligible, timing).next();
+    static Mode.@Nullable VoterChange next(ClusterMap map, Zones zones, VoterStatus status, Set<String> eligible, Timing timing) {
+        return new VoterRules(map, zones, status, eligible, timing).next();
     }
 
     private Mode.@Nullable VoterChange next() {
@@ -57,13 +68,14 @@ final class VoterRules {
         Voter worst = voters.stream()
                 .max(Comparator.comparing(this::isLost)
                         .thenComparing(voter -> status.unresponsive().containsKey(voter.id()))
-                        .thenComparingLong(voter -> votersOn(host(voter)))
+                        .thenComparing(voter -> neighbors(voter.address(), kept))
                         .thenComparing(voter -> !voter.equals(status.leader())))
                 .orElseThrow();
         if (voters.size() > wanted) {
             return new Mode.VoterChange(null, worst);
         }
-        Node best = bestCandidate();
+        List<Voter> staying = kept.stream().filter(voter -> voters.size() < wanted || !voter.equals(worst)).toList();
+        Node best = bestCandidate(staying);
         if (best == null) {
             return null;
         }
@@ -76,7 +88,7 @@ final class VoterRules {
             return new Mode.VoterChange(address, null);
         }
         boolean spreads =
-                status.unresponsive().isEmpty() && votersOn(best.endpoint().host()) + 1 < votersOn(host(worst));
+                status.unresponsive().isEmpty() && neighbors(address, staying).compareTo(neighbors(worst.address(), staying)) < 0;
         return spreads ? new Mode.VoterChange(address, worst) : null;
     }
 
@@ -87,14 +99,13 @@ final class VoterRules {
                         > (eligible.contains(node.id()) ? BROKEN_MS : timing.voterLostMs());
     }
 
-    private @Nullable Node bestCandidate() {
+    private @Nullable Node bestCandidate(List<Voter> staying) {
         return map.nodes().values().stream()
                 .filter(node -> eligible.contains(node.id()))
                 .filter(node -> kept.stream()
                         .noneMatch(
                                 voter -> voter.address().equals(node.endpoint().clusterAddress())))
-                .min(Comparator.<Node>comparingLong(
-                                node -> votersOn(node.endpoint().host()))
+                .min(Comparator.comparing((Node node) -> neighbors(node.endpoint().clusterAddress(), staying))
                         .thenComparing(node -> !ownsSlots(node))
                         .thenComparingLong(Node::registeredAt))
                 .orElse(null);
@@ -105,11 +116,18 @@ final class VoterRules {
         return shard != null && shard.ledBy(node.id()) && !shard.slots().isEmpty();
     }
 
-    private long votersOn(String host) {
-        return kept.stream().filter(voter -> host(voter).equals(host)).count();
+    private Neighbors neighbors(String address, List<Voter> voters) {
+        return new Neighbors(
+                voters.stream().filter(voter -> zone(voter.address()).equals(zone(address))).count(),
+                voters.stream().filter(voter -> host(voter.address()).equals(host(address))).count());
     }
 
-    private static String host(Voter voter) {
-        return HostPort.parse(voter.address()).host();
+    private String zone(String address) {
+        Node node = nodesByAddress.get(address);
+        return node == null ? "" : zones.of(node.id());
+    }
+
+    private static String host(String address) {
+        return HostPort.parse(address).host();
     }
 }

@@ -74,8 +74,7 @@ public final class Groups {
                     diskFailing,
                     false,
                     claimedCopies,
-                    lineage,
-                    fitness);
+                    lineage, fitness, null, null);
         }
     }
 
@@ -113,6 +112,6 @@ public final class Groups {
     }
 
     public static PeerStatus sentinel(String name, String votesIn, String follows) {
-        return new PeerStatus(name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0);
+        return new PeerStatus(name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0, null);
     }
 }

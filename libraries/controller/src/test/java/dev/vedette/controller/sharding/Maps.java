@@ -72,8 +72,6 @@ final class Maps {
                 0,
                 false,
                 false,
-                null,
-                null,
-                null);
+                null, null, null, null, null);
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.controller.sharding;
 
+import dev.vedette.topology.Zones;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.controller.Voter;
@@ -25,7 +26,7 @@ class VoterRulesTest {
         eligible.removeAll(down);
         for (int step = 0; step < 20; step++) {
             VoterStatus status = new VoterStatus(VoterStatus.Role.LEADER, voters.getFirst(), 1, voters, silent, null);
-            Mode.VoterChange change = VoterRules.next(map, status, eligible, new Timing(1000));
+            Mode.VoterChange change = VoterRules.next(map, Zones.NONE, status, eligible, new Timing(1000));
             if (change == null) {
                 return voters.stream().map(Voter::id).sorted().toList();
             }

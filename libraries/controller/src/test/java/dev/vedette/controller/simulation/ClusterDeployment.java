@@ -1,5 +1,6 @@
 package dev.vedette.controller.simulation;
 
+import java.util.stream.Collectors;
 import dev.vedette.controller.sharding.ShardedMode;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -48,7 +49,7 @@ final class ClusterDeployment extends Deployment {
                 process.log,
                 process.transport,
                 process.store.agent,
-                () -> new ShardedMode.Settings(Setup.DOWN_AFTER_MS, ""));
+                () -> new ShardedMode.Settings(Setup.DOWN_AFTER_MS, "", world.autoRejoin));
         process.log.open(process.cluster.controller::schedule);
     }
 
@@ -235,5 +236,17 @@ final class ClusterDeployment extends Deployment {
                             server.agent().nodeId(),
                             world.ledger.owner(slot).leader().nodeId())));
         }
+    }
+
+    @Override
+    Future<String> forget(Machine member) {
+        return submit(world.any(members()), "FORGET " + member, new MapChange.Forget(member.agent().nodeId()));
+    }
+
+    @Override
+    String zoneWarning() {
+        return world.reply(execute(members(), new ToVoter.Status())).lines()
+                .filter(line -> line.matches("zone_warning:.*|spreading:1|status:no-leader"))
+                .collect(Collectors.joining(" "));
     }
 }

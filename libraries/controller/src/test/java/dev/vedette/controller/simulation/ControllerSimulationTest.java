@@ -1,5 +1,7 @@
 package dev.vedette.controller.simulation;
 
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,25 +80,34 @@ class ControllerSimulationTest {
 
     @Test
     void everyScenarioHasItsOutcomeWhileItsFaultsLast() {
+        assertAllPass(SEEDS, seed -> Scenario.of(seed).name(), seed -> Scenario.of(seed)::run);
+    }
+
+    @Test
+    void shardsSurviveALostZoneALostVolumeAndShrinking() {
+        assertAllPass(SEEDS / 8, _ -> "member changes", _ -> world -> new MemberChanges(world).run());
+    }
+
+    private static void assertAllPass(int count, LongFunction<String> name, LongFunction<Consumer<World>> script) {
         Long only = Long.getLong("vedette.sim.seed");
-        LongStream seeds = only != null ? LongStream.of(only) : LongStream.range(FIRST, FIRST + SEEDS);
+        LongStream seeds = only != null ? LongStream.of(only) : LongStream.range(FIRST, FIRST + count);
         assertEquals(
                 "",
                 seeds.parallel()
-                        .mapToObj(seed -> runScenario(seed, only != null))
+                        .mapToObj(seed -> runScenario(seed, name.apply(seed), script.apply(seed), only != null))
                         .filter(Objects::nonNull)
                         .limit(100)
                         .collect(Collectors.joining("\n")));
     }
 
     /** Returns the failure, or null. */
-    private static String runScenario(long seed, boolean print) {
+    private static String runScenario(long seed, String name, Consumer<World> script, boolean print) {
         World world = new World(seed);
         try {
-            Scenario.of(seed).run(world);
+            script.accept(world);
             return null;
         } catch (AssertionError | RuntimeException failed) {
-            return REPLAY + seed + ": " + Scenario.of(seed).name() + ": " + failed;
+            return REPLAY + seed + ": " + name + ": " + failed;
         } finally {
             if (print) {
                 world.transcript.forEach(System.out::println);

@@ -37,6 +37,12 @@ abstract class Deployment {
 
     abstract void addReplica(int slot);
 
+    /** Removes a stopped server or sentinel. */
+    abstract Future<String> forget(Machine member);
+
+    /** Returns the warning about zones in a running member's status, or an empty string. */
+    abstract String zoneWarning();
+
     Machine newServer() {
         Machine server = new Machine(world, process -> {
             process.store = new SimulatedStore(process, setup);

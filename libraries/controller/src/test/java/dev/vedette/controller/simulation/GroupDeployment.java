@@ -18,7 +18,7 @@ final class GroupDeployment extends Deployment {
     /** The number of sentinels that consider the first master unavailable. */
     int dissenters;
 
-    private final List<Machine> sentinels = new ArrayList<>();
+    final List<Machine> sentinels = new ArrayList<>();
 
     GroupDeployment(World world, Setup setup) {
         super(world, setup);
@@ -62,6 +62,9 @@ final class GroupDeployment extends Deployment {
         }
 
         @Override
+public String zone() { return process.machine.zone; }
+
+@Override
         public long keys(String node) {
             return -1;
         }
@@ -99,7 +102,13 @@ final class GroupDeployment extends Deployment {
             newServer();
         }
         for (int i = 0; i < setup.serversPerShard(); i++) {
-            sentinels.add(new Machine(world, process -> {
+            newSentinel();
+        }
+        world.machines.forEach(Machine::start);
+    }
+
+ Machine newSentinel() {
+sentinels.add(new Machine(world, process -> {
                 process.group = new GroupMode(
                         process.platform,
                         process.log,
@@ -110,9 +119,8 @@ final class GroupDeployment extends Deployment {
                         world.nowMs);
                 process.group.activate();
             }));
-        }
-        world.machines.forEach(Machine::start);
-    }
+return sentinels.getLast();
+}
 
     @Override
     void startServer(SimulatedProcess process) {}
@@ -121,14 +129,8 @@ final class GroupDeployment extends Deployment {
     void anyCommand() {
         Machine other = world.any(world.machines);
         switch (world.random.nextInt(4)) {
-            case 0 ->
-                send(
-                        sentinels,
-                        "FORGET " + other,
-                        at -> at.group.commands.forget(
-                                voter -> voter.host().equals(other.host),
-                                server -> server.host().equals(other.host)));
-            case 1 -> send(sentinels, "RAISE-FEATURE-LEVEL", at -> at.group.commands.raiseFeatureLevel());
+            case 0 -> forget(other);
+case 1 -> send(sentinels, "RAISE-FEATURE-LEVEL", at -> at.group.commands.raiseFeatureLevel());
             // Sentinel's choice can be outdated, so the map must reject a wrong one.
             default ->
                 send(sentinels, "FAILOVER", at -> {
@@ -160,4 +162,21 @@ final class GroupDeployment extends Deployment {
     /** All servers of a group are running by now and rejoin automatically, so a new one would only hide a fault. */
     @Override
     void addReplica(int slot) {}
+
+@Override
+Future<String> forget(Machine member) {
+ return
+                send(
+                        sentinels,
+                        "FORGET " + member,
+                        at -> at.group.commands.forget(
+                                voter -> voter.host().equals(member.host),
+                                server -> server.host().equals(member.host)));
+            }
+
+    @Override
+    String zoneWarning() {
+        Machine sentinel = world.any(sentinels.stream().filter(Machine::isRunning).toList());
+        return new GroupStatus(sentinel.process.group).describe(true, 0).zoneWarning();
+    }
 }

@@ -248,7 +248,7 @@ final class SimulatedStore implements Store, Store.Resources {
                 replication.isLinked(),
                 false,
                 diskFailing || isDiskLate(),
-                setup.autoRecover());
+                setup.autoRecover(), machine.zone);
     }
 
     @Override

@@ -103,9 +103,7 @@ final class SimulatedNode {
                 0,
                 false,
                 false,
-                null,
-                null,
-                null);
+                null, null, null, null, null);
     }
 
     void receive(ClusterMap map) {

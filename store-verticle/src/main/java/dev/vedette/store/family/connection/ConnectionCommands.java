@@ -181,7 +181,8 @@ public final class ConnectionCommands {
 
     private void replyHello(Call call) {
         Replies out = call.out();
-        out.map(7);
+        String zone = config.getString("availability-zone");
+ out.map(zone.isEmpty() ? 7 : 8);
         out.field("server", "redis");
         out.field("version", config.getString(RedisVersion.DIRECTIVE));
         out.field("proto", out.protocol());
@@ -190,5 +191,6 @@ public final class ConnectionCommands {
         out.field("role", call.onReplica() ? "replica" : "master");
         out.bulk("modules");
         ModuleCommands.list(out);
+ if (!zone.isEmpty()) { out.field("availability_zone", zone); }
     }
 }

@@ -200,7 +200,7 @@ public final class InfoReport {
         field("config_file", config.file() == null ? "" : config.file().toString());
         field("io_threads_active", stats.ioThreadsActive());
         if (!config.getString("availability-zone").isEmpty()) {
-            field("availability_zone", config.getString("availability-zone"));
+            field("availability_zone", config.getString("availability-zone").replaceAll("[\r\n]", " "));
         }
         listeners(config);
         field("warm_up", facts.warmUp().get());

@@ -108,13 +108,15 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         boolean withIp = !state.endpointType().equals("ip");
         boolean withHostname =
                 !state.endpointType().equals("hostname") && !endpoint.hostname().isEmpty();
-        out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0));
+        String zone = state.zone(node);
+out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0) + (zone.isEmpty() ? 0 : 1));
         if (withIp) {
             out.field("ip", endpoint.host());
         }
         if (withHostname) {
             out.field("hostname", endpoint.hostname());
         }
+ if (!zone.isEmpty()) { out.field("availability-zone", zone); }
     }
 
     // ------------------------------------------------------------------ SHARDS
@@ -141,7 +143,8 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         Endpoint endpoint = state.endpoint(node);
         String host = state.preferredHost(endpoint);
         boolean named = !endpoint.hostname().isEmpty();
-        out.map(6 + (endpoint.port() != 0 ? 1 : 0) + (endpoint.tlsPort() != 0 ? 1 : 0) + (named ? 1 : 0));
+        String zone = state.zone(node);
+out.map(6 + (endpoint.port() != 0 ? 1 : 0) + (endpoint.tlsPort() != 0 ? 1 : 0) + (named ? 1 : 0) + (zone.isEmpty() ? 0 : 1));
         out.field("id", node.id());
         if (endpoint.port() != 0) {
             out.field("port", endpoint.port());
@@ -157,6 +160,7 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         out.field("role", isMaster(node) ? "master" : "replica");
         out.field("replication-offset", isSelf(node) ? dataset.changes.offset() : 0);
         out.field("health", health(node));
+ if (!zone.isEmpty()) { out.field("availability-zone", zone); }
     }
 
     private String health(Node node) {
