@@ -60,7 +60,8 @@ final class RunningSentinel {
                 options.config()
                         .directory()
                         .resolve("quorum-" + options.config().anyPort()),
-                options.config().electionTimeoutMs(), options.config().show("availability-zone"),
+                options.config().electionTimeoutMs(),
+                options.config().show("availability-zone"),
                 options.config().bindSourceAddress(),
                 outgoing,
                 credentials,

@@ -53,7 +53,9 @@ final class VoterView implements ClusterNode {
                 config.getInt("cluster-port") != 0 ? config.getInt("cluster-port") : base + CLUSTER_PORT_OFFSET,
                 config.getString("bind-source-addr"),
                 new ShardedMode.Settings(
-                        config.getLong("cluster-node-timeout"), config.getString("cluster-announce-ip"), config.getBool("cluster-auto-rejoin")),
+                        config.getLong("cluster-node-timeout"),
+                        config.getString("cluster-announce-ip"),
+                        config.getBool("cluster-auto-rejoin")),
                 config.getLong("voter-election-timeout"),
                 config.peerLogin());
     }

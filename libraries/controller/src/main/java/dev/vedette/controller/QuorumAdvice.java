@@ -45,14 +45,17 @@ public record QuorumAdvice(ClusterMap map, Shard shard) {
         List<Node> replicas = map.replicasOf(shard);
         List<String> absent = replicas.stream()
                 .filter(node -> shard.inSyncCopyOf(node.id()) == null)
-                .filter(node -> nonMembers.stream().noneMatch(copy -> copy.nodeId().equals(node.id())))
+                .filter(node ->
+                        nonMembers.stream().noneMatch(copy -> copy.nodeId().equals(node.id())))
                 .map(node -> node.endpoint().toString())
                 .toList();
         int lowered = map.writeQuorum().minInSync(1 + replicas.size() - absent.size());
         return absent.isEmpty() || shard.inSync().size() > shard.minInSync() || lowered >= shard.minInSync()
                 ? null
-                : "Writes need " + shard.minInSync() + " copies and there is no spare, because these replicas are not in sync: "
-                        + String.join(" ", absent) + ". Start them, or remove them with " + (map.sharded() ? "CLUSTER" : "SENTINEL QUORUM")
+                : "Writes need " + shard.minInSync()
+                        + " copies and there is no spare, because these replicas are not in sync: "
+                        + String.join(" ", absent) + ". Start them, or remove them with "
+                        + (map.sharded() ? "CLUSTER" : "SENTINEL QUORUM")
                         + " FORGET, which lowers the minimum to " + lowered;
     }
 

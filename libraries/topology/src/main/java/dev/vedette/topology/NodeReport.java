@@ -55,7 +55,9 @@ public record NodeReport(
         boolean autoRecover,
         @Nullable List<String> claimedCopies,
         @Nullable Lineage lineage,
-        @Nullable Fitness fitness, @Nullable String zone, @Nullable String zonesDigest) {
+        @Nullable Fitness fitness,
+        @Nullable String zone,
+        @Nullable String zonesDigest) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);

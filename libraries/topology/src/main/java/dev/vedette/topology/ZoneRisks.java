@@ -1,10 +1,11 @@
 package dev.vedette.topology;
 
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.ArrayList;
+
 /** Finds the availability zones whose loss would stop a shard. A member with an empty zone is assumed to survive. */
 public final class ZoneRisks {
     /** Separates the warnings in a status field. */
@@ -36,7 +37,8 @@ public final class ZoneRisks {
             if (outside(zone, leaders) == 0) {
                 risks.add(loss + "no replica in another zone can be promoted. Add a replica in another zone");
             } else if (left < minInSync) {
-                risks.add(loss + "writes need " + minInSync + " copies, and " + left + " would remain. Add or move replicas to other zones");
+                risks.add(loss + "writes need " + minInSync + " copies, and " + left
+                        + " would remain. Add or move replicas to other zones");
             }
         }
     }
@@ -69,7 +71,11 @@ public final class ZoneRisks {
     }
 
     private static List<String> named(List<String> zones) {
-        return zones.stream().filter(zone -> !zone.isEmpty()).distinct().sorted().toList();
+        return zones.stream()
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static int outside(String zone, List<String> zones) {

@@ -1,13 +1,14 @@
 package dev.vedette.topology;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Collections;
-import org.jspecify.annotations.Nullable;
-import java.util.UUID;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The availability zones of a cluster's nodes. No rule of the map depends on them, so they are not part of it and need no feature level.
  *
@@ -41,6 +42,9 @@ public record Zones(Map<String, String> byNodeId) {
 
     /** Returns a hash of the contents, or null if no node has a zone. */
     public @Nullable String digest() {
-        return byNodeId.isEmpty() ? null : UUID.nameUUIDFromBytes(MapJson.write(this).getBytes(StandardCharsets.UTF_8)).toString();
+        return byNodeId.isEmpty()
+                ? null
+                : UUID.nameUUIDFromBytes(MapJson.write(this).getBytes(StandardCharsets.UTF_8))
+                        .toString();
     }
 }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public record Environment(
         Context context,
         Path directory,
-        long electionTimeoutMs, String zone,
+        long electionTimeoutMs,
+        String zone,
         Optional<String> bindSourceAddress,
         @Nullable Encryption encryption,
         Credentials credentials,

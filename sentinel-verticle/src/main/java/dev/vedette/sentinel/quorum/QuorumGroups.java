@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.quorum;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.controller.HostPort;
 import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.info.InfoFields;
@@ -162,7 +162,8 @@ public final class QuorumGroups {
                 group -> group.mode.commands.forget(
                         voter -> GroupViews.matches(address, voter),
                         // The name of a server that has been shut down may no longer resolve.
- server -> GroupViews.matches(address, HostPort.of(server, environment.encryption() != null)) || address.equals(group.views.locate(server))));
+                        server -> GroupViews.matches(address, HostPort.of(server, environment.encryption() != null))
+                                || address.equals(group.views.locate(server))));
     }
 
     /** Runs SENTINEL QUORUM RECOVER-VOTERS. */

@@ -35,10 +35,10 @@ final class ConnectionFamily {
 
     private final ServerContext server;
     private final Login login;
- private final String zone;
+    private final String zone;
 
     ConnectionFamily(ServerContext server, String zone) {
- this.zone = zone;
+        this.zone = zone;
         this.server = server;
         this.login = new Login(server.acl());
     }
@@ -159,13 +159,14 @@ final class ConnectionFamily {
         client.rename(Objects.requireNonNullElse(hello.clientName(), client.name()));
         int version = hello.protocol() == 0 ? client.resp() : hello.protocol();
         client.useProtocol(version);
-        ReplyValues.Fields fields = new ReplyValues.Fields().put("server", "redis")
+        ReplyValues.Fields fields = new ReplyValues.Fields()
+                .put("server", "redis")
                 .put("version", RedisVersion.TEXT)
                 .put("proto", new Reply.Int(version))
                 .put("id", new Reply.Int(client.id()))
                 .put("mode", "sentinel")
                 .put("modules", new Reply.Array(List.of()));
- call.answer((zone.isEmpty() ? fields : fields.put("availability_zone", zone)).build());
+        call.answer((zone.isEmpty() ? fields : fields.put("availability_zone", zone)).build());
     }
 
     private static void ping(SentinelCall call) {

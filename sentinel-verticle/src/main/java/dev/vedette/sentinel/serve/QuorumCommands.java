@@ -107,7 +107,7 @@ final class QuorumCommands {
                 .put("min-in-sync", status.minInSync())
                 .put("advice", status.advice())
                 .put("feature-level", status.featureLevel())
- .put("unreachable-servers", String.join(" ", status.unreachableServers()));
+                .put("unreachable-servers", String.join(" ", status.unreachableServers()));
         return (status.zoneWarning().isEmpty() ? fields : fields.put("zone-warning", status.zoneWarning())).build();
     }
 

@@ -216,7 +216,9 @@ public final class ClusterState {
 
     /** Returns the node's availability zone, or an empty string. */
     public String zone(Node node) {
-        return node.id().equals(layout.nodeId()) ? config.getString("availability-zone") : agent.zones().of(node.id());
+        return node.id().equals(layout.nodeId())
+                ? config.getString("availability-zone")
+                : agent.zones().of(node.id());
     }
 
     /** Returns {@code ip}, {@code hostname} or {@code unknown-endpoint}. */

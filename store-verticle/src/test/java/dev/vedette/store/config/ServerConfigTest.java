@@ -70,7 +70,7 @@ class ServerConfigTest {
         assertEquals("10", actual.remove("write-quorum-slow-replica-lag"));
         assertEquals("yes", actual.remove("write-quorum-member"));
         assertEquals("no", actual.remove("write-quorum-auto-recover"));
-assertEquals("no", actual.remove("cluster-auto-rejoin"));
+        assertEquals("no", actual.remove("cluster-auto-rejoin"));
         assertEquals("500", actual.remove("voter-election-timeout"));
         assertEquals("linearizable", actual.remove("write-quorum-reads"));
         assertEquals("redis-7.0", actual.remove("repl-assumed-replica-version"));

@@ -54,8 +54,11 @@ final class AddShardCommand extends ClusterTool {
         }
         out.println("New shard: master " + master + (replicas.isEmpty() ? ", no replica" : ", replicas ")
                 + replicas.stream().map(NodeAddress::toString).collect(Collectors.joining(" ")));
-        Formation.warnOfSharedHosts(
-                List.of(Stream.concat(Stream.of(master), replicas.stream()).toList()), out);
+        List<NodeAddress> shard =
+                Stream.concat(Stream.of(master), replicas.stream()).toList();
+        Formation.warnOfSharedHosts(List.of(shard), out);
+        String quorum = nodes.info(layout.self().address()).text("write_quorum");
+        ServerZones.query(nodes, shard).warnOfShards(List.of(shard), quorum, out);
 
         // Other masters without slots stay empty: they may be replicas-to-be, or a shard that is being removed.
         List<Rebalancing.Share> shares = new ArrayList<>(resharding.shares(Map.of()));

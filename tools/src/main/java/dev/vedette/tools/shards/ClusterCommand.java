@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
             StatusCommand.class,
             AddShardCommand.class,
             RemoveShardCommand.class,
+            ShrinkCommand.class,
             RebalanceCommand.class,
             ClusterBackupCommand.class,
             ClusterRestoreCommand.class,

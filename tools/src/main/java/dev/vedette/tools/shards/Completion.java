@@ -4,12 +4,9 @@ import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Plans how to complete a cluster with its unused servers. Nodes that already have a role keep it. */
 final class Completion {
@@ -21,65 +18,45 @@ final class Completion {
      *
      * @param servers all servers, as they report themselves
      */
-    static List<Placement.Group> plan(List<Member> servers, int replicas) throws ToolException {
+    static List<Placement.Group> plan(List<Member> servers, int replicas, ServerZones zones) throws ToolException {
         Layout layout = new Layout(servers);
         int wanted = servers.size() / (replicas + 1);
-        Map<Member, List<NodeAddress>> shards = new LinkedHashMap<>();
-        List<Member> unused = new ArrayList<>();
+        List<List<NodeAddress>> shards = new ArrayList<>();
+        List<NodeAddress> unused = new ArrayList<>();
+        Map<NodeAddress, Integer> ownedSlots = new HashMap<>();
         for (Member master : layout.masters()) {
-            List<NodeAddress> own =
-                    layout.replicasOf(master).stream().map(Member::address).toList();
-            if (master.slots().isEmpty() && own.isEmpty()) {
-                unused.add(master);
+            List<NodeAddress> shard = new ArrayList<>(List.of(master.address()));
+            layout.replicasOf(master).forEach(replica -> shard.add(replica.address()));
+            ownedSlots.put(master.address(), master.slots().size());
+            if (master.slots().isEmpty() && shard.size() == 1) {
+                unused.add(master.address());
             } else {
-                shards.put(master, new ArrayList<>(own));
+                shards.add(shard);
             }
         }
-        while (shards.size() < wanted && !unused.isEmpty()) {
-            shards.put(
-                    takeApartFrom(shards.keySet().stream().map(Member::address).toList(), unused), new ArrayList<>());
-        }
-        while (!unused.isEmpty()) {
-            Map.Entry<Member, List<NodeAddress>> smallest = Collections.min(
-                    shards.entrySet(),
-                    Comparator.comparingInt(shard -> shard.getValue().size()));
-            List<NodeAddress> taken = Stream.concat(
-                            Stream.of(smallest.getKey().address()), smallest.getValue().stream())
-                    .toList();
-            smallest.getValue().add(takeApartFrom(taken, unused).address());
-        }
-        if (shards.size() != wanted || shards.values().stream().anyMatch(own -> own.size() < replicas)) {
+        new Spreading(zones).fill(shards, wanted, unused);
+        if (shards.size() != wanted || shards.stream().anyMatch(shard -> shard.size() <= replicas)) {
             throw ToolException.refused(
                     "the servers cannot form " + Table.count(wanted, "shard") + " with "
                             + Table.count(replicas, "replica")
-                            + " each while they keep their roles; add servers, or first use 'vedette cluster remove-shard' or CLUSTER REPLICATE");
+                            + " each while they keep their roles; add servers, or first use 'vedette cluster shrink' or CLUSTER REPLICATE");
         }
-        return withSlots(shards, layout.unassigned().bits());
+        return withSlots(shards, ownedSlots, layout.unassigned().bits());
     }
 
-    /** Removes and returns the first server whose host has the fewest of these nodes. */
-    private static Member takeApartFrom(List<NodeAddress> nodes, List<Member> unused) {
-        Member best = Collections.min(
-                unused,
-                Comparator.comparingLong(server -> nodes.stream()
-                        .filter(node -> node.host().equals(server.address().host()))
-                        .count()));
-        unused.remove(best);
-        return best;
-    }
-
-    private static List<Placement.Group> withSlots(Map<Member, List<NodeAddress>> shards, BitSet unassigned) {
+    private static List<Placement.Group> withSlots(
+            List<List<NodeAddress>> shards, Map<NodeAddress, Integer> ownedSlots, BitSet unassigned) {
         List<Placement.Group> groups = new ArrayList<>();
-        shards.forEach((master, replicas) -> {
+        for (List<NodeAddress> shard : shards) {
             int share = Placement.boundary(groups.size() + 1, shards.size())
                     - Placement.boundary(groups.size(), shards.size());
             BitSet slots = new BitSet();
             unassigned.stream()
-                    .limit(Math.max(0, share - master.slots().size()))
+                    .limit(Math.max(0, share - ownedSlots.getOrDefault(shard.getFirst(), 0)))
                     .forEach(slots::set);
             unassigned.andNot(slots);
-            groups.add(new Placement.Group(master.address(), replicas, SlotSet.of(slots)));
-        });
+            groups.add(Placement.Group.of(shard, SlotSet.of(slots)));
+        }
         return groups;
     }
 }

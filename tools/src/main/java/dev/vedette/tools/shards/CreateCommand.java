@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 /** {@code vedette cluster create}. */
 @Command(
         name = "create",
-        description = "Forms a cluster from empty servers, with each shard's nodes on different hosts where possible.")
+        description =
+                "Forms a cluster from empty servers, with each shard's nodes in different zones and on different hosts where possible.")
 final class CreateCommand extends ClusterTool {
 
     @Parameters(
@@ -56,7 +57,8 @@ final class CreateCommand extends ClusterTool {
             formation.inspect(address, null);
             hosts.put(address, address.ip());
         }
-        List<Placement.Group> shards = Placement.of(addresses, replicas, node -> hosts.getOrDefault(node, ""));
+        ServerZones zones = ServerZones.query(nodes, addresses);
+        List<Placement.Group> shards = Placement.of(addresses, replicas, node -> hosts.getOrDefault(node, ""), zones);
         print(shards, addresses.size(), out);
         // The cluster takes the setting of its first node.
         String quorum = nodes.info(shards.getFirst().master()).text("write_quorum");
@@ -64,6 +66,7 @@ final class CreateCommand extends ClusterTool {
                 .map(shard -> QuorumMargin.of(shard.master(), shard.nodes().size(), quorum))
                 .filter(QuorumMargin::lacksSpareCopy)
                 .forEach(margin -> out.println("Warning: " + margin.describe()));
+        zones.warnOfCluster(shards, quorum, out);
         if (dryRun) {
             out.println("Dry run: nothing was changed.");
             return 0;

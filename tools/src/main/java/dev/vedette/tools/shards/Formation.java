@@ -3,12 +3,14 @@ package dev.vedette.tools.shards;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Joins empty nodes to a cluster and gives them their roles. */
@@ -87,12 +89,27 @@ final class Formation {
         }
     }
 
-    /** Waits until the cluster can lose a node without losing the majority of its voters. */
+    /** Waits until the cluster can lose a node, or a zone where possible, without losing the majority of its voters. */
     void awaitVoters(NodeAddress member) throws ToolException {
         nodes.await(() -> nodes.map(member)
                 .filter(map -> !map.hasAllVoters())
                 .map(map -> "the cluster has " + map.voters().size() + " of " + map.wantedVoters() + " voters")
                 .orElse(null));
+        nodes.await(() -> {
+            InfoFields voters = voters(nodes, member);
+            if (voters.text("status").equals("no-leader")) {
+                return voters.text("error");
+            }
+            return voters.text("spreading").isEmpty()
+                    ? null
+                    : "the voters " + voters.text("voters") + " are being spread over the zones";
+        });
+    }
+
+    /** Returns the fields of CLUSTER VOTERS. Redis and Valkey have none. */
+    static InfoFields voters(NodeConnections nodes, NodeAddress member) throws ToolException {
+        Reply reply = nodes.send(member, "CLUSTER", "VOTERS");
+        return InfoFields.parse(reply.isError() ? "" : String.valueOf(reply.text()));
     }
 
     void replicate(NodeAddress master, List<NodeAddress> replicas) throws ToolException {
@@ -117,6 +134,14 @@ final class Formation {
             }
             return nodes.isClusterUp(master) ? null : master + " reports that the cluster is down";
         });
+    }
+
+    static void print(List<Placement.Group> shards, PrintWriter out) {
+        Table table = new Table("MASTER", "REPLICAS");
+        shards.forEach(shard -> table.add(
+                shard.master(),
+                shard.replicas().stream().map(NodeAddress::toString).collect(Collectors.joining(" "))));
+        table.print(out);
     }
 
     /** Warns if one host's failure would take out a master together with a replica. */

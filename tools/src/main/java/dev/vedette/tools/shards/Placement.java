@@ -14,13 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Groups nodes into shards. Two nodes of a shard share a host only if that host has more nodes than there are shards, and
- * the host with the most masters has as few as this grouping allows.
+ * Groups nodes into shards. Two nodes of a shard share a domain only if that domain has more nodes than there are shards, and
+ * the domain with the most masters has as few as this grouping allows. A node's failure domain is its availability zone, or else its host.
  */
 final class Placement {
 
     /** One planned shard. */
     record Group(NodeAddress master, List<NodeAddress> replicas, SlotSet slots) {
+
+        /** Returns the shard whose master is the first of these nodes. */
+        static Group of(List<NodeAddress> nodes, SlotSet slots) {
+            return new Group(nodes.getFirst(), List.copyOf(nodes.subList(1, nodes.size())), slots);
+        }
 
         List<NodeAddress> nodes() {
             return Stream.concat(Stream.of(master), replicas.stream()).toList();
@@ -28,22 +33,23 @@ final class Placement {
     }
 
     private final List<List<NodeAddress>> shards = new ArrayList<>();
-    private final Function<NodeAddress, String> hostOf;
+    private final Function<NodeAddress, String> domainOf;
     /** The chosen master of each shard, by index. */
     private final Map<Integer, NodeAddress> masters = new TreeMap<>();
 
-    private Placement(Function<NodeAddress, String> hostOf) {
-        this.hostOf = hostOf;
+    private Placement(Function<NodeAddress, String> domainOf) {
+        this.domainOf = domainOf;
     }
 
     /**
      * Plans as many shards as have {@code replicas} replicas each, of which there must be one. Nodes left over become
      * further replicas.
      */
-    static List<Group> of(List<NodeAddress> nodes, int replicas, Function<NodeAddress, String> hostOf) {
-        Placement placement = new Placement(hostOf);
+    static List<Group> of(
+            List<NodeAddress> nodes, int replicas, Function<NodeAddress, String> hostOf, ServerZones zones) {
+        Placement placement = new Placement(node -> zones.of(node).isEmpty() ? hostOf.apply(node) : zones.of(node));
         int count = nodes.size() / (replicas + 1);
-        placement.deal(nodes, count);
+        placement.deal(groupedBy(hostOf, nodes), count);
         for (int shard = 0, limit = 1; shard < count; ) {
             if (placement.chooseMaster(shard, limit, new HashSet<>())) {
                 shard++;
@@ -66,31 +72,34 @@ final class Placement {
         return (int) Math.round((double) shard * SlotSet.SLOTS / count);
     }
 
-    /** Deals the nodes to the shards in turn, host by host, so that one host's nodes go to different shards. */
+    /** Deals the nodes to the shards in turn, domain by domain, so that one domain's nodes go to different shards. */
     private void deal(List<NodeAddress> nodes, int count) {
-        Map<String, List<NodeAddress>> byHost =
-                nodes.stream().collect(Collectors.groupingBy(hostOf, LinkedHashMap::new, Collectors.toList()));
         for (int i = 0; i < count; i++) {
             shards.add(new ArrayList<>());
         }
         int next = 0;
-        for (List<NodeAddress> ofHost : byHost.values()) {
-            for (NodeAddress node : ofHost) {
-                shards.get(next++ % count).add(node);
-            }
+        for (NodeAddress node : groupedBy(domainOf, nodes)) {
+            shards.get(next++ % count).add(node);
         }
     }
 
-    /** Finds a master whose host has fewer than {@code limit}, changing other shards' masters if needed (an augmenting path). */
+    /** Makes nodes with the same key adjacent, and otherwise keeps their order. */
+    private static List<NodeAddress> groupedBy(Function<NodeAddress, String> key, List<NodeAddress> nodes) {
+        Map<String, List<NodeAddress>> groups =
+                nodes.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+        return groups.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Finds a master whose domain has fewer than {@code limit}, changing other shards' masters if needed (an augmenting path). */
     private boolean chooseMaster(int shard, int limit, Set<String> tried) {
         List<NodeAddress> candidates = shards.get(shard).stream()
                 .sorted(Comparator.comparingInt(
-                        node -> ledFrom(hostOf.apply(node)).size()))
+                        node -> ledFrom(domainOf.apply(node)).size()))
                 .toList();
         for (NodeAddress node : candidates) {
-            String host = hostOf.apply(node);
-            if (tried.add(host)) {
-                List<Integer> rivals = ledFrom(host);
+            String domain = domainOf.apply(node);
+            if (tried.add(domain)) {
+                List<Integer> rivals = ledFrom(domain);
                 if (rivals.size() < limit || rivals.stream().anyMatch(rival -> chooseMaster(rival, limit, tried))) {
                     masters.put(shard, node);
                     return true;
@@ -100,9 +109,9 @@ final class Placement {
         return false;
     }
 
-    private List<Integer> ledFrom(String host) {
+    private List<Integer> ledFrom(String domain) {
         return masters.entrySet().stream()
-                .filter(master -> hostOf.apply(master.getValue()).equals(host))
+                .filter(master -> domainOf.apply(master.getValue()).equals(domain))
                 .map(Map.Entry::getKey)
                 .toList();
     }

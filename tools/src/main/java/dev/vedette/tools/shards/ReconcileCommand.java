@@ -3,12 +3,13 @@ package dev.vedette.tools.shards;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,6 +34,16 @@ final class ReconcileCommand extends ClusterTool {
     @Option(names = "--no-rebalance", description = "Move no slots between shards.")
     private boolean withoutMoves;
 
+    @Option(names = "--rebalance-if-grown", description = "Move slots only if this run adds a shard.")
+    private boolean onlyIfGrown;
+
+    @Option(
+            names = "--state-file",
+            paramLabel = "FILE",
+            description =
+                    "With --rebalance-if-grown: an empty file that exists while new shards await their slots, so that the next run finishes an interrupted one.")
+    private @Nullable Path stateFile;
+
     @Mixin
     private final Resharding.Options options = new Resharding.Options();
 
@@ -40,6 +51,7 @@ final class ReconcileCommand extends ClusterTool {
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
         CredentialOptions.require(
                 replicas >= 0 && replicas < given.size(), "--replicas must be between 0 and " + (given.size() - 1));
+        CredentialOptions.require(stateFile == null || onlyIfGrown, "--state-file needs --rebalance-if-grown");
         List<Layout> views = new ArrayList<>();
         for (NodeAddress address : NodeAddress.parse(given)) {
             nodes.await(() -> nodes.info(address).number("loading", 0) == 0
@@ -53,26 +65,40 @@ final class ReconcileCommand extends ClusterTool {
                         .thenComparingInt(view -> view.self().slots().size()));
         Layout servers = new Layout(views.stream().map(Layout::self).toList());
         requireOneCluster(nodes, cluster, views, servers);
-        List<Placement.Group> shards = Completion.plan(servers.members(), replicas);
-        Table table = new Table("MASTER", "REPLICAS");
-        shards.forEach(shard -> table.add(
-                shard.master(),
-                shard.replicas().stream().map(NodeAddress::toString).collect(Collectors.joining(" "))));
-        table.print(out);
+        ServerZones zones = ServerZones.query(nodes, NodeAddress.parse(given));
+        List<Placement.Group> shards = Completion.plan(servers.members(), replicas, zones);
+        NodeAddress seed = cluster.self().address();
+        Formation.print(shards, out);
+        zones.warnOfCluster(shards, nodes.info(seed).text("write_quorum"), out);
         if (options.dryRun) {
             out.println("Dry run: nothing was changed.");
             return 0;
         }
-        NodeAddress seed = cluster.self().address();
+        PendingRebalance pending = new PendingRebalance(stateFile);
+        if (!withoutMoves && (!onlyIfGrown || addsShard(cluster, servers, shards))) {
+            pending.begin();
+        }
         forgetReplaced(nodes, cluster, servers);
         form(nodes, seed, servers, shards, out);
-        if (!withoutMoves) {
+        if (!withoutMoves && pending.isDue()) {
             Resharding resharding = new Resharding(nodes, nodes.layout(seed), options, out, reporters.apply(out));
             resharding.perform(resharding.plan(resharding.shares(Map.of()), Map.of()));
+            pending.finish();
+        } else if (!withoutMoves) {
+            out.println(
+                    "No shard was added, so no slots move. 'vedette cluster rebalance' gives all shards equal shares.");
         }
         out.println("The cluster has " + Table.count(shards.size(), "shard") + " on "
                 + Table.count(views.size(), "node") + ".");
         return 0;
+    }
+
+    /** A member without slots is no new shard, because an operator may have emptied it. */
+    private static boolean addsShard(Layout cluster, Layout servers, List<Placement.Group> shards) {
+        return servers.members().stream()
+                .filter(server -> cluster.byId(server.id()) == null)
+                .anyMatch(server ->
+                        shards.stream().anyMatch(shard -> shard.master().equals(server.address())));
     }
 
     private static void requireOneCluster(NodeConnections nodes, Layout cluster, List<Layout> views, Layout servers)
@@ -94,8 +120,9 @@ final class ReconcileCommand extends ClusterTool {
             if (servers.byId(member.id()) == null
                     && member.isMaster()
                     && !(member.isFailed() && member.slots().isEmpty())) {
-                throw ToolException.refused("the master " + member + " (" + member.shortId()
-                        + ") is not among the servers; list it, or wait for its failover");
+                throw ToolException.refused(
+                        "the master " + member + " (" + member.shortId()
+                                + ") is not among the servers; list it, wait for its failover, or remove it with 'vedette cluster shrink'");
             }
         }
     }

@@ -3,10 +3,14 @@ package dev.vedette.tools.shards;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.topology.ZoneRisks;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +24,7 @@ final class StatusCommand extends ClusterTool {
     private String seed = "";
 
     private final Table table = new Table("NODE", "ID", "ROLE", "STATE", "KEYS", "MEMORY", "OPS/S", "SLOTS");
+    private final Map<String, String> zones = new TreeMap<>();
     private final List<String> migrations = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
@@ -36,7 +41,13 @@ final class StatusCommand extends ClusterTool {
         if (!layout.unassigned().isEmpty()) {
             problems.add("no node owns the slots " + Table.slots(layout.unassigned()));
         }
+        String zoneWarning = Formation.voters(nodes, layout.self().address()).text("zone_warning");
+        if (!zoneWarning.isEmpty()) {
+            Stream.of(zoneWarning.split(Pattern.quote(ZoneRisks.SEPARATOR), -1))
+                    .forEach(warning -> warnings.add(warning + "."));
+        }
         table.print(out);
+        zones.forEach((zone, members) -> out.println("Zone " + zone + ": " + members));
         migrations.forEach(migration -> out.println("Migration: " + migration));
         warnings.forEach(warning -> out.println("Warning: " + warning));
         problems.forEach(problem -> out.println("Problem: " + problem));
@@ -52,6 +63,10 @@ final class StatusCommand extends ClusterTool {
         try {
             InfoFields info = nodes.info(node.address());
             String state = state(nodes, layout, node, info);
+            String zone = info.text("availability_zone");
+            if (!zone.isEmpty()) {
+                zones.merge(zone, node.toString(), (others, added) -> others + " " + added);
+            }
             if (node.isMaster()) {
                 addMigrations(nodes, layout, node);
                 checkQuorum(layout, node, info);

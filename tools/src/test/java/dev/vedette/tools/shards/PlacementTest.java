@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementTest {
+    private static final ServerZones NO_ZONES = new ServerZones(Map.of());
 
     private static List<NodeAddress> nodes(int... perHost) {
         List<NodeAddress> nodes = new ArrayList<>();
@@ -31,7 +32,7 @@ class PlacementTest {
     void threeShardsGetTheRangesOfRedisCli() {
         assertEquals(
                 List.of("0-5460", "5461-10922", "10923-16383"),
-                Placement.of(nodes(6), 1, NodeAddress::host).stream()
+                Placement.of(nodes(6), 1, NodeAddress::host, NO_ZONES).stream()
                         .map(group -> group.slots().toString())
                         .toList());
     }
@@ -41,7 +42,7 @@ class PlacementTest {
     void equalHostsGetEqualNumbersOfMasters(int hosts, int perHost, int replicas) {
         int[] sizes = new int[hosts];
         Arrays.fill(sizes, perHost);
-        List<Placement.Group> groups = Placement.of(nodes(sizes), replicas, NodeAddress::host);
+        List<Placement.Group> groups = Placement.of(nodes(sizes), replicas, NodeAddress::host, NO_ZONES);
         Map<String, Long> masters = groups.stream()
                 .collect(Collectors.groupingBy(group -> group.master().host(), Collectors.counting()));
         assertEquals(Set.of((long) groups.size() / hosts), Set.copyOf(masters.values()));
@@ -55,7 +56,7 @@ class PlacementTest {
                     nodes(random.ints(1 + random.nextInt(6), 1, 6).toArray());
             Collections.shuffle(nodes, random);
             int replicas = random.nextInt(Math.min(3, nodes.size()));
-            List<Placement.Group> groups = Placement.of(nodes, replicas, NodeAddress::host);
+            List<Placement.Group> groups = Placement.of(nodes, replicas, NodeAddress::host, NO_ZONES);
 
             String context = "seed " + seed + ": " + groups;
             List<NodeAddress> placed =

@@ -1,6 +1,5 @@
 package dev.vedette.vertx.impl;
 
-import java.util.ArrayList;
 import static dev.vedette.vertx.impl.QuorumDeployment.send;
 import static dev.vedette.vertx.impl.QuorumDeployment.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,6 +11,7 @@ import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -225,13 +225,17 @@ class QuorumOperationsIT {
 
     @Test
     void fiveServersShrinkToThreeThatSurviveTheLossOfAZone() throws IOException {
-        try (QuorumDeployment group = new QuorumDeployment(directory, ON + "\navailability-zone a", "availability-zone s")) {
+        try (QuorumDeployment group =
+                new QuorumDeployment(directory, ON + "\navailability-zone a", "availability-zone s")) {
             DeployedNode master = group.awaitHealthy(3);
             DeployedNode sentinel = group.sentinels.getFirst();
             assertEquals("s", TestClient.info(sentinel.port(), "server").get("availability_zone"));
             assertEquals("s", TestClient.fields(sentinel.port(), "HELLO").get("availability_zone"));
-            group.await("the warnings", () -> assertTrue(status(sentinel).getOrDefault("zone-warning", "")
-                    .matches("Losing zone s would prevent failovers.*Losing zone a would stop the shard.*")));
+            group.await(
+                    "the warnings",
+                    () -> assertTrue(status(sentinel)
+                            .getOrDefault("zone-warning", "")
+                            .matches("Losing zone s would prevent failovers.*Losing zone a would stop the shard.*")));
             List<DeployedNode> leaving = new ArrayList<>();
             for (DeployedNode replica : without(group.servers, master)) {
                 assertEquals("OK", send(replica, "CONFIG SET availability-zone z" + replica.port()));
@@ -255,7 +259,9 @@ class QuorumOperationsIT {
             }
             group.awaitHealthy(3);
             group.awaitStatus(sentinel, "min-in-sync", "2");
-            group.await("zone a may fail", () -> assertFalse(status(sentinel).toString().contains("zone a")));
+            group.await(
+                    "zone a may fail",
+                    () -> assertFalse(status(sentinel).toString().contains("zone a")));
 
             setDownAfter(group, 1000);
             group.kill(master, sentinel);

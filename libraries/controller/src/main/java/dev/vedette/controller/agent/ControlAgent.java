@@ -1,6 +1,5 @@
 package dev.vedette.controller.agent;
 
-import dev.vedette.topology.Zones;
 import dev.vedette.controller.Platform;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -11,6 +10,7 @@ import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.topology.Zones;
 import dev.vedette.topology.quorum.QuorumEvent;
 import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;

@@ -1,10 +1,10 @@
 package dev.vedette.controller.agent;
 
-import dev.vedette.topology.Zones;
 import dev.vedette.controller.Clock;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Zones;
 import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import io.vertx.core.Future;
@@ -92,7 +92,8 @@ final class Reporter {
                 driver.copies.claimedIds(),
                 lineage.report(condition.linked() || state.role() instanceof Role.Leading),
                 driver.fitness.report(whole, state.leadership().slowReplicas()),
- condition.zone().isEmpty() ? null : condition.zone(), zonesDigest);
+                condition.zone().isEmpty() ? null : condition.zone(),
+                zonesDigest);
     }
 
     void zonesReceived(Zones zones) {

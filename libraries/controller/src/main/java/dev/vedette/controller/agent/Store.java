@@ -27,7 +27,8 @@ public interface Store {
             boolean linked,
             boolean stale,
             boolean diskFailing,
-            boolean autoRecover, String zone) {}
+            boolean autoRecover,
+            String zone) {}
 
     /**
      * The replication position of the data that was loaded at start-up.

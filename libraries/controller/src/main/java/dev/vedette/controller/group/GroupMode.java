@@ -312,7 +312,8 @@ public final class GroupMode implements Mode {
                 view.agreedMaster(),
                 view.currentEpoch(),
                 view.downEpoch(),
-                identity.featureLevel(), monitor.zone());
+                identity.featureLevel(),
+                monitor.zone());
     }
 
     /** Returns the status of another sentinel that is the Raft leader, or null. */

@@ -1,8 +1,5 @@
 package dev.vedette.controller.group;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.vedette.controller.voter.ZoneStatus;
 import dev.vedette.controller.QuorumAdvice;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
@@ -10,6 +7,7 @@ import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.NodeLinks;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.controller.voter.RecoveryRules;
+import dev.vedette.controller.voter.ZoneStatus;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
 import dev.vedette.topology.Fitness;
@@ -18,7 +16,9 @@ import dev.vedette.topology.Impairment;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +51,14 @@ public final class GroupStatus {
         boolean voting = raft.hasVoter(self.voterId());
         List<String> voters = voting ? raft.addresses() : map.voters();
         List<String> unreachable = new ArrayList<>(voters);
- Map<String, String> voterZones = new HashMap<>();
+        Map<String, String> voterZones = new HashMap<>();
         Stream.concat(Stream.of(self), group.peers().stream())
                 .filter(peer -> peer.votesIn().equals(map.clusterId()) && (!voting || raft.hasVoter(peer.voterId())))
                 .forEach(peer -> {
- if (unreachable.remove(peer.address())) { voterZones.put(peer.address(), peer.zoneOrEmpty()); } });
+                    if (unreachable.remove(peer.address())) {
+                        voterZones.put(peer.address(), peer.zoneOrEmpty());
+                    }
+                });
         PeerStatus leadingPeer = voting ? null : group.leadingPeer(map);
         Voter known = controller.hasMajority() ? raft.leader() : null;
         String leader = known != null ? known.address() : leadingPeer == null ? "" : leadingPeer.address();
@@ -85,7 +88,9 @@ public final class GroupStatus {
                         .toList(),
                 shard.minInSync(),
                 map.featureLevel(),
-                advice.isEmpty() ? zoneWarning : advice, unreachableServers(group.rules(map)), zoneWarning);
+                advice.isEmpty() ? zoneWarning : advice,
+                unreachableServers(group.rules(map)),
+                zoneWarning);
     }
 
     private static List<String> unreachableServers(PromotionRules rules) {

@@ -1,16 +1,16 @@
 package dev.vedette.controller.group;
 
-import java.util.stream.Stream;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.function.ToIntFunction;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.voter.Mode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides how the Raft leader changes the voters. It adds them, replaces them and spreads them over zones; only an operator lowers their number. */
@@ -52,14 +52,19 @@ final class MembershipRules {
      *
      * @param zones the zones of the running voters, by voter id
      */
-    private static Mode.@Nullable VoterChange spread(List<Voter> voters, Map<String, String> zones, List<PeerStatus> spares, String leaderId) {
+    private static Mode.@Nullable VoterChange spread(
+            List<Voter> voters, Map<String, String> zones, List<PeerStatus> spares, String leaderId) {
         ToIntFunction<PeerStatus> besideSpare = spare -> Collections.frequency(zones.values(), spare.zoneOrEmpty());
-        ToIntFunction<Voter> besideVoter = voter -> Collections.frequency(zones.values(), zones.getOrDefault(voter.id(), "")) - 1;
+        ToIntFunction<Voter> besideVoter =
+                voter -> Collections.frequency(zones.values(), zones.getOrDefault(voter.id(), "")) - 1;
         PeerStatus best = Collections.min(spares, Comparator.comparingInt(besideSpare));
         if (voters.size() < MAX_VOTERS) {
             return new Mode.VoterChange(best.address(), null);
         }
-        Voter worst = Collections.max(voters, Comparator.comparingInt(besideVoter).thenComparing(voter -> !voter.id().equals(leaderId)));
+        Voter worst = Collections.max(
+                voters,
+                Comparator.comparingInt(besideVoter)
+                        .thenComparing(voter -> !voter.id().equals(leaderId)));
         return zones.size() == voters.size() && besideSpare.applyAsInt(best) < besideVoter.applyAsInt(worst)
                 ? new Mode.VoterChange(best.address(), worst)
                 : null;

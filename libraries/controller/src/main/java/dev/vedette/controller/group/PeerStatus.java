@@ -30,7 +30,8 @@ public record PeerStatus(
         String master,
         long currentEpoch,
         long downEpoch,
-        int featureLevel, @Nullable String zone) {
+        int featureLevel,
+        @Nullable String zone) {
 
     String zoneOrEmpty() {
         return zone == null ? "" : zone;

@@ -29,14 +29,18 @@ public record QuorumStatus(
         String master,
         List<String> inSync,
         int minInSync,
-        int featureLevel, String advice, List<String> unreachableServers, String zoneWarning) {
+        int featureLevel,
+        String advice,
+        List<String> unreachableServers,
+        String zoneWarning) {
 
     /** The status of a master that does not use quorum mode. */
     public static final QuorumStatus OFF = withoutMap("off", "");
 
     static QuorumStatus withoutMap(String state, String advice) {
         return new QuorumStatus(
-                state, "none", "", List.of(), List.of(), false, 0, "", 0, 0, "off", "", List.of(), 0, 0, advice, List.of(), "");
+                state, "none", "", List.of(), List.of(), false, 0, "", 0, 0, "off", "", List.of(), 0, 0, advice,
+                List.of(), "");
     }
 
     public boolean isOff() {

@@ -1,9 +1,5 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.topology.Zones;
-import java.util.HashMap;
-import java.util.function.Predicate;
-import dev.vedette.controller.voter.ZoneStatus;
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Transport.Empty;
 import dev.vedette.controller.Transport.Topic;
@@ -12,20 +8,24 @@ import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.voter.NodeLinks;
 import dev.vedette.controller.voter.OperatorCommands;
+import dev.vedette.controller.voter.ZoneStatus;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Zones;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster's nodes and voters as any node reaches them, whether or not that node votes. */
@@ -48,7 +48,9 @@ final class ClusterMembers implements OperatorCommands.Members {
             long term,
             List<String> voters,
             List<String> unresponsive,
-            @Nullable String advice, @Nullable String zoneWarning, boolean spreading) {
+            @Nullable String advice,
+            @Nullable String zoneWarning,
+            boolean spreading) {
         static Group withoutLeader(List<String> voters, @Nullable String advice) {
             return new Group("", 0, voters, List.of(), advice, "", false);
         }
@@ -73,7 +75,7 @@ final class ClusterMembers implements OperatorCommands.Members {
         this.node = node;
         this.addresses = addresses;
         this.links = links;
-this.voterChangeDue = voterChangeDue;
+        this.voterChangeDue = voterChangeDue;
         transport = node.transport();
         commands = new OperatorCommands(node.platform(), node.log(), this);
         transport.serve(LEADER, (query, _) -> describe(query.clusterId));
@@ -119,9 +121,12 @@ this.voterChangeDue = voterChangeDue;
                     running.put(address, report.zoneOrEmpty());
                 }
             }
-            String warning = ZoneStatus.warning(map, links.reports(), running, status.voters().size());
-            boolean spreading = !node.agent().zones().equals(Zones.NONE) && (voterChangeDue.test(map) || !map.voters().containsAll(status.addresses()));
-            return Future.succeededFuture(new Group(node.address(), status.term(), status.addresses(), unresponsive, advice, warning, spreading));
+            String warning = ZoneStatus.warning(
+                    map, links.reports(), running, status.voters().size());
+            boolean spreading = !node.agent().zones().equals(Zones.NONE)
+                    && (voterChangeDue.test(map) || !map.voters().containsAll(status.addresses()));
+            return Future.succeededFuture(new Group(
+                    node.address(), status.term(), status.addresses(), unresponsive, advice, warning, spreading));
         });
     }
 
@@ -156,13 +161,13 @@ this.voterChangeDue = voterChangeDue;
         }
         return leader(map)
                 .map(group -> format("ok", group))
-                .otherwise(failure ->
-                        format("no-leader", Group.withoutLeader(map.voters(), failure.getMessage())));
+                .otherwise(failure -> format("no-leader", Group.withoutLeader(map.voters(), failure.getMessage())));
     }
 
     private String format(String status, Group group) {
         VoterStatus own = node.log().status();
-        List<String> lines = new ArrayList<>(List.of("status:" + status,
+        List<String> lines = new ArrayList<>(List.of(
+                "status:" + status,
                 "role:" + own.role().name().toLowerCase(Locale.ROOT),
                 "leader:" + group.address,
                 "term:" + group.term,

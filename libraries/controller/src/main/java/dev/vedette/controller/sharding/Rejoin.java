@@ -1,16 +1,17 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.topology.Node;
+import dev.vedette.controller.Transport.Empty;
+import dev.vedette.controller.Transport.Topic;
 import dev.vedette.controller.voter.NodeLinks;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
 import io.vertx.core.Future;
 import java.util.Objects;
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.Shard;
-import dev.vedette.topology.NodeReport;
-import dev.vedette.controller.Transport.Topic;
 import java.util.function.Function;
-import dev.vedette.topology.MapChange;
-import dev.vedette.controller.Transport.Empty;
+
 /**
  * {@code cluster-auto-rejoin}: a server that has lost its files replaces its predecessor, the failed node at its address. The Raft leader
  * invites it. It then joins, replicates the predecessor's master, and forgets the predecessor. Each step follows from the map, so a
@@ -55,7 +56,11 @@ final class Rejoin {
             String address = listed.endpoint().clusterAddress();
             NodeReport report = listed.failed() ? links.report(address) : null;
             if (report != null && !report.belongsTo(map) && !map.nodes().containsKey(report.nodeId()) && isEnabled()) {
-                var _ = node.transport().request(address, TOPIC, new Invitation(node.address(), listed.id(), isReplaceable(map, listed)));
+                var _ = node.transport()
+                        .request(
+                                address,
+                                TOPIC,
+                                new Invitation(node.address(), listed.id(), isReplaceable(map, listed)));
             }
         }
     }
@@ -66,7 +71,8 @@ final class Rejoin {
         }
         String predecessor = "the failed node " + invitation.predecessorId() + " at this address";
         if (!isUnused()) {
-            log("Not replacing " + predecessor + ": this server has keys or slots. Back them up, and restart it with an empty directory");
+            log("Not replacing " + predecessor
+                    + ": this server has keys or slots. Back them up, and restart it with an empty directory");
         } else if (!invitation.replaceable()) {
             log("Not replacing " + predecessor + " yet: its shard has no running master."
                     + " Start the shard's other nodes, or restore this node's files");
@@ -79,11 +85,17 @@ final class Rejoin {
     /** Takes the next step after joining. Call periodically with this node's map. */
     void advance(ClusterMap map) {
         Node self = node.agent().state().entry();
-        if (!isEnabled() || !step.isComplete() || self == null || !node.agent().state().registered()) {
+        if (!isEnabled()
+                || !step.isComplete()
+                || self == null
+                || !node.agent().state().registered()) {
             return;
         }
         for (Node other : map.nodes().values()) {
-            if (other.failed() && !other.equals(self) && other.endpoint().sameAddress(self.endpoint()) && isReplaceable(map, other)) {
+            if (other.failed()
+                    && !other.equals(self)
+                    && other.endpoint().sameAddress(self.endpoint())
+                    && isReplaceable(map, other)) {
                 replace(map, self, other);
                 return;
             }
@@ -94,13 +106,19 @@ final class Rejoin {
         if (self.shardId().equals(predecessor.shardId())) {
             submit(new MapChange.Forget(predecessor.id()));
         } else if (isUnused()) {
-            submit(new MapChange.Replicate(self.id(), Objects.requireNonNull(map.shardOf(predecessor.id())).leader().nodeId()));
+            submit(new MapChange.Replicate(
+                    self.id(),
+                    Objects.requireNonNull(map.shardOf(predecessor.id()))
+                            .leader()
+                            .nodeId()));
         }
     }
 
     private void submit(MapChange change) {
-        step = node.agent().outcome(done -> node.agent().submit(change, done))
-                .onFailure(failure -> log("Could not replace the failed node at this address; retrying: " + failure.getMessage()));
+        step = node.agent()
+                .outcome(done -> node.agent().submit(change, done))
+                .onFailure(failure ->
+                        log("Could not replace the failed node at this address; retrying: " + failure.getMessage()));
     }
 
     /** Returns true if this server is a master without keys, slots or replicas. */
@@ -108,11 +126,16 @@ final class Rejoin {
         ClusterMap map = node.map();
         Shard own = node.agent().state().shard();
         NodeReport report = node.report();
-        return map != null && own != null && own.slots().isEmpty() && map.replicasOf(own).isEmpty() && !report.loading() && report.keys() == 0;
+        return map != null
+                && own != null
+                && own.slots().isEmpty()
+                && map.replicasOf(own).isEmpty()
+                && !report.loading()
+                && report.keys() == 0;
     }
 
     private static boolean isReplaceable(ClusterMap map, Node failed) {
- return !map.masterOf(Objects.requireNonNull(map.shardOf(failed.id()))).failed();
+        return !map.masterOf(Objects.requireNonNull(map.shardOf(failed.id()))).failed();
     }
 
     private void log(String line) {

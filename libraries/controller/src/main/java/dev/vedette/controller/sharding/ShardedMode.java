@@ -77,8 +77,8 @@ public final class ShardedMode implements Mode {
         failover = new ManualFailover(node, members);
         detector = new FailureDetector(controller.nodes, addresses);
         suspicions = new Suspicions(node, controller::schedule);
- zones = new ZoneDirectory(node, controller.nodes);
- rejoin = new Rejoin(node, this::meet);
+        zones = new ZoneDirectory(node, controller.nodes);
+        rejoin = new Rejoin(node, this::meet);
         log.setAddress(node.address());
         Introduction.serve(node);
         transport.serve(Suspicions.TOPIC, (_, _) -> Future.succeededFuture(new Suspicions.View(detector.suspects())));
@@ -95,8 +95,7 @@ public final class ShardedMode implements Mode {
         ClusterMap map = node.isLone() ? null : node.map();
         Shard shard = node.agent().state().shard();
         return switch (command) {
-            case ToVoter.Meet meet ->
-                meet(meet.host() + ":" + meet.clusterPort());
+            case ToVoter.Meet meet -> meet(meet.host() + ":" + meet.clusterPort());
             case ToVoter.Failover request -> failover.start(request.mode());
             case ToVoter.Status _ -> members.status();
             case ToVoter.Discover _ ->

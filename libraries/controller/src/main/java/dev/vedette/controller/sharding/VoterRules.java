@@ -1,6 +1,5 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.topology.Zones;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
@@ -8,6 +7,7 @@ import dev.vedette.controller.voter.Mode;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.Zones;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class VoterRules {
 
     private VoterRules(ClusterMap map, Zones zones, VoterStatus status, Set<String> eligible, Timing timing) {
         this.map = map;
-this.zones = zones;
+        this.zones = zones;
         this.status = status;
         this.eligible = eligible;
         this.timing = timing;
@@ -58,7 +58,8 @@ this.zones = zones;
      *
      * @param eligible the ids of the nodes that reply and could vote
      */
-    static Mode.@Nullable VoterChange next(ClusterMap map, Zones zones, VoterStatus status, Set<String> eligible, Timing timing) {
+    static Mode.@Nullable VoterChange next(
+            ClusterMap map, Zones zones, VoterStatus status, Set<String> eligible, Timing timing) {
         return new VoterRules(map, zones, status, eligible, timing).next();
     }
 
@@ -74,7 +75,9 @@ this.zones = zones;
         if (voters.size() > wanted) {
             return new Mode.VoterChange(null, worst);
         }
-        List<Voter> staying = kept.stream().filter(voter -> voters.size() < wanted || !voter.equals(worst)).toList();
+        List<Voter> staying = kept.stream()
+                .filter(voter -> voters.size() < wanted || !voter.equals(worst))
+                .toList();
         Node best = bestCandidate(staying);
         if (best == null) {
             return null;
@@ -87,8 +90,8 @@ this.zones = zones;
         if (voters.size() < wanted) {
             return new Mode.VoterChange(address, null);
         }
-        boolean spreads =
-                status.unresponsive().isEmpty() && neighbors(address, staying).compareTo(neighbors(worst.address(), staying)) < 0;
+        boolean spreads = status.unresponsive().isEmpty()
+                && neighbors(address, staying).compareTo(neighbors(worst.address(), staying)) < 0;
         return spreads ? new Mode.VoterChange(address, worst) : null;
     }
 
@@ -105,7 +108,8 @@ this.zones = zones;
                 .filter(node -> kept.stream()
                         .noneMatch(
                                 voter -> voter.address().equals(node.endpoint().clusterAddress())))
-                .min(Comparator.comparing((Node node) -> neighbors(node.endpoint().clusterAddress(), staying))
+                .min(Comparator.comparing(
+                                (Node node) -> neighbors(node.endpoint().clusterAddress(), staying))
                         .thenComparing(node -> !ownsSlots(node))
                         .thenComparingLong(Node::registeredAt))
                 .orElse(null);
@@ -118,8 +122,12 @@ this.zones = zones;
 
     private Neighbors neighbors(String address, List<Voter> voters) {
         return new Neighbors(
-                voters.stream().filter(voter -> zone(voter.address()).equals(zone(address))).count(),
-                voters.stream().filter(voter -> host(voter.address()).equals(host(address))).count());
+                voters.stream()
+                        .filter(voter -> zone(voter.address()).equals(zone(address)))
+                        .count(),
+                voters.stream()
+                        .filter(voter -> host(voter.address()).equals(host(address)))
+                        .count());
     }
 
     private String zone(String address) {

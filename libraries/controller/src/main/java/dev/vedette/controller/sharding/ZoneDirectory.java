@@ -1,14 +1,15 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.controller.voter.NodeLinks;
-import io.vertx.core.Future;
-import dev.vedette.topology.Zones;
-import java.util.Objects;
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.controller.Transport.Topic;
-import java.util.Set;
-import java.util.HashSet;
 import dev.vedette.controller.Transport.Empty;
+import dev.vedette.controller.Transport.Topic;
+import dev.vedette.controller.voter.NodeLinks;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Zones;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+
 /** Gives every node the zones of all nodes. The Raft leader collects them from the reports, and sends them to each node that has others. */
 final class ZoneDirectory {
     private static final Topic<Zones, Empty> TOPIC = new Topic<>("zones", Zones.class, Empty.class);
@@ -38,8 +39,10 @@ final class ZoneDirectory {
         links.forEachResponsive((link, report) -> {
             boolean outdated = report.belongsTo(map) && !Objects.equals(digest, report.zonesDigest());
             if (outdated && sending.add(link.address)) {
-                node.transport().request(link.address, TOPIC, zones).onComplete(result ->
-                        node.platform().after(result.succeeded() ? REPEAT_MS : RETRY_MS, () -> sending.remove(link.address)));
+                node.transport()
+                        .request(link.address, TOPIC, zones)
+                        .onComplete(result -> node.platform()
+                                .after(result.succeeded() ? REPEAT_MS : RETRY_MS, () -> sending.remove(link.address)));
             }
         });
     }

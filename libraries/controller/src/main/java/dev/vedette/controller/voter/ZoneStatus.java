@@ -1,11 +1,12 @@
 package dev.vedette.controller.voter;
 
-import java.util.stream.Stream;
-import java.util.List;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.NodeReport;
-import java.util.Map;
 import dev.vedette.topology.ZoneRisks;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /** Applies {@link ZoneRisks} to the members that are running now, in both modes. */
 public final class ZoneStatus {
     private ZoneStatus() {}
@@ -15,7 +16,8 @@ public final class ZoneStatus {
      *
      * @param runningVoters the zone of each responsive voter, by address
      */
-    public static String warning(ClusterMap map, List<NodeReport> reports, Map<String, String> runningVoters, int voters) {
+    public static String warning(
+            ClusterMap map, List<NodeReport> reports, Map<String, String> runningVoters, int voters) {
         ZoneRisks risks = new ZoneRisks();
         risks.checkVoters(List.copyOf(runningVoters.values()), voters, map.sharded() ? "nodes" : "sentinels");
         if (!map.sharded()) {
@@ -32,11 +34,17 @@ public final class ZoneStatus {
     }
 
     private static void checkShard(ZoneRisks risks, PromotionRules rules, NodeReport master) {
-        List<String> leaders = Stream.concat(Stream.of(master), rules.candidates().stream()).map(NodeReport::zoneOrEmpty).toList();
+        List<String> leaders = Stream.concat(Stream.of(master), rules.candidates().stream())
+                .map(NodeReport::zoneOrEmpty)
+                .toList();
         List<String> copies = rules.reports().stream()
                 .filter(report -> !rules.isEnforced() || rules.isComplete(report))
                 .map(NodeReport::zoneOrEmpty)
                 .toList();
-        risks.checkShard(master.endpoint().toString(), leaders, copies, rules.isEnforced() ? rules.shard().minInSync() : 1);
+        risks.checkShard(
+                master.endpoint().toString(),
+                leaders,
+                copies,
+                rules.isEnforced() ? rules.shard().minInSync() : 1);
     }
 }

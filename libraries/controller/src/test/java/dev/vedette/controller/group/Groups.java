@@ -74,7 +74,10 @@ public final class Groups {
                     diskFailing,
                     false,
                     claimedCopies,
-                    lineage, fitness, null, null);
+                    lineage,
+                    fitness,
+                    null,
+                    null);
         }
     }
 
@@ -112,6 +115,7 @@ public final class Groups {
     }
 
     public static PeerStatus sentinel(String name, String votesIn, String follows) {
-        return new PeerStatus(name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0, null);
+        return new PeerStatus(
+                name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0, null);
     }
 }

@@ -72,6 +72,10 @@ final class Maps {
                 0,
                 false,
                 false,
-                null, null, null, null, null);
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 }

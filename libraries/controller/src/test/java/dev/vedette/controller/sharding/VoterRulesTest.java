@@ -1,12 +1,12 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.topology.Zones;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.voter.Mode;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Zones;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.vedette.controller.simulation;
 
-import java.util.stream.Collectors;
 import dev.vedette.controller.sharding.ShardedMode;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -13,6 +12,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullUnmarked;
 
 /** A cluster of two shards. */
@@ -240,12 +240,16 @@ final class ClusterDeployment extends Deployment {
 
     @Override
     Future<String> forget(Machine member) {
-        return submit(world.any(members()), "FORGET " + member, new MapChange.Forget(member.agent().nodeId()));
+        return submit(
+                world.any(members()),
+                "FORGET " + member,
+                new MapChange.Forget(member.agent().nodeId()));
     }
 
     @Override
     String zoneWarning() {
-        return world.reply(execute(members(), new ToVoter.Status())).lines()
+        return world.reply(execute(members(), new ToVoter.Status()))
+                .lines()
                 .filter(line -> line.matches("zone_warning:.*|spreading:1|status:no-leader"))
                 .collect(Collectors.joining(" "));
     }

@@ -62,9 +62,11 @@ final class GroupDeployment extends Deployment {
         }
 
         @Override
-public String zone() { return process.machine.zone; }
+        public String zone() {
+            return process.machine.zone;
+        }
 
-@Override
+        @Override
         public long keys(String node) {
             return -1;
         }
@@ -107,20 +109,20 @@ public String zone() { return process.machine.zone; }
         world.machines.forEach(Machine::start);
     }
 
- Machine newSentinel() {
-sentinels.add(new Machine(world, process -> {
-                process.group = new GroupMode(
-                        process.platform,
-                        process.log,
-                        process.transport,
-                        new Watcher(process),
-                        "m",
-                        Path.of("m/group.json"),
-                        world.nowMs);
-                process.group.activate();
-            }));
-return sentinels.getLast();
-}
+    Machine newSentinel() {
+        sentinels.add(new Machine(world, process -> {
+            process.group = new GroupMode(
+                    process.platform,
+                    process.log,
+                    process.transport,
+                    new Watcher(process),
+                    "m",
+                    Path.of("m/group.json"),
+                    world.nowMs);
+            process.group.activate();
+        }));
+        return sentinels.getLast();
+    }
 
     @Override
     void startServer(SimulatedProcess process) {}
@@ -130,7 +132,7 @@ return sentinels.getLast();
         Machine other = world.any(world.machines);
         switch (world.random.nextInt(4)) {
             case 0 -> forget(other);
-case 1 -> send(sentinels, "RAISE-FEATURE-LEVEL", at -> at.group.commands.raiseFeatureLevel());
+            case 1 -> send(sentinels, "RAISE-FEATURE-LEVEL", at -> at.group.commands.raiseFeatureLevel());
             // Sentinel's choice can be outdated, so the map must reject a wrong one.
             default ->
                 send(sentinels, "FAILOVER", at -> {
@@ -163,20 +165,20 @@ case 1 -> send(sentinels, "RAISE-FEATURE-LEVEL", at -> at.group.commands.raiseFe
     @Override
     void addReplica(int slot) {}
 
-@Override
-Future<String> forget(Machine member) {
- return
-                send(
-                        sentinels,
-                        "FORGET " + member,
-                        at -> at.group.commands.forget(
-                                voter -> voter.host().equals(member.host),
-                                server -> server.host().equals(member.host)));
-            }
+    @Override
+    Future<String> forget(Machine member) {
+        return send(
+                sentinels,
+                "FORGET " + member,
+                at -> at.group.commands.forget(
+                        voter -> voter.host().equals(member.host),
+                        server -> server.host().equals(member.host)));
+    }
 
     @Override
     String zoneWarning() {
-        Machine sentinel = world.any(sentinels.stream().filter(Machine::isRunning).toList());
+        Machine sentinel =
+                world.any(sentinels.stream().filter(Machine::isRunning).toList());
         return new GroupStatus(sentinel.process.group).describe(true, 0).zoneWarning();
     }
 }

@@ -27,7 +27,7 @@ final class Machine {
     DiskState disk = DiskState.WORKING;
     int boots;
     int priority = 100;
- String zone = "";
+    String zone = "";
     SimulatedProcess process;
 
     /** The extra duration of each fsync. */

@@ -1,11 +1,12 @@
 package dev.vedette.controller.simulation;
 
+import dev.vedette.topology.Zones;
 import java.util.ArrayList;
 import java.util.Collections;
-import org.jspecify.annotations.NullUnmarked;
-import dev.vedette.topology.Zones;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullUnmarked;
+
 /** Takes shards of five servers through the loss of a zone, the loss of a volume, and shrinking to three. */
 @NullUnmarked
 final class MemberChanges {
@@ -64,8 +65,12 @@ final class MemberChanges {
         observer.heal();
         requireNoWarning();
         if (deployment.setup.sharded()) {
-            Zones all = new Zones(deployment.servers.stream().collect(Collectors.toMap(server -> server.agent().nodeId(), server -> server.zone)));
-            world.require("every node has all zones", () -> deployment.servers.stream().allMatch(server -> server.agent().zones().equals(all)));
+            Zones all = new Zones(deployment.servers.stream()
+                    .collect(Collectors.toMap(server -> server.agent().nodeId(), server -> server.zone)));
+            world.require(
+                    "every node has all zones",
+                    () -> deployment.servers.stream()
+                            .allMatch(server -> server.agent().zones().equals(all)));
         }
     }
 
@@ -78,11 +83,13 @@ final class MemberChanges {
     }
 
     private void requireWarning(String text) {
-        world.require("the status warns: " + text, () -> deployment.zoneWarning().contains(text));
+        world.require(
+                "the status warns: " + text, () -> deployment.zoneWarning().contains(text));
     }
 
     private void requireNoWarning() {
-        world.require("the status has no warning", () -> deployment.zoneWarning().isEmpty());
+        world.require(
+                "the status has no warning", () -> deployment.zoneWarning().isEmpty());
     }
 
     private void loseVolume() {
@@ -103,9 +110,12 @@ final class MemberChanges {
         world.run(world.random.nextInt(6000));
         server.crash();
         server.start();
-        world.require("the former node is forgotten", () -> !world.ledger.map.nodes().containsKey(formerId));
+        world.require(
+                "the former node is forgotten", () -> !world.ledger.map.nodes().containsKey(formerId));
         observer.heal();
-        observer.expect(observer.replicas().size() == 4 && observer.replicas().contains(server), "the server is back in its shard");
+        observer.expect(
+                observer.replicas().size() == 4 && observer.replicas().contains(server),
+                "the server is back in its shard");
     }
 
     private void shrink() {
@@ -116,9 +126,12 @@ final class MemberChanges {
         leaving.forEach(Machine::stop);
         world.run(REACTION_MS);
         String advice = observer.master().agent().info().fields(0).getOrDefault("quorum_advice", "");
-        observer.expect(advice.contains("FORGET, which lowers the minimum to 2"), "the advice has the remedy: " + advice);
+        observer.expect(
+                advice.contains("FORGET, which lowers the minimum to 2"), "the advice has the remedy: " + advice);
         for (Machine member : leaving) {
-            world.require(member + " is forgotten", () -> world.reply(deployment.forget(member)).equals("OK"));
+            world.require(
+                    member + " is forgotten",
+                    () -> world.reply(deployment.forget(member)).equals("OK"));
         }
         observer.expect(world.ledger.owner(0).minInSync() == 2, "two copies are enough");
         world.require("only members vote", () -> Collections.disjoint(observer.voters(), leaving));
@@ -131,7 +144,9 @@ final class MemberChanges {
         observer.requireSteadyWrites(PERIOD_MS);
         if (!deployment.setup.sharded()) {
             observer.heal();
-            world.require("the forgotten members join again", () -> observer.voters().size() == 5 && world.ledger.owner(0).minInSync() == 3);
+            world.require(
+                    "the forgotten members join again",
+                    () -> observer.voters().size() == 5 && world.ledger.owner(0).minInSync() == 3);
         }
     }
 }

@@ -248,7 +248,8 @@ final class SimulatedStore implements Store, Store.Resources {
                 replication.isLinked(),
                 false,
                 diskFailing || isDiskLate(),
-                setup.autoRecover(), machine.zone);
+                setup.autoRecover(),
+                machine.zone);
     }
 
     @Override

@@ -47,7 +47,7 @@ final class World {
     /** False for a cluster that replicates asynchronously, and so may lose writes in a failover. */
     boolean writeQuorum = true;
 
- boolean autoRejoin;
+    boolean autoRejoin;
 
     /** The feature level that the voters claim to support. */
     int featureLevel = FeatureLevel.LATEST;

@@ -103,7 +103,11 @@ final class SimulatedNode {
                 0,
                 false,
                 false,
-                null, null, null, null, null);
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     void receive(ClusterMap map) {

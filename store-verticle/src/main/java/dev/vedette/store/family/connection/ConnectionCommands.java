@@ -182,7 +182,7 @@ public final class ConnectionCommands {
     private void replyHello(Call call) {
         Replies out = call.out();
         String zone = config.getString("availability-zone");
- out.map(zone.isEmpty() ? 7 : 8);
+        out.map(zone.isEmpty() ? 7 : 8);
         out.field("server", "redis");
         out.field("version", config.getString(RedisVersion.DIRECTIVE));
         out.field("proto", out.protocol());
@@ -191,6 +191,8 @@ public final class ConnectionCommands {
         out.field("role", call.onReplica() ? "replica" : "master");
         out.bulk("modules");
         ModuleCommands.list(out);
- if (!zone.isEmpty()) { out.field("availability_zone", zone); }
+        if (!zone.isEmpty()) {
+            out.field("availability_zone", zone);
+        }
     }
 }

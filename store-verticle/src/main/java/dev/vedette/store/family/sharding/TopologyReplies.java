@@ -109,14 +109,16 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         boolean withHostname =
                 !state.endpointType().equals("hostname") && !endpoint.hostname().isEmpty();
         String zone = state.zone(node);
-out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0) + (zone.isEmpty() ? 0 : 1));
+        out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0) + (zone.isEmpty() ? 0 : 1));
         if (withIp) {
             out.field("ip", endpoint.host());
         }
         if (withHostname) {
             out.field("hostname", endpoint.hostname());
         }
- if (!zone.isEmpty()) { out.field("availability-zone", zone); }
+        if (!zone.isEmpty()) {
+            out.field("availability-zone", zone);
+        }
     }
 
     // ------------------------------------------------------------------ SHARDS
@@ -144,7 +146,11 @@ out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0) + (zone.isEmpty() ? 0 : 1));
         String host = state.preferredHost(endpoint);
         boolean named = !endpoint.hostname().isEmpty();
         String zone = state.zone(node);
-out.map(6 + (endpoint.port() != 0 ? 1 : 0) + (endpoint.tlsPort() != 0 ? 1 : 0) + (named ? 1 : 0) + (zone.isEmpty() ? 0 : 1));
+        out.map(6
+                + (endpoint.port() != 0 ? 1 : 0)
+                + (endpoint.tlsPort() != 0 ? 1 : 0)
+                + (named ? 1 : 0)
+                + (zone.isEmpty() ? 0 : 1));
         out.field("id", node.id());
         if (endpoint.port() != 0) {
             out.field("port", endpoint.port());
@@ -160,7 +166,9 @@ out.map(6 + (endpoint.port() != 0 ? 1 : 0) + (endpoint.tlsPort() != 0 ? 1 : 0) +
         out.field("role", isMaster(node) ? "master" : "replica");
         out.field("replication-offset", isSelf(node) ? dataset.changes.offset() : 0);
         out.field("health", health(node));
- if (!zone.isEmpty()) { out.field("availability-zone", zone); }
+        if (!zone.isEmpty()) {
+            out.field("availability-zone", zone);
+        }
     }
 
     private String health(Node node) {

@@ -227,7 +227,8 @@ public final class ControlledStore implements Store {
                 linked,
                 isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis()),
                 cannotSave || dataset.appendOnly.writeError() != null || dataset.appendOnly.progress.isLate(),
-                config.getBool("write-quorum-auto-recover"), config.getString("availability-zone"));
+                config.getBool("write-quorum-auto-recover"),
+                config.getString("availability-zone"));
     }
 
     /** Applies Redis's limit on the age of a replica's data. The time to detect the failure does not count. */
