@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-machine</artifactId></dependency>
     <!-- Lua 5.1 as a C library, for scripts; nothing but the library itself. -->
     <dependency><groupId>party.iroiro.luajava</groupId><artifactId>lua51-platform</artifactId><classifier>natives-desktop</classifier><scope>runtime</scope></dependency>
   </dependencies>

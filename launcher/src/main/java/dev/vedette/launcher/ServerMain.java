@@ -20,6 +20,7 @@ import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
 import dev.vedette.launcher.system.StateFileLock;
 import dev.vedette.machine.Jars;
+import dev.vedette.machine.OperatingSystem;
 import dev.vedette.probabilistic.ProbabilisticExtension;
 import dev.vedette.sentinel.clusterport.ClusterPortException;
 import dev.vedette.store.DataNotLoadedException;
@@ -76,7 +77,7 @@ public final class ServerMain {
             return;
         }
         ProcessLog.install(log);
-        if (System.getProperty("os.name", "").equals("Linux")) {
+        if (OperatingSystem.LINUX.isCurrent()) {
             // Names the JDK's default, to skip a service lookup that opens every jar.
             System.getProperties()
                     .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");

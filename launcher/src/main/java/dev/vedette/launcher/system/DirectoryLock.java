@@ -1,5 +1,6 @@
 package dev.vedette.launcher.system;
 
+import dev.vedette.machine.OperatingSystem;
 import dev.vedette.machine.SystemCall;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
@@ -24,8 +25,7 @@ public final class DirectoryLock implements AutoCloseable {
     private static final SystemCall FLOCK = new SystemCall("flock");
     private static final SystemCall CLOSE = new SystemCall("close");
 
-    private static final int O_RDONLY_CLOEXEC =
-            System.getProperty("os.name", "").equals("Linux") ? 0x80000 : 0x1000000;
+    private static final int O_RDONLY_CLOEXEC = OperatingSystem.LINUX.isCurrent() ? 0x80000 : 0x1000000;
     private static final int LOCK_SH = 1;
     private static final int LOCK_EX = 2;
     private static final int LOCK_NB = 4;

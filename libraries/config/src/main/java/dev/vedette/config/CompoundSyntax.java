@@ -354,6 +354,9 @@ public sealed interface CompoundSyntax extends Syntax {
             if (words.size() != 1) {
                 return new Refused("wrong number of arguments");
             }
+            if (!BytePath.isValid(words.getFirst())) {
+                return new Refused("Invalid argument");
+            }
             Path wanted = BytePath.resolve((Path) current, words.getFirst()).normalize();
             if (!Files.exists(wanted)) {
                 return new Refused("No such file or directory");

@@ -20,6 +20,7 @@ import static dev.vedette.config.Directive.yesNo;
 
 import dev.vedette.config.CompoundSyntax.SavePoints.Point;
 import dev.vedette.config.PlainSyntax.Notation;
+import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.file.Path;
@@ -400,22 +401,26 @@ public final class Directives {
         return text.indexOf('/') >= 0 || text.indexOf('\\') >= 0;
     }
 
+    private static @Nullable String badCharacters(String name) {
+        return BytePath.isValid(name) ? null : "the name has a character that this OS forbids in file names";
+    }
+
     private static @Nullable String badDbFilename(String text) {
-        return isPath(text) ? "dbfilename can't be a path, just a filename" : null;
+        return isPath(text) ? "dbfilename can't be a path, just a filename" : badCharacters(text);
     }
 
     private static @Nullable String badAppendFilename(String text) {
         if (text.isEmpty()) {
             return "appendfilename can't be empty";
         }
-        return isPath(text) ? "appendfilename can't be a path, just a filename" : null;
+        return isPath(text) ? "appendfilename can't be a path, just a filename" : badCharacters(text);
     }
 
     private static @Nullable String badAppendDirname(String text) {
         if (text.isEmpty()) {
             return "appenddirname can't be empty";
         }
-        return isPath(text) ? "appenddirname can't be a path, just a dirname" : null;
+        return isPath(text) ? "appenddirname can't be a path, just a dirname" : badCharacters(text);
     }
 
     private static @Nullable String badHostname(String text) {

@@ -5,12 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -98,8 +96,8 @@ public record ConfigurationFile(Path path) {
         Path temp = directory.resolve(
                 "vedette-" + System.nanoTime() + "-" + ProcessHandle.current().pid() + ".tmp");
         try {
-            try (FileChannel channel =
-                    FileChannel.open(temp, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode())) {
+            try (FileChannel channel = FileChannel.open(
+                    temp, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode(temp))) {
                 ByteBuffer bytes = ByteBuffer.wrap(contents);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
@@ -107,7 +105,7 @@ public record ConfigurationFile(Path path) {
                 copyPermissions(file, temp);
                 channel.force(true);
             }
-            Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            PortableFiles.replace(temp, file);
         } finally {
             Files.deleteIfExists(temp);
         }
@@ -115,14 +113,10 @@ public record ConfigurationFile(Path path) {
     }
 
     /** Makes the temporary file private until it gets the old file's permissions, because it may contain passwords. */
-    private static FileAttribute<?>[] mode() {
-        return isPosix()
+    private static FileAttribute<?>[] mode(Path temp) {
+        return PortableFiles.isUnix(temp)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PRIVATE)}
                 : new FileAttribute<?>[0];
-    }
-
-    private static boolean isPosix() {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("unix");
     }
 
     /**
@@ -130,7 +124,7 @@ public record ConfigurationFile(Path path) {
      * place.
      */
     private static void copyPermissions(Path file, Path temp) throws IOException {
-        if (!isPosix()) {
+        if (!PortableFiles.isUnix(temp)) {
             return;
         }
         if (!Files.exists(file)) {

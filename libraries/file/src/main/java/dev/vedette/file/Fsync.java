@@ -1,7 +1,6 @@
 package dev.vedette.file;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -10,11 +9,9 @@ public final class Fsync {
 
     private Fsync() {}
 
-    /** Fsyncs a file's content and metadata, or a directory's entries. */
+    /** Fsyncs a file's content and metadata, or a directory's entries. Windows has no directory fsync. */
     public static void path(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+        PortableFiles.fsync(path);
     }
 
     /** Fsyncs the directory that contains the file. Without this, a power loss can undo a create, rename or delete. */

@@ -48,8 +48,8 @@ public record LocalDisk(Executor workers, Executor loop) implements Disk {
     @Override
     public String inode(Path file) {
         try {
-            return String.valueOf(Files.getAttribute(file, "unix:ino"));
-        } catch (IOException | UnsupportedOperationException none) {
+            return PortableFiles.inode(file);
+        } catch (IOException none) {
             return "";
         }
     }

@@ -1,6 +1,7 @@
 package dev.vedette.keyspace;
 
 import dev.vedette.machine.NativeAccess;
+import dev.vedette.machine.OperatingSystem;
 import dev.vedette.machine.ProcessLimits;
 import dev.vedette.machine.SystemCall;
 import java.lang.foreign.Arena;
@@ -32,8 +33,8 @@ final class NativeMemory {
     /** The size and alignment of a huge page. */
     static final int HUGE_PAGE_BYTES = 2 << 20;
 
-    private static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
-    private static final boolean LINUX = System.getProperty("os.name", "").equals("Linux");
+    private static final boolean MAC = OperatingSystem.MACOS.isCurrent();
+    private static final boolean LINUX = OperatingSystem.LINUX.isCurrent();
     private static final long OS_PAGE_BYTES_MAX = 64 << 10;
     private static final long RESERVED_BYTES_MIN = 64L << 20;
     /** Memory is released in chunks of this size so that other threads do not wait long for the kernel's mmap lock. */

@@ -1,6 +1,7 @@
 package dev.vedette.lua;
 
 import dev.vedette.file.Resources;
+import dev.vedette.machine.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,8 +14,11 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
@@ -22,20 +26,27 @@ import java.util.regex.Pattern;
  *
  * <p>An installation has the library in {@code lib/native}, which is on {@code java.library.path}. An application that
  * embeds the server has only the jar. Its copy is loaded from an anonymous in-memory file on Linux, and through the user's
- * cache directory on macOS.
+ * cache directory on macOS and Windows.
  */
 @SuppressWarnings("restricted")
 final class NativeLibraryLoader {
 
     private static final int MFD_CLOEXEC = 1;
-    private static final boolean MAC = System.getProperty("os.name").startsWith("Mac");
 
     private NativeLibraryLoader() {}
 
     /** Returns the library's file name on this platform. */
     static String fileName() {
-        return (System.getProperty("os.arch").equals("aarch64") ? "liblua51arm64" : "liblua5164")
-                + (MAC ? ".dylib" : ".so");
+        return fileName(OperatingSystem.CURRENT, System.getProperty("os.arch"));
+    }
+
+    static String fileName(OperatingSystem system, String architecture) {
+        String name = architecture.equals("aarch64") ? "lua51arm64" : "lua5164";
+        return switch (system) {
+            case WINDOWS -> name + ".dll";
+            case MACOS -> "lib" + name + ".dylib";
+            case LINUX, OTHER -> "lib" + name + ".so";
+        };
     }
 
     /**
@@ -46,14 +57,23 @@ final class NativeLibraryLoader {
     static SymbolLookup load(String searchPath) {
         String name = fileName();
         for (String directory : searchPath.split(Pattern.quote(File.pathSeparator), -1)) {
-            Path file = Path.of(directory, name);
+            Path file;
+            try {
+                file = Path.of(directory, name);
+            } catch (InvalidPathException e) {
+                continue; // On Windows, the search path includes PATH, whose entries may be quoted.
+            }
             // A relative entry would depend on the working directory, where clients can write files with SAVE.
             if (file.isAbsolute() && Files.exists(file)) {
                 return open(file, file.toString());
             }
         }
         try (InputStream content = Resources.open(NativeLibraryLoader.class, "/" + name)) {
-            return MAC ? loadThroughCacheDirectory(content, name) : loadFromMemory(content, name);
+            return switch (OperatingSystem.CURRENT) {
+                case LINUX, OTHER -> loadFromMemory(content, name);
+                case MACOS -> loadFromCache("Library/Caches", content, name);
+                case WINDOWS -> loadFromCache("AppData/Local", content, name);
+            };
         } catch (IOException e) {
             throw new LuaUnavailableException(
                     name + " is not in " + searchPath + " and cannot be loaded from the class path: " + e);
@@ -64,7 +84,10 @@ final class NativeLibraryLoader {
         SymbolLookup symbols;
         try {
             symbols = SymbolLookup.libraryLookup(file.toString(), Arena.global());
-        } catch (IllegalArgumentException | IllegalCallerException e) {
+            if (OperatingSystem.WINDOWS.isCurrent()) {
+                symbols = DllSymbols.lookup(Files.readAllBytes(file), symbols);
+            }
+        } catch (IOException | IllegalArgumentException | IllegalCallerException e) {
             throw new LuaUnavailableException("cannot load " + description + " (" + e.getMessage()
                     + "); check that the file is intact, readable, and on a file system that is not mounted noexec");
         }
@@ -102,14 +125,31 @@ final class NativeLibraryLoader {
         return descriptor;
     }
 
-    private static SymbolLookup loadThroughCacheDirectory(InputStream content, String name) throws IOException {
-        Path directory = Path.of(System.getProperty("user.home"), "Library", "Caches", "vedette");
-        Path file = Files.createTempFile(Files.createDirectories(directory), null, "-" + name);
-        try {
-            Files.write(file, content.readAllBytes());
-            return open(file, file.toString());
-        } finally {
-            Files.delete(file);
+    private static SymbolLookup loadFromCache(String cache, InputStream content, String name) throws IOException {
+        Path file =
+                cachedCopy(Path.of(System.getProperty("user.home"), cache, "vedette"), content.readAllBytes(), name);
+        return open(file, file.toString());
+    }
+
+    /** Returns a file with the given content. All JVMs share one per version, because Windows cannot delete a loaded DLL. */
+    static Path cachedCopy(Path directory, byte[] content, String name) throws IOException {
+        Path file = directory.resolve(Integer.toHexString(Arrays.hashCode(content)) + "-" + name);
+        if (!hasContent(file, content)) {
+            Path temporary = Files.createTempFile(Files.createDirectories(directory), null, null);
+            try {
+                Files.move(Files.write(temporary, content), file, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException e) {
+                Files.deleteIfExists(temporary);
+                // Another JVM may have created and loaded the file meanwhile.
+                if (!hasContent(file, content)) {
+                    throw e;
+                }
+            }
         }
+        return file;
+    }
+
+    private static boolean hasContent(Path file, byte[] content) throws IOException {
+        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
     }
 }

@@ -1,5 +1,8 @@
 package dev.vedette.lua;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,5 +38,20 @@ class NativeLibraryLoaderTest {
         Path relative = Path.of("").toAbsolutePath().relativize(directory);
         assertTrue(
                 NativeLibraryLoader.load(relative.toString()).find("lua_resume").isPresent());
+    }
+
+    @Test
+    void skipsEntriesThatAreNotPaths() {
+        assertTrue(NativeLibraryLoader.load("a\0b").find("lua_resume").isPresent());
+    }
+
+    @Test
+    void theCacheHasOneIntactCopyPerVersion() throws IOException {
+        byte[] content = {1, 2, 3};
+        Path file = NativeLibraryLoader.cachedCopy(directory, content, "lua.dll");
+        Files.writeString(file, "damaged");
+        assertEquals(file, NativeLibraryLoader.cachedCopy(directory, content, "lua.dll"));
+        assertNotEquals(file, NativeLibraryLoader.cachedCopy(directory, new byte[] {4}, "lua.dll"));
+        assertArrayEquals(content, Files.readAllBytes(file));
     }
 }

@@ -1,7 +1,9 @@
 package dev.vedette.syntax;
 
+import dev.vedette.file.PortableFiles;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -11,6 +13,8 @@ import java.util.Locale;
  * <p>The JVM encodes file names with the process locale, and no option overrides this. Under {@code LC_ALL=C} it
  * rejects non-ASCII names, and in a UTF-8 locale it cannot open a file with a Latin-1 name. File URIs can express any
  * byte, so this class converts through them. {@code java.io.File} and {@code Path.toString()} lose such bytes.
+ *
+ * <p>On Windows, names are Unicode, and their bytes are UTF-8.
  */
 public final class BytePath {
 
@@ -27,11 +31,21 @@ public final class BytePath {
     public static Path resolve(Path base, String text) {
         int zero = text.indexOf('\0');
         String name = zero < 0 ? text : text.substring(0, zero); // the kernel also stops at NUL
-        if (ByteText.isAscii(name)) {
-            return base.resolve(name);
+        if (ByteText.isAscii(name) || !PortableFiles.isUnix(base)) {
+            return base.resolve(ByteText.decode(name));
         }
         Path absolute = Path.of(uri(name));
         return name.startsWith("/") ? absolute : base.resolve(absolute.subpath(0, absolute.getNameCount()));
+    }
+
+    /** Returns whether the OS allows the name's characters. Windows forbids some, such as {@code ?} and {@code :}. */
+    public static boolean isValid(String text) {
+        try {
+            var _ = resolve(ROOT, text);
+            return true;
+        } catch (InvalidPathException e) {
+            return false;
+        }
     }
 
     private static URI uri(String name) {
@@ -50,8 +64,8 @@ public final class BytePath {
     /** Returns the path's raw bytes, one per char. */
     public static String text(Path path) {
         String plain = path.toString();
-        if (ByteText.isAscii(plain)) {
-            return plain;
+        if (ByteText.isAscii(plain) || !PortableFiles.isUnix(path)) {
+            return ByteText.encode(plain);
         }
         if (!path.isAbsolute()) {
             return text(ROOT.resolve(path)).substring(1);
@@ -75,7 +89,7 @@ public final class BytePath {
     /** Returns the absolute working directory of the process. */
     public static Path workingDirectory() {
         try {
-            return Path.of("/proc/self/cwd").toRealPath();
+            return Path.of(PortableFiles.isUnix(ROOT) ? "/proc/self/cwd" : "").toRealPath();
         } catch (IOException notOnLinux) {
             return Path.of("").toAbsolutePath();
         }

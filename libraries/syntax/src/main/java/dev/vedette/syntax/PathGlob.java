@@ -1,5 +1,6 @@
 package dev.vedette.syntax;
 
+import dev.vedette.file.PortableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,8 +21,11 @@ public final class PathGlob {
 
     /** Returns the matching files, sorted by name. A relative pattern is resolved against {@code directory}. */
     public static List<Path> files(Path directory, String pattern) {
-        List<Path> found = List.of(pattern.startsWith("/") ? BytePath.of("/") : directory);
-        for (String element : pattern.split("/")) {
+        String path = PortableFiles.isUnix(directory) ? pattern : pattern.replace('\\', '/');
+        // The directories before the first wildcard include any root, such as / or C:/.
+        int literalEnd = path.split("[*?\\[]", 2)[0].lastIndexOf('/') + 1;
+        List<Path> found = List.of(BytePath.resolve(directory, path.substring(0, literalEnd)));
+        for (String element : path.substring(literalEnd).split("/")) {
             if (element.isEmpty()) {
                 continue;
             }

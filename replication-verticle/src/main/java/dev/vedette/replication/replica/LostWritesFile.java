@@ -1,5 +1,6 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.file.PortableFiles;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
@@ -69,11 +70,7 @@ final class LostWritesFile {
         if (writes == 0) {
             Files.delete(temporary);
         } else {
-            Files.move(
-                    temporary,
-                    file,
-                    java.nio.file.StandardCopyOption.ATOMIC_MOVE,
-                    java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+            PortableFiles.replace(temporary, file);
         }
         return writes;
     }

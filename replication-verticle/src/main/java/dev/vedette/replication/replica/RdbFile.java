@@ -1,5 +1,6 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.file.PortableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -66,12 +67,11 @@ final class RdbFile {
     }
 
     private void open() {
-        OpenOptions options = new OpenOptions()
-                .setRead(false)
-                .setWrite(true)
-                .setCreate(true)
-                .setTruncateExisting(true)
-                .setPerms("rw-r--r--");
+        OpenOptions options =
+                new OpenOptions().setRead(false).setWrite(true).setCreate(true).setTruncateExisting(true);
+        if (PortableFiles.isUnix(Path.of(path))) {
+            options.setPerms("rw-r--r--");
+        }
         vertx.fileSystem().open(path, options).onComplete(opened -> {
             if (opened.failed()) {
                 fail(opened.cause());

@@ -1,5 +1,6 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.file.PortableFiles;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.SpelledPath;
@@ -36,6 +37,10 @@ record UnixSocketName(Path file, String text, Path opened, int mode, String grou
         String decoded = ByteText.decode(bytes);
         if (mode == 0 && group.isEmpty() && ByteText.encode(decoded).equals(bytes)) {
             return new UnixSocketName(file, decoded, file, mode, group);
+        }
+        if (!PortableFiles.isUnix(file)) {
+            throw new IOException(
+                    "Windows supports neither unixsocketperm nor unixsocketgroup, and needs a UTF-8 path");
         }
         // The names are short because a socket's path is limited to about 100 bytes.
         Path directory = Path.of(SpelledPath.of(file.resolveSibling("")))

@@ -4,6 +4,7 @@ import dev.vedette.embedded.VedetteException;
 import dev.vedette.embedded.impl.Frames.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.lang.System.Logger.Level;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A node host in a child JVM, reached through its standard input and output. See {@link ChildMain}. */
 final class ChildHost implements Host {
@@ -26,35 +28,45 @@ final class ChildHost implements Host {
 
     private static final int OUTPUT_CHARS_MAX = 4000;
 
+    /** Limits the wait for the end of standard error, which a descendant of the child may keep open. */
+    private static final long LAST_OUTPUT_MILLIS = 2000;
+
+    private static final String LOGGER = "dev.vedette.embedded";
+
     /** These variables are meant for the parent's JDK, and often name agents or debug ports. */
     private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private final Process process;
     private final Duration replyTimeout;
+    private final Thread errorReader;
     /** The child's replies, then an empty list when its output has ended. */
     private final BlockingQueue<List<String>> replies = new LinkedBlockingQueue<>();
-    /** The start of the output that the child JVM itself has written. */
+    /** The start of the child's output other than messages. */
     private volatile String output = "";
 
     private ChildHost(Process process, Duration timeout) {
         this.process = process;
         // A reset may wait for a recovery, for the nodes to stop, and for them to start.
         this.replyTimeout = timeout.multipliedBy(3).plus(GRACE);
+        this.errorReader = thread("errors", () -> readLines(process.getErrorStream(), this::logOutput));
     }
 
     /** Starts the child with the given {@code java} executable. */
     static ChildHost start(Path java, Duration timeout) {
         ProcessBuilder builder = new ProcessBuilder(
-                        java.toString(),
-                        // The process is short-lived and shares the CPU with the tests.
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
-                        "-cp",
-                        ownJar().toString(),
-                        ChildMain.class.getName())
-                .redirectErrorStream(true);
+                java.toString(),
+                // The process is short-lived and shares the CPU with the tests.
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                // The JVM's own output could otherwise land inside a long message.
+                "-XX:+DisplayVMOutputToStderr",
+                "-Xlog:disable",
+                "-Xlog:all=warning:stderr",
+                "-Djava.io.tmpdir=" + Path.of(System.getProperty("java.io.tmpdir")),
+                "-cp",
+                ownJar().toString(),
+                ChildMain.class.getName());
         JVM_VARIABLES.forEach(builder.environment()::remove);
         ChildHost host;
         try {
@@ -62,10 +74,15 @@ final class ChildHost implements Host {
         } catch (IOException e) {
             throw new VedetteException("Cannot run " + java + ": " + e.getMessage(), e);
         }
-        Thread reader = new Thread(host::read, "vedette-child-" + host.process.pid());
-        reader.setDaemon(true);
-        reader.start();
+        host.errorReader.start();
+        host.thread("messages", host::readMessages).start();
         return host;
+    }
+
+    private Thread thread(String name, Runnable task) {
+        Thread thread = new Thread(task, "vedette-child-" + process.pid() + "-" + name);
+        thread.setDaemon(true);
+        return thread;
     }
 
     private static Path ownJar() {
@@ -83,28 +100,44 @@ final class ChildHost implements Host {
         }
     }
 
-    private void read() {
-        System.Logger log = System.getLogger("dev.vedette.embedded");
-        try (BufferedReader in =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            StringBuilder other = new StringBuilder();
+    private void readMessages() {
+        try {
+            readLines(process.getInputStream(), this::receive);
+            errorReader.join(LAST_OUTPUT_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            replies.add(List.of());
+        }
+    }
+
+    private static void readLines(InputStream stream, Consumer<String> consumer) {
+        try (BufferedReader in = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                List<String> message = Frames.decode(line);
-                if (message == null) {
-                    log.log(Level.WARNING, line);
-                    if (other.length() < OUTPUT_CHARS_MAX) {
-                        output = other.append('\n').append(line).toString();
-                    }
-                } else if (Kind.valueOf(message.get(0)) == Kind.LOG) {
-                    System.getLogger(message.get(1)).log(Level.valueOf(message.get(2)), message.get(3));
-                } else {
-                    replies.add(message);
+                if (!line.isEmpty()) {
+                    consumer.accept(line);
                 }
             }
         } catch (IOException e) {
-            log.log(Level.DEBUG, "Cannot read from the child process", e);
-        } finally {
-            replies.add(List.of());
+            System.getLogger(LOGGER).log(Level.DEBUG, "Cannot read from the child process", e);
+        }
+    }
+
+    private void receive(String line) {
+        List<String> message = Frames.decode(line);
+        if (message == null) {
+            logOutput(line);
+        } else if (Kind.valueOf(message.get(0)) == Kind.LOG) {
+            System.getLogger(message.get(1)).log(Level.valueOf(message.get(2)), message.get(3));
+        } else {
+            replies.add(message);
+        }
+    }
+
+    private synchronized void logOutput(String line) {
+        System.getLogger(LOGGER).log(Level.WARNING, line);
+        if (output.length() < OUTPUT_CHARS_MAX) {
+            output += "\n" + line;
         }
     }
 
@@ -163,9 +196,19 @@ final class ChildHost implements Host {
                 call(List.of("close"));
             }
         } finally {
-            // The nodes have stopped, so nothing is lost. This also closes the pipes.
+            // The nodes have stopped, so nothing is lost.
             process.destroyForcibly();
+            closeInput();
             awaitExit();
+        }
+    }
+
+    /** On Windows, killing a process leaves its pipes open. */
+    private void closeInput() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException exited) {
+            // Only an unsent request is lost.
         }
     }
 

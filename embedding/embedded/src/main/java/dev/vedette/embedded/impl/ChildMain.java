@@ -4,6 +4,7 @@ import dev.vedette.embedded.impl.Frames.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChildMain {
 
+    /** Standard output, which is reserved for messages. */
+    private static final PrintStream PARENT = System.out;
+
     private ChildMain() {}
 
     /** Runs the node host. Takes no arguments. */
     public static void main(String[] arguments) throws IOException {
+        System.setOut(System.err);
         try {
             serve(new InProcessHost(ParentLogger::new));
         } catch (RuntimeException | LinkageError e) {
-            System.out.println(e);
+            System.err.println(e);
         } finally {
             System.exit(0);
         }
@@ -56,7 +61,9 @@ public final class ChildMain {
     private static void send(Kind kind, List<String> fields) {
         List<String> message = new ArrayList<>(fields);
         message.add(0, kind.name());
-        System.out.println(Frames.encode(message));
+        // The first line break ends any line that an agent has left unfinished.
+        PARENT.print("\n" + Frames.encode(message) + "\n");
+        PARENT.flush();
     }
 
     /** Forwards all records to the parent's logger of the same name, which applies its own threshold. */

@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.machine.OperatingSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +15,7 @@ import java.nio.channels.SocketChannel;
  */
 final class ReservedPort implements Closeable {
 
-    private static final boolean LINUX = System.getProperty("os.name", "").equals("Linux");
+    private static final boolean LINUX = OperatingSystem.LINUX.isCurrent();
 
     private final SocketChannel socket;
     private final int port;

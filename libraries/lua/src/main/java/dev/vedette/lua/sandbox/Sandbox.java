@@ -4,6 +4,7 @@ import dev.vedette.file.Resources;
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.LuaState.Outcome;
+import dev.vedette.machine.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,9 @@ public final class Sandbox {
         new MessagePackLibrary(state).define();
         new StructLibrary(state).define();
         new BitLibrary(state).define();
+        if (OperatingSystem.WINDOWS.isCurrent()) {
+            WideIntegers.define(state, "@" + CHUNK_NAME);
+        }
         state.pushStopFlag();
         Lua.createTable(main, 0, 4);
         new BaseLibrary(state).define();

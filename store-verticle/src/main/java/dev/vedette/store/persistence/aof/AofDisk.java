@@ -31,7 +31,10 @@ interface AofDisk {
 
     long size(String name) throws IOException;
 
-    /** Returns a token that survives a reboot and a rename, and that differs between a file and its copies. */
+    /**
+     * Returns a token that survives a reboot and a rename, and that differs between a file and its copies. It is empty if
+     * the file system has none.
+     */
     String fileId(String name) throws IOException;
 
     byte[] read(String name) throws IOException;

@@ -2,6 +2,7 @@ package dev.vedette.store.persistence.aof;
 
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.Fsync;
+import dev.vedette.file.PortableFiles;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.syntax.BytePath;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Set;
@@ -49,7 +49,8 @@ final class DirectoryDisk implements AofDisk {
     @Override
     public String fileId(String name) throws IOException {
         FileTime created = (FileTime) Files.getAttribute(path(name), "creationTime");
-        return Files.getAttribute(path(name), "unix:ino") + "-" + created.toMillis();
+        String inode = PortableFiles.inode(path(name));
+        return inode.isEmpty() ? "" : inode + "-" + created.toMillis();
     }
 
     @Override
@@ -116,24 +117,15 @@ final class DirectoryDisk implements AofDisk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        PortableFiles.replace(path(from), path(to));
     }
 
     /** Freeing a large file's blocks takes tenths of a second and happens at the last close, so another thread closes it. */
     @Override
     public void delete(String name) throws IOException {
-        FileChannel held;
-        try {
-            held = FileChannel.open(path(name), StandardOpenOption.READ);
-        } catch (IOException missingOrUnreadable) {
-            Files.deleteIfExists(path(name));
-            return;
-        }
-        try {
-            Files.deleteIfExists(path(name));
-        } finally {
-            Thread.ofPlatform().daemon().name("vedette-unlink").start(() -> close(held));
-        }
+        PortableFiles.deleteLazily(
+                path(name),
+                held -> Thread.ofPlatform().daemon().name("vedette-unlink").start(() -> close(held)));
     }
 
     private static void close(FileChannel deleted) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param checkpoint state of the last incremental file when the manifest was written
  * @param signature CRC-32C over the history, the checkpoint and the content of all earlier files
  * @param fileId identifies the incremental file on its file system, to distinguish it from a copy; empty without replicas
+ *     or inodes
  */
 record Position(AofHistory history, Checkpoint checkpoint, int signature, String fileId) {
 
@@ -38,7 +39,8 @@ record Position(AofHistory history, Checkpoint checkpoint, int signature, String
         return " replid " + history.replid() + " checkpoint " + text(checkpoint) + " signature "
                 + Integer.toHexString(signature)
                 + (history.localWrites() ? " local yes" : "")
-                + (replicas.isEmpty() ? "" : " replicas " + replicas + " fileid " + fileId);
+                + (replicas.isEmpty() ? "" : " replicas " + replicas)
+                + (replicas.isEmpty() || fileId.isEmpty() ? "" : " fileid " + fileId);
     }
 
     private static String text(Checkpoint checkpoint) {

@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
+import dev.vedette.file.PortableFiles;
 import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,7 +98,7 @@ public final class StoredFiles {
     /** Replaces a hard-linked base with a private copy. Otherwise overwriting the other name, such as dump.rdb, changes it. */
     private void unshareBase(String base, String temporary, System.Logger log) throws IOException {
         Files.deleteIfExists(disk.path(temporary));
-        if ((Integer) Files.getAttribute(disk.path(base), "unix:nlink") == 1) {
+        if (!PortableFiles.isHardLinked(disk.path(base))) {
             return;
         }
         try {

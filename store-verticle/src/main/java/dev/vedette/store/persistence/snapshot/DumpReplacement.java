@@ -1,9 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.file.PortableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -31,7 +30,7 @@ final class DumpReplacement {
         if (number < inPlace) {
             return false;
         }
-        Files.move(temporary, dump, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        PortableFiles.replace(temporary, dump);
         inPlace = number;
         return true;
     }

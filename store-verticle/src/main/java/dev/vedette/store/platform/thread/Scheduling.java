@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.vedette.machine.NativeAccess;
+import dev.vedette.machine.OperatingSystem;
 import dev.vedette.machine.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -113,7 +114,7 @@ public final class Scheduling {
     }
 
     private static int number(int amd64, int aarch64) {
-        if (!NativeAccess.ENABLED || !System.getProperty("os.name", "").equals("Linux")) {
+        if (!NativeAccess.ENABLED || !OperatingSystem.LINUX.isCurrent()) {
             return UNKNOWN;
         }
         return switch (System.getProperty("os.arch", "")) {
