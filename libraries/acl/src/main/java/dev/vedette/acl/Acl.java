@@ -34,7 +34,7 @@ public final class Acl {
         users.put(DEFAULT, defaultUser);
     }
 
-    private static User newDefaultUser(CommandTable<?> commands, AclHost host) {
+    static User newDefaultUser(CommandTable<?> commands, AclHost host) {
         User user = new User(DEFAULT, commands, host);
         for (String rule : List.of("+@all", "~*", "&*", "on", "nopass")) {
             user.apply(rule);
@@ -58,9 +58,22 @@ public final class Acl {
     public void load(List<UserLine> declared, boolean passwordIncluded) throws AclException {
         applyRequirepass();
         lines = UserLines.load(this, declared, passwordIncluded);
-        String errors = hasFile() ? UserFile.load(this, null) : null;
+        String errors = hasFile() ? UserFile.load(this, null) : ManagedPasswords.applyTo(defaultUser);
         if (errors != null) {
             throw new AclException("Aborting Redis startup because of ACL errors: " + errors);
+        }
+        if (!hasFile()) {
+            warnIfRequirepassIsIgnored();
+        }
+    }
+
+    /** As in Redis, an ACL file or a {@code user default} directive replaces the user that requirepass protects. */
+    private void warnIfRequirepassIsIgnored() {
+        if (!defaultUser.requiresLogin() && !host.setting("requirepass").isEmpty()) {
+            logger.log(
+                    System.Logger.Level.WARNING,
+                    "WARNING: requirepass is ignored, and clients need no password. Give the default user a password in "
+                            + (hasFile() ? "the aclfile." : "its 'user' directive."));
         }
     }
 
@@ -236,15 +249,16 @@ public final class Acl {
      * Replaces all users with those from the ACL file. Clients stay connected unless their user is gone or has lost a
      * subscription.
      *
+     * @param read the new users, including the default user
      * @param caller the client that ran ACL LOAD, or null at startup
      */
     void replaceAll(Map<String, User> read, @Nullable AclClient caller) {
-        read.putIfAbsent(DEFAULT, newDefaultUser(commands, host));
         for (String name : names()) {
             if (!read.containsKey(name)) {
                 remove(caller, name);
             }
         }
         read.values().forEach(user -> update(caller, user));
+        warnIfRequirepassIsIgnored();
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,12 @@ final class UserFile {
         if (!errors.isEmpty()) {
             return errors + "WARNING: ACL errors detected, no change to the previously active ACL rules was performed";
         }
-        acl.replaceAll(read, caller);
-        return null;
+        read.putIfAbsent(Acl.DEFAULT, Acl.newDefaultUser(acl.commands, acl.host));
+        String error = ManagedPasswords.applyTo(Objects.requireNonNull(read.get(Acl.DEFAULT)));
+        if (error == null) {
+            acl.replaceAll(read, caller);
+        }
+        return error;
     }
 
     private static void readLine(
