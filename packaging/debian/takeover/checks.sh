@@ -216,5 +216,6 @@ verify() {
   if ! is active "$ours" || [ "$(systemctl show --value -p NRestarts "$ours")" != 0 ]; then
     fail "$ours stopped after its start; see journalctl -u $ours."
   fi
+  [ ! -e "$state.keys" ] || [ -e "$state.replies" ] || echo "  The keys were NOT compared: $theirs did not reply to the checks."
   echo "  $ours is running"
 }
