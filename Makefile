@@ -16,7 +16,7 @@ PRINT_SEEDS = $(if $(SEED),,@echo "$@: seeds start at $(FIRST_SEED). Repeat with
 SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_SEED))
 
 .PHONY: test-jobs test-large-quorum test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
-.PHONY: test-load jars release packaging-tools test-image test-release test-upgrade
+.PHONY: test-chart test-load jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times coverage
 
@@ -43,7 +43,7 @@ test: tools ## Run every check and test that this machine can, with one short ro
 	@$(MAKE) --no-print-directory lint test-checker
 	$(MVN) -T 2 verify -Dvedette.caches.options=--quick $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS)) \
 		$$($(NEED) linux 'the integration tests' || echo -DskipITs)
-	@$(MAKE) --no-print-directory test-history-round test-times
+	@$(MAKE) --no-print-directory test-chart test-history-round test-times
 	@scripts/needs.sh report
 
 ##@ Development
@@ -63,6 +63,12 @@ lint: ## Lint and type-check the Python, shell and JavaScript files and the work
 
 test-checker: ## Unit-test the history checker and the benchmark suite.
 	@$(TOOLS) if $(NEED) python 'make test-checker'; then python3 -m unittest discover -s bench; fi
+
+test-chart: ## Test the rendered Helm chart and the image's scripts, after a build. Needs neither root nor the image.
+	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'the rendered chart'; then \
+		cd packaging/tests && python3 -m unittest -b test_rendering; fi
+	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) linux "the image's scripts" && $(NEED) util_linux "the image's scripts"; then \
+		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_scaling test_member; fi
 
 test-cluster: ## Run only the cluster-mode tests: redis-cli --cluster, Redis's replies, four client libraries, failovers; 5 min.
 	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT
@@ -168,7 +174,7 @@ test-image: packaging-tools image ## Test the image and the Compose file. Needs 
 	$(PACKAGING_TEST) test_image test_compose
 
 test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root.
-	$(PACKAGING_TEST) test_chart
+	$(PACKAGING_TEST) test_rendering test_chart
 
 test-release: packaging-tools ## Check the newest release, and run its demo on a machine without Java. Needs root.
 	$(PACKAGING_TEST) test_release

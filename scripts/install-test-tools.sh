@@ -11,7 +11,7 @@ lacks() {
 }
 
 if [ "${1:-}" = --dry-run ]; then
-  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint eslint; do
+  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint helm eslint; do
     ! lacks $need || echo "Missing: $need"
   done
   exit 0
@@ -67,6 +67,7 @@ from_conda python python=3.11 python3
 from_conda node nodejs=20 node npm
 from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
+from_conda helm kubernetes-helm helm
 for linter in flake8 mypy shellcheck actionlint; do
   from_conda $linter $linter $linter
 done

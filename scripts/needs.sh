@@ -58,9 +58,9 @@ probe() {
     flake8 | mypy | shellcheck)
       remedy="$1. $tools"
       "$1" --version ;;
-    actionlint)
-      remedy="actionlint. Install it, or run 'make tools' with micromamba on PATH."
-      on_path actionlint ;;
+    actionlint | helm)
+      remedy="$1. Install it, or run 'make tools' with micromamba on PATH."
+      on_path "$1" ;;
     eslint | tsc)
       remedy="The JavaScript linters. Run 'make tools' with Node.js 20 or micromamba on PATH."
       "${VEDETTE_TOOLS:-/none}/npm/node_modules/.bin/$1" --version ;;

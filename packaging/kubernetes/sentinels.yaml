@@ -41,6 +41,8 @@ metadata:
     app.kubernetes.io/name: vedette
     app.kubernetes.io/component: sentinel
     app.kubernetes.io/instance: vedette
+  annotations:
+    vedette.dev/replicas: "3"
 spec:
   serviceName: vedette-sentinel
   replicas: 3
@@ -95,6 +97,8 @@ spec:
             - {name: MASTER_NAME, value: "mymaster"}
             - name: SENTINELS
               value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+            - name: ZONE
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
             - {name: CONFIG, value: /config/sentinel.conf}
             - {name: DOWN_AFTER_MILLISECONDS, value: "5000"}
             # The initial master. After that, the sentinels track the current one.

@@ -41,6 +41,8 @@ metadata:
     app.kubernetes.io/name: vedette
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: vedette
+  annotations:
+    vedette.dev/replicas: "3"
 spec:
   serviceName: vedette
   replicas: 3
@@ -99,6 +101,8 @@ spec:
             - {name: MASTER_NAME, value: "mymaster"}
             - name: SENTINELS
               value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+            - name: ZONE
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
             - {name: CONFIG, value: /config/redis.conf}
           ports:
             - {name: redis, containerPort: 6379}
@@ -185,7 +189,7 @@ spec:
               - secret:
                   name: vedette-cluster
                   items: [{key: "cluster-secret", path: cluster-secret}]
-        # Only the sidecar gets the API token.
+        # The main container never gets the API token.
         - name: api
           projected:
             sources:

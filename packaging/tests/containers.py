@@ -44,7 +44,10 @@ class Engine:
 
     def set_hosts(self, names: dict[str, str]) -> None:
         """Sets the names, separated by spaces, of each address."""
-        (self.directory / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"{ip} {name}\n" for ip, name in names.items()))
+        text = "127.0.0.1 localhost\n" + "".join(f"{ip} {name}\n" for ip, name in names.items())
+        # The file is bind-mounted, so it cannot be replaced. Truncating it would make concurrent lookups fail.
+        with open(os.open(self.directory / "hosts", os.O_WRONLY | os.O_CREAT, 0o644), "w") as hosts:
+            hosts.write(text.ljust(4096, "\n"))
 
     def new_address(self) -> str:
         """Creates a network namespace, which is named after its address."""

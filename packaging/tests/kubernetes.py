@@ -11,6 +11,7 @@ import os
 import re
 import signal
 import subprocess
+from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +20,7 @@ from support import DIE_WITH_TEST, attempt, run, wait_until
 
 Json = dict[str, Any]
 API_PORT = 6443
+ZONES = 3
 
 
 def make_certificate(key: Path, certificate: Path) -> None:
@@ -59,7 +61,12 @@ def control_plane() -> Path:
                 f"--service-account-issuer={server}", "--service-cluster-ip-range=10.96.0.0/16")
     wait_until("the API server is ready", is_ready)
     start("kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0", f"--root-ca-file={certificate}",
-          "--controllers=statefulset,job,serviceaccount,disruption,root-ca-cert-publisher")
+          "--controllers=statefulset,job,serviceaccount,disruption,root-ca-cert-publisher,garbagecollector")
+    run("kubectl", "create", "priorityclass", "high", "--value=1000")
+    for number in range(ZONES):
+        run("kubectl", "create", "-f", "-", stdin=json.dumps({"apiVersion": "v1", "kind": "Node", "metadata": {
+            "name": f"node-{number}", "labels": {"topology.kubernetes.io/zone": f"zone-{number}"},
+            "annotations": {"padding": "for a chunked response " * 1000}}}))
     return home
 
 
@@ -71,6 +78,7 @@ class Namespace:
         self.name = name
         self.pods: dict[str, Pod] = {}
         self.claims: dict[str, Path] = {}
+        self.job_logs = ""
         run("kubectl", "create", "namespace", name)
         run("kubectl", "label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted",
             "pod-security.kubernetes.io/warn=restricted")
@@ -81,17 +89,41 @@ class Namespace:
     def get(self, *arguments: object) -> Json:
         return dict(json.loads(self.kubectl("get", "--output=json", *arguments)))
 
-    def start_pods(self, count: int, env: dict[str, str]) -> None:
-        """Waits until there are that many pods, and starts the new ones. `env` is added to each container's environment."""
-        wait_until(f"the controllers have created {count} pods", lambda: len(self.get("pods")["items"]) == count)
-        new = [Pod(self, pod, env) for pod in self.get("pods")["items"] if pod["metadata"]["name"] not in self.pods]
+    def sync(self, env: dict[str, str]) -> bool:
+        """Stops deleted pods, starts new ones with `env` added, and reports their status. Returns whether all work is done."""
+        objects = self.get("statefulsets,jobs,pods,services")["items"]
+        sets, jobs, pods, services = ([item for item in objects if item["kind"] == kind]
+                                      for kind in ("StatefulSet", "Job", "Pod", "Service"))
+        wanted = {pod["metadata"]["uid"]: pod for pod in pods
+                  if pod["status"]["phase"] in ("Pending", "Running") and "deletionTimestamp" not in pod["metadata"]}
+        for pod in list(self.pods.values()):
+            if pod.metadata["uid"] not in wanted:
+                pod.stopping = pod.stopping or ThreadPoolExecutor().submit(pod.stop, graceful=not pod.is_job)
+                if pod.is_job or pod.stopping.done():
+                    pod.stopping.result()
+                    self.job_logs += pod.logs() if pod.is_job else ""
+                    del self.pods[pod.name]
+        new = [Pod(self, pod, env) for pod in wanted.values() if pod["metadata"]["name"] not in self.pods]
         self.pods.update({pod.name: pod for pod in new})
-        services = self.get("services")["items"]
         engine().set_hosts({pod.address: " ".join(pod.host_names(services)) for pod in self.pods.values()})
         for pod in new:
             pod.start()
-        for pod in new:
-            wait_until(f"{pod.name} is ready", pod.is_ready)
+        for pod in self.pods.values():
+            if not (pod.stopping or pod.was_ready):
+                pod.report_status()
+        return (all(pod.was_ready and not pod.stopping for pod in self.pods.values())
+                and all(job["status"].get("conditions") for job in jobs)
+                and all(each["status"].get("observedGeneration") == each["metadata"]["generation"]
+                        and each["status"].get("updatedReplicas") == each["status"].get("readyReplicas") == each["spec"]["replicas"]
+                        for each in sets))
+
+    def start_pods(self, count: int, env: dict[str, str]) -> None:
+        """Runs the pods until that many are ready and up to date, and all Jobs have ended."""
+        wait_until(f"{count} pods are ready", lambda: self.sync(env) and len(self.pods) == count, seconds_max=240)
+
+    def lose_volume(self, pod: str) -> None:
+        del self.claims[f"data-{pod}"]
+        self.delete_pod(pod, graceful=False)
 
     def delete_pod(self, name: str, graceful: bool) -> None:
         self.pods.pop(name).stop(graceful)
@@ -103,8 +135,7 @@ class Namespace:
         return [pod["metadata"]["name"] for pod in self.get("pods", f"--selector={selector}")["items"]]
 
     def logs(self) -> str:
-        return "\n".join(f"== {pod.name} {name}\n{container.log.read_text(errors='replace')[-3000:]}"
-                         for pod in self.pods.values() for name, container in pod.containers.items())
+        return "".join(pod.logs() for pod in self.pods.values()) + self.job_logs
 
     def close(self) -> None:
         for pod in self.pods.values():
@@ -120,13 +151,17 @@ class Pod:
         self.refresh_volumes()
         self.containers: dict[str, Container] = {}
         self.arguments: dict[str, list[str]] = {}
-        for container in self.spec["containers"]:
+        self.is_job = self.spec["restartPolicy"] != "Always"
+        self.was_ready = False
+        self.stopping: Future[None] | None = None
+        for container in self.spec.get("initContainers", []) + self.spec["containers"]:
             variables = {"KUBERNETES_SERVICE_HOST": GATEWAY, "KUBERNETES_SERVICE_PORT": str(API_PORT), **env}
             for variable in container["env"]:
                 variables[variable["name"]] = self._value(variable, variables)
             mounts = {mount["mountPath"]: self.volumes[mount["name"]] for mount in container["volumeMounts"]}
             self.containers[container["name"]] = Container(self.address, mounts, variables, self.spec["securityContext"]["runAsUser"])
             self.arguments[container["name"]] = [self._expand(argument, variables) for argument in container["args"]]
+        self.init_containers = {init["name"]: self.containers.pop(init["name"]) for init in self.spec.get("initContainers", [])}
         self.main = self.containers[self.spec["containers"][0]["name"]]
 
     @staticmethod
@@ -137,6 +172,10 @@ class Pod:
         if "valueFrom" not in variable:
             return self._expand(variable["value"], variables)
         if field := variable["valueFrom"].get("fieldRef"):
+            if field["fieldPath"] == "spec.nodeName":
+                return f"node-{int(self.name.rpartition('-')[2]) % ZONES}"
+            if label := re.fullmatch(r"metadata\.labels\['(.*)'\]", field["fieldPath"]):
+                return str(self.metadata["labels"].get(label[1], ""))
             return str(self.metadata[field["fieldPath"].removeprefix("metadata.")])
         secret = variable["valueFrom"]["secretKeyRef"]
         return self._files({"secret": secret})[secret["key"]].decode()
@@ -173,27 +212,44 @@ class Pod:
         return own + [service["metadata"]["name"] for service in services
                       if service["spec"]["clusterIP"] == "None" and service["spec"]["selector"].items() <= self.metadata["labels"].items()]
 
+    def logs(self) -> str:
+        return "".join(f"== {self.name} {name}\n{container.log.read_text(errors='replace')[-3000:]}\n"
+                       for name, container in self.containers.items())
+
     def start(self) -> None:
+        for name, container in self.init_containers.items():
+            container.run(*self.arguments[name])
         for name, container in self.containers.items():
             container.start(*self.arguments[name])
 
-    def is_ready(self) -> bool:
-        """Runs the readiness probe, or checks that a job has succeeded, and reports a success to the API server."""
-        probe = self.spec["containers"][0].get("readinessProbe")
-        if probe is None:
-            assert self.main.is_running() or self.main.stop() == 0, self.namespace.logs()
-            ready = not self.main.is_running()
+    def report_status(self) -> None:
+        """Reports a passed readiness probe, or the end of a Job's pod, to the API server."""
+        status: Json
+        if self.is_job:
+            if self.main.is_running():
+                return
+            failed = self.main.stop() != 0
+            if failed and self.spec["restartPolicy"] == "OnFailure":
+                self.start()
+                return
+            status = {"phase": "Failed" if failed else "Succeeded"}
         else:
-            assert all(container.is_running() for container in self.containers.values()), self.namespace.logs()
-            if "exec" in probe:
-                ready = self.main.attempt(*probe["exec"]["command"]).returncode == 0
-            else:
-                ready = attempt("curl", "-sf", f"http://{self.address}:8080{probe['httpGet']['path']}").returncode == 0
-        if ready:
-            status = {"phase": "Running" if probe else "Succeeded", "podIP": self.address, "podIPs": [{"ip": self.address}],
-                      "conditions": [{"type": "Ready", "status": "True"}]}
-            self.namespace.kubectl("patch", "pod", self.name, "--subresource=status", "--patch", json.dumps({"status": status}))
-        return ready
+            self.was_ready = self._is_ready()
+            if not self.was_ready:
+                return
+            # The date is old, so that a rolling update does not wait for minReadySeconds.
+            status = {"phase": "Running", "podIP": self.address, "podIPs": [{"ip": self.address}],
+                      "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2020-01-01T00:00:00Z"}]}
+        # This fails if a controller has deleted or replaced the pod meanwhile.
+        attempt("kubectl", f"--namespace={self.namespace.name}", "patch", "pod", self.name, "--subresource=status",
+                "--patch", json.dumps({"metadata": {"uid": self.metadata["uid"]}, "status": status}))
+
+    def _is_ready(self) -> bool:
+        assert all(container.is_running() for container in self.containers.values()), self.logs()
+        probe = self.spec["containers"][0]["readinessProbe"]
+        if "exec" in probe:
+            return self.main.attempt(*probe["exec"]["command"]).returncode == 0
+        return attempt("curl", "-sf", f"http://{self.address}:8080{probe['httpGet']['path']}").returncode == 0
 
     def is_alive(self) -> bool:
         return self.main.attempt(*self.spec["containers"][0]["livenessProbe"]["exec"]["command"]).returncode == 0

@@ -6,6 +6,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+CHART = ROOT / "packaging/helm/vedette"
+MANIFESTS = ROOT / "packaging/kubernetes"
+MODES = ["standalone", "sentinel", "quorum", "cluster"]
+OPTIONS = f"--values={ROOT}/packaging/tests/all-options.yaml"
 WAIT_SECONDS_MAX = 120
 Result = subprocess.CompletedProcess[str]
 # A command prefix: the kernel kills the command when the test process exits, however that happens.

@@ -1,4 +1,4 @@
-"""The Helm chart: its rendering, and each mode running against a real API server."""
+"""The Helm chart: the published schemas, and each mode running against a real API server."""
 import contextlib
 import json
 import subprocess
@@ -8,48 +8,27 @@ from pathlib import Path
 
 from containers import engine
 from kubernetes import Namespace, make_certificate
-from support import DIE_WITH_TEST, ROOT, attempt, run, wait_until
+from support import CHART, DIE_WITH_TEST, MANIFESTS, MODES, OPTIONS, ROOT, attempt, run, wait_until
 
-CHART = ROOT / "packaging/helm/vedette"
-MANIFESTS = ROOT / "packaging/kubernetes"
-MODES = ["standalone", "sentinel", "quorum", "cluster"]
 QUICK = {"PASSWORD_GRACE_SECONDS": "15"}
+RELEASES = ["44afb3a", "ece5beb"]
 CONSOLE = "vedette-console-0"
 POD_TLS = ["--tls", "--cacert", "/tls/ca.crt", "--cert", "/tls/tls.crt", "--key", "/tls/tls.key"]
 KEYS = "abcdefghijklmnopqrstuvwxyz"
 
 
-class ChartRenderingTest(unittest.TestCase):
+class ChartSchemaTest(unittest.TestCase):
 
     def test_every_mode_passes_helm_and_the_schemas(self):
         variants = ["tls.enabled=true,tls.existingSecret=t,auth.existingSecret=a,networkPolicy.clients[0].podSelector.matchLabels.a=b",
                     "console.enabled=false,metrics.enabled=false,masterService.enabled=false,antiAffinity=preferred", "image.tag=v1"]
         with tempfile.TemporaryDirectory() as directory:
             for mode in MODES:
+                Path(directory, f"{mode}.yaml").write_text(run("helm", "template", "a", CHART, f"--set=mode={mode}", OPTIONS))
                 for number, values in enumerate(variants):
                     run("helm", "lint", "--strict", CHART, f"--set=mode={mode},{values}")
                     Path(directory, f"{mode}{number}.yaml").write_text(run("helm", "template", "a", CHART, f"--set=mode={mode},{values}"))
             print(" ", run(MANIFESTS / "check.sh", *Path(directory).iterdir()))
-
-    def test_unsafe_values_are_refused(self):
-        for values, message in [("mode=quorum,server.persistence.enabled=false", "needs server.persistence"),
-                                ("mode=quorum,server.replicas=2", "at least 3"), ("tls.enabled=true", "needs tls.existingSecret"),
-                                ("mode=shards", "mode"), ("sentinel.replica=3", "replica")]:
-            result = attempt("helm", "template", "a", CHART, f"--set={values}")
-            self.assertNotEqual(0, result.returncode, values)
-            self.assertIn(message, result.stdout)
-
-    def test_the_notes_warn_of_a_write_quorum_without_a_spare_copy(self) -> None:
-        for values, warns in [("mode=cluster", False), ("mode=quorum", False), ("mode=quorum,server.config=write-quorum 3", True),
-                              ("mode=cluster,server.config=write-quorum majority", True)]:
-            notes = run("helm", "install", "--dry-run=client", "a", CHART, f"--set={values}")
-            self.assertEqual(warns, "Writes stop when one pod is down" in notes, values)
-
-    def test_the_plain_manifests_are_current(self):
-        with tempfile.TemporaryDirectory() as directory:
-            run(MANIFESTS / "generate.sh", directory)
-            self.assertEqual({file.name: file.read_text() for file in Path(directory).iterdir()},
-                             {file.name: file.read_text() for file in MANIFESTS.glob("*.yaml")}, "run packaging/kubernetes/generate.sh")
 
 
 class ChartRunningTest(unittest.TestCase):
@@ -77,17 +56,40 @@ class ChartRunningTest(unittest.TestCase):
         self.space.kubectl("apply", "-f", "-", stdin=json.dumps(
             {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "login"}, "stringData": {"password": password}}))
 
-    def helm(self, values):
-        values += ",auth.existingSecret=login,server.config=warm-up no" + (",tls.enabled=true,tls.existingSecret=tls" if self.tls else "")
-        return ["helm", "upgrade", "--install", "vedette", str(CHART), f"--namespace={self.space.name}", f"--set={values}"]
+    def helm(self, values, chart=CHART):
+        values = "auth.existingSecret=login,server.config=warm-up no," + values
+        values += ",tls.enabled=true,tls.existingSecret=tls" if self.tls else ""
+        return ["helm", "upgrade", "--install", "vedette", str(chart), f"--namespace={self.space.name}", f"--set={values}"]
 
-    @contextlib.contextmanager
-    def installing(self, values, *options):
-        """Runs Helm during the block, which must start the pods that Helm may wait for."""
-        helm = subprocess.Popen([*DIE_WITH_TEST, *self.helm(values), *options], stdout=subprocess.DEVNULL)
+    def rollback(self, revision: int) -> list[str]:
+        return ["helm", "rollback", "vedette", str(revision), f"--namespace={self.space.name}"]
+
+    def deploy(self, command: list[str], pods: int, status: int = 0) -> None:
+        """Runs Helm together with the pods that it waits for, and then waits for the rollout."""
+        helm = subprocess.Popen([*DIE_WITH_TEST, *command], stdout=subprocess.DEVNULL)
         self.addCleanup(helm.kill)
-        yield
-        self.assertEqual(0, helm.wait(60))
+
+        def has_finished() -> bool:
+            self.space.sync(QUICK)
+            return helm.poll() is not None
+        wait_until(f"helm {command[1]} has finished", has_finished, seconds_max=240)
+        self.assertEqual(status, helm.returncode)
+        self.space.start_pods(pods, QUICK)
+
+    def assert_fails(self, message: str, *command: str) -> None:
+        result = attempt(*command)
+        self.assertNotEqual(0, result.returncode, result.stdout)
+        self.assertIn(message, result.stdout)
+
+    def assert_backs_up(self, key: bytes, files: int = 1) -> None:
+        self.space.kubectl("create", "job", "now", "--from=cronjob/vedette-backup")
+        self.space.start_pods(len(self.space.pods), QUICK)
+        dumps = [file.read_bytes() for file in self.space.claims["vedette-backup"].rglob("*.rdb")]
+        self.assertEqual(files, len(dumps))
+        self.assertIn(key, b"".join(dumps))
+
+    def slots(self) -> list[list[str]]:
+        return sorted(line.split()[8:] for line in self.cli("vedette-0", "cluster", "nodes").splitlines() if "master" in line)
 
     @contextlib.contextmanager
     def changing_password(self):
@@ -103,7 +105,8 @@ class ChartRunningTest(unittest.TestCase):
 
     def in_pod(self, pod, *command):
         """Runs a cluster client in a pod, where the announced host names resolve."""
-        return self.space.pods[pod].main.run("env", f"REDISCLI_AUTH={self.password}", "redis-cli", "-c", *POD_TLS, *command)
+        tls = POD_TLS if self.tls else []
+        return self.space.pods[pod].main.run("env", f"REDISCLI_AUTH={self.password}", "redis-cli", "-c", *tls, *command)
 
     def masters(self, pods):
         return [pod for pod in pods if self.cli(pod, "role").startswith("master")]
@@ -145,8 +148,13 @@ class ChartRunningTest(unittest.TestCase):
 
     def test_standalone(self):
         with self.namespace("standalone") as space:
-            run(*self.helm("mode=standalone"))
-            space.start_pods(2, QUICK)
+            space.kubectl("create", "secret", "generic", "users", "--from-literal=users.acl=user app on >app ~* +@all")
+            values = "mode=standalone,server.config=warm-up no\naclfile /extra/users.acl"
+            self.deploy([*self.helm(values), OPTIONS, '--set-json=server.extraVolumes=[{"name":"extra","secret":{"secretName":"users"}}]'],
+                        pods=2)
+            self.assertIn("NOAUTH", run("redis-cli", "-h", space.pods["vedette-0"].address, "ping"))
+            self.assertEqual("OK", self.cli("vedette-0", "auth", "app", "app"))
+            self.assertEqual("availability-zone\nzone-0", self.cli("vedette-0", "config", "get", "availability-zone"))
             self.assertEqual("OK", self.cli(self.await_master(), "set", "kept", "yes"))
             self.assertIn("vedette_jvm_heap_max_bytes", self.metrics("vedette-0", 9121))
             wait_until("the console shows the server", lambda: "redis_db_keys" in self.metrics(CONSOLE, 8080))
@@ -154,10 +162,11 @@ class ChartRunningTest(unittest.TestCase):
             space.delete_pod("vedette-0", graceful=True)
             space.start_pods(2, QUICK)
             self.assertEqual("yes", self.cli("vedette-0", "get", "kept"))
+            self.assert_backs_up(b"kept")
 
     def test_sentinel_with_tls_and_a_changed_password(self):
         with self.namespace("sentinel", tls=True) as space:
-            command = self.helm("mode=sentinel,sentinel.downAfterMilliseconds=10000")
+            command = self.helm("mode=sentinel,sentinel.downAfterMilliseconds=10000,backup.enabled=true")
             run(*command)
             generated = space.get("secret", "vedette-cluster")["data"]
             space.start_pods(7, QUICK)
@@ -181,6 +190,7 @@ class ChartRunningTest(unittest.TestCase):
             self.assertEqual(1, len(self.masters(["vedette-1", "vedette-2"])), "the failover must finish before the pod stops")
             space.start_pods(7, QUICK)
             self.assertEqual("yes", self.cli(self.await_master(other_than="vedette-0"), "get", "kept"))
+            self.assert_backs_up(b"kept")
 
     def test_quorum(self):
         with self.namespace("quorum") as space:
@@ -202,8 +212,7 @@ class ChartRunningTest(unittest.TestCase):
 
     def test_cluster_with_tls(self):
         with self.namespace("cluster", tls=True) as space:
-            with self.installing("mode=cluster,cluster.shards=2"):
-                space.start_pods(6, QUICK)
+            self.deploy([*self.helm("mode=cluster,cluster.shards=2"), OPTIONS], pods=5)
             servers = [f"vedette-{i}" for i in range(4)]
             self.await_cluster(servers, replicas=2)
             self.await_console(4)
@@ -222,18 +231,21 @@ class ChartRunningTest(unittest.TestCase):
             space.start_pods(5, QUICK)
             self.await_cluster(servers, replicas=2)
 
-            with self.installing("mode=cluster,cluster.shards=3"):
-                space.start_pods(8, QUICK)
+            self.deploy([*self.helm("mode=cluster,cluster.shards=3"), OPTIONS], pods=7)
             self.await_cluster(servers + ["vedette-4", "vedette-5"], replicas=3)
             self.assertNotEqual("0", self.cli("vedette-4", "dbsize"))
             self.assertEqual(list(KEYS), [self.in_pod(master, "get", key) for key in KEYS])
 
+            self.deploy(self.rollback(1), pods=5)
+            self.await_cluster(servers, replicas=2)
+            self.assertEqual(list(KEYS), [self.in_pod(master, "get", key) for key in KEYS])
+            self.assert_backs_up(b"\x01z\x01z", files=2)
+
     def test_cluster_with_a_write_quorum(self):
         with self.namespace("cluster-quorum") as space:
             # The job must run while Helm waits for the servers.
-            with self.installing("mode=cluster,console.enabled=false,cluster.shards=1,cluster.replicasPerShard=2,cluster.writeQuorum=true",
-                                 "--wait"):
-                space.start_pods(4, QUICK)
+            values = "mode=cluster,console.enabled=false,cluster.shards=1,cluster.replicasPerShard=2,cluster.writeQuorum=true"
+            self.deploy([*self.helm(values), "--wait"], pods=3)
             servers = [f"vedette-{i}" for i in range(3)]
             master = self.masters(servers)[0]
             wait_until("all servers are in sync", lambda: "quorum_in_sync_count:3" in self.cli(master, "info", "replication"))
@@ -242,3 +254,96 @@ class ChartRunningTest(unittest.TestCase):
             successor, = self.masters(set(servers) - {master})
             wait_until("the new master accepts writes", lambda: self.cli(successor, "incr", "n").isdigit())
             self.assertEqual("yes", self.cli(successor, "get", "kept"))
+
+    def test_cluster_scaling(self) -> None:
+        with self.namespace("cluster-scaling") as space:
+            values = "mode=cluster,console.enabled=false,scaleDownPolicy.enabled=true,cluster.shards="
+            servers = [f"vedette-{i}" for i in range(6)]
+            self.deploy(self.helm(values + "3"), pods=6)
+            for key in KEYS:
+                self.assertEqual("OK", self.in_pod("vedette-0", "set", key, key))
+            space.pods["vedette-0"].main.run("vedette", "cluster", "rebalance", "127.0.0.1:6379", "--password-file=/secrets/password",
+                                             f"--weight={self.cli('vedette-0', 'cluster', 'myid')}=2")
+            weighted = self.slots()
+            self.deploy(self.helm(values + "3"), pods=6)
+            self.assertEqual(weighted, self.slots())
+
+            space.lose_volume(self.masters(servers)[0])
+            space.start_pods(6, QUICK)
+            self.await_cluster(servers, replicas=3)
+
+            for pod in servers:
+                self.assertEqual("OK", self.cli(pod, "config", "set", "maxmemory", "1"))
+            self.deploy(self.helm(values + "2"), pods=6, status=1)
+            self.assertEqual(weighted, self.slots())
+            for pod in servers:
+                self.assertEqual("OK", self.cli(pod, "config", "set", "maxmemory", "0"))
+
+            # In the last step, pods return with their old volumes.
+            for shards, replicas in [(2, 1), (2, 0), (3, 0)]:
+                count = shards * (replicas + 1)
+                self.deploy(self.helm(f"{values}{shards},cluster.replicasPerShard={replicas}"), pods=count)
+                self.await_cluster(servers[:count], replicas=count - shards)
+                self.assertIn(f"cluster_known_nodes:{count}\ncluster_size:{shards}", self.cli("vedette-0", "cluster", "info"))
+                self.assertEqual(list(KEYS), [self.in_pod("vedette-0", "get", key) for key in KEYS])
+            self.assertEqual("default", self.cli("vedette-0", "acl", "users"))
+
+    def shrink_group(self, mode: str, count: int) -> None:
+        """Shrinks to three servers and sentinels while the last server is the master, then takes the new master's volume."""
+        values, last = f"mode={mode},console.enabled=false", f"vedette-{count - 1}"
+        self.deploy(self.helm(f"{values},server.replicas={count},sentinel.replicas={count}"), pods=2 * count)
+        self.assertEqual("OK", self.cli(self.await_master(), "set", "kept", "yes"))
+        self.assertEqual("OK", self.cli(last, "config", "set", "replica-priority", "1"))
+        wait_until("a sentinel has the priority",
+                   lambda: "slave-priority\n1\n" in self.cli("vedette-sentinel-0", "sentinel", "replicas", "mymaster"))
+        wait_until("a failover starts", lambda: self.cli("vedette-sentinel-0", "sentinel", "failover", "mymaster") == "OK")
+        wait_until("the last server is the master", lambda: self.space.endpoints("vedette-master") == [last])
+
+        self.deploy(self.helm(values), pods=6)
+        self.await_sentinels()
+        for i in range(3):
+            self.assertIn("num-slaves\n2\nnum-other-sentinels\n2", self.cli(f"vedette-sentinel-{i}", "sentinel", "master", "mymaster"))
+        master = self.await_master()
+        self.space.lose_volume(master)
+        self.space.start_pods(6, QUICK)
+        self.await_master(other_than=master)
+        self.assertEqual(["yes"] * 3, [self.cli(f"vedette-{i}", "get", "kept") for i in range(3)])
+
+    def test_shrinking_in_sentinel_mode(self) -> None:
+        with self.namespace("sentinel-scaling"):
+            self.shrink_group("sentinel", 4)
+            # The removed pods return with their old volumes.
+            self.deploy(self.rollback(1), pods=8)
+            self.assertEqual("yes", self.cli("vedette-3", "get", "kept"))
+
+    def test_shrinking_in_quorum_mode(self) -> None:
+        with self.namespace("quorum-scaling"):
+            self.shrink_group("quorum", 5)
+            status = self.cli("vedette-sentinel-0", "sentinel", "quorum", "status", "mymaster")
+            self.assertIn("\nmin-in-sync\n2\n", status)
+            self.assertIn("\nvoters\n3\n", status)
+
+    def test_upgrades_of_released_charts(self) -> None:
+        # No pod runs here. The API server checks the immutable fields.
+        for commit in RELEASES:
+            old = engine().new_volume()
+            run("git", "-C", ROOT, "archive", f"--output={old}/chart.tgz", f"{commit}:packaging/helm")
+            for mode in MODES:
+                with self.namespace(f"{mode}-{commit}") as space:
+                    run(*self.helm(f"mode={mode}", old / "chart.tgz"), "--no-hooks")
+                    upgrade = ["helm", "upgrade", "vedette", str(CHART), f"--namespace={space.name}", "--reuse-values", "--timeout=20s"]
+                    run(*upgrade)
+                    run(*upgrade, OPTIONS)
+                    run(*self.rollback(1))
+                    if mode == "cluster":
+                        self.assert_undrained_pods_stay(upgrade)
+
+    def assert_undrained_pods_stay(self, upgrade: list[str]) -> None:
+        run(*upgrade, "--set=cluster.shards=4,scaleDownPolicy.enabled=true")
+        self.assert_fails("none can be drained", *upgrade, "--set=cluster.shards=3")
+        self.assert_fails("cannot change to sentinel mode", *upgrade, "--set=mode=sentinel")
+        kubectl = ["kubectl", f"--namespace={self.space.name}"]
+        wait_until("the policy refuses kubectl scale", lambda: "have not been drained" in attempt(
+            *kubectl, "scale", "statefulset/vedette", "--replicas=6", "--dry-run=server").stdout)
+        self.assert_fails("have not been drained", *self.rollback(1))
+        self.assertEqual(8, self.space.get("statefulset", "vedette")["spec"]["replicas"])

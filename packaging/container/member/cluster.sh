@@ -1,19 +1,44 @@
 # shellcheck shell=bash disable=SC2154 # vedette-member and its parts share variables
 # Creating a cluster, and the planned failover of one shard.
 
+# From the addition of a shard until it has its slots, the servers have a disabled ACL user of this name. Uneven slots alone
+# could be the operator's weights. The marker survives the loss of the Job's pod, and the state file a restart of all servers.
+marker=vedette-rebalancing
+
 create_cluster() {
-  local nodes node addresses=() options=()
-  read -ra nodes <<< "${NODES:?}"
+  local node options=(--rebalance-if-grown --state-file "$data/reconcile.state")
   for node in "${nodes[@]}"; do
-    until "$ask" "$node" "$port" CLUSTER INFO > /dev/null 2>&1; do
+    until query "$node" CLUSTER INFO > /dev/null; do
       note "waiting for $node"
       sleep 2
     done
-    addresses+=("$node:$port")
   done
-  [ -z "${TLS_DIR:-}" ] || options=(--tls --cacert "$TLS_DIR/ca.crt" --cert "$TLS_DIR/tls.crt" --key "$TLS_DIR/tls.key")
-  [ "${REBALANCE:-true}" = true ] || options+=(--no-rebalance)
-  exec vedette cluster reconcile "${addresses[@]}" --replicas "${REPLICAS:-1}" "${options[@]}"
+  if [ "${REBALANCE:-true}" != true ]; then
+    options=(--no-rebalance)
+  elif query_all ACL USERS | grep -qx $marker; then
+    note "resuming the addition of a shard"
+    touch "$data/reconcile.state" || exit
+  elif lacks_shard; then
+    query_all ACL SETUSER $marker off > /dev/null
+  fi
+  vedette cluster reconcile "${nodes[@]/%/:$port}" --replicas "${REPLICAS:-1}" "${options[@]}" "${tls_options[@]}" &
+  trap 'kill $!' TERM INT HUP
+  wait $! || exit
+  query_all ACL DELUSER $marker > /dev/null
+}
+
+query_all() {
+  local node
+  for node in "${nodes[@]}"; do query "$node" "$@" || true; done
+}
+
+# Succeeds if every server lists fewer masters than the cluster should have.
+lacks_shard() {
+  local node view
+  for node in "${nodes[@]}"; do
+    view=$(query "$node" CLUSTER NODES) || return 1
+    [ "$(cut -d ' ' -f 3 <<< "$view" | grep -c master)" -lt $((${#nodes[@]} / (${REPLICAS:-1} + 1))) ] || return 1
+  done
 }
 
 # Requests a failover from one of this master's replicas. Fails if it has none.

@@ -1,24 +1,14 @@
 # shellcheck shell=bash disable=SC2154 # vedette-member and its parts share variables
 # Keeps the label vedette.dev/role=master on the pod of the current master, for the Service that selects it.
 
-account=${SERVICE_ACCOUNT_DIR:-/var/run/secrets/kubernetes.io/serviceaccount}
 labelled=unknown
 checked_at=0
 
-# set_label POD JSON_VALUE: succeeds also if the pod does not exist. The image has OpenSSL, but no HTTP client.
+# set_label POD JSON_VALUE: succeeds also if the pod does not exist.
 set_label() {
-  local body="{\"metadata\":{\"labels\":{\"vedette.dev/role\":$2}}}" host=$KUBERNETES_SERVICE_HOST verify=-verify_hostname response
-  [[ $host =~ [a-z] && $host != *:* ]] || verify=-verify_ip
-  [[ $host != *:* ]] || host="[$host]"
-  response=$({
-    printf '%s\r\n' "PATCH /api/v1/namespaces/$NAMESPACE/pods/$1 HTTP/1.1" "Host: $host" "Connection: close" \
-      "Authorization: Bearer $(< "$account/token")" "Content-Type: application/merge-patch+json" "Content-Length: ${#body}" ''
-    printf %s "$body"
-  } | timeout 5 openssl s_client -quiet -verify_quiet -verify_return_error "$verify" "$KUBERNETES_SERVICE_HOST" \
-    -CAfile "$account/ca.crt" -connect "$host:$KUBERNETES_SERVICE_PORT" 2>&1)
-  [[ $response =~ HTTP/1\.1\ ([0-9]+[^$'\r']*) ]] && response=${BASH_REMATCH[1]}
-  [[ $response == 200* || $response == 404* ]] && return
-  note "cannot label the pod $1: ${response:-no response from the API server}" >&2
+  api_request PATCH "/api/v1/namespaces/$NAMESPACE/pods/$1" "{\"metadata\":{\"labels\":{\"vedette.dev/role\":$2}}}"
+  [[ $api_status == 200* || $api_status == 404* ]] && return
+  note "cannot label the pod $1: $api_status" >&2
   sleep 2
   return 1
 }

@@ -10,7 +10,7 @@ applied=''
 # Sets `password`, which this member sends, and `accepted`, the passwords that it accepts. Both are empty without one.
 load_passwords() {
   password=${REDISCLI_AUTH:-}
-  [ -z "${PASSWORD_FILE:-}" ] || password=$(< "$PASSWORD_FILE")
+  [ -z "${PASSWORD_FILE:-}" ] || password=$(cat "$PASSWORD_FILE")
   accepted=(${password:+"$password"})
   if [ -n "${PASSWORD_FILE:-}" ] && [ -s "$data/password" ]; then
     password=$(< "$data/password")
@@ -48,17 +48,20 @@ quote() {
   printf '"%s"' "$(printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')"
 }
 
-# Prints the ACL rules for the accepted passwords.
+# Prints the SHA-256 hashes of the accepted passwords.
 password_hashes() {
   local each
-  for each in "${accepted[@]}"; do printf '#%.64s\n' "$(printf %s "$each" | sha256sum)"; done
+  for each in "${accepted[@]}"; do printf '%.64s\n' "$(printf %s "$each" | sha256sum)"; done
 }
 
-# Prints the configuration lines for the accepted passwords.
-password_directives() {
-  [ -n "$password" ] || return 0
-  echo "requirepass $(quote "$password")"
-  [ ${#accepted[@]} = 1 ] || echo "user default on $(password_hashes | tr '\n' ' ')~* &* +@all"
+# An aclfile or a `user default` line overrides requirepass, but not this file. The node reads it at startup and on ACL LOAD.
+enforce_passwords() {
+  if [ -z "$password" ]; then
+    note "WARNING: neither PASSWORD_FILE nor REDISCLI_AUTH is set, so only your own configuration can require a password" >&2
+    return
+  fi
+  export VEDETTE_PASSWORD_HASH_FILE=$data/password.sha256
+  password_hashes | cmp -s - "$VEDETTE_PASSWORD_HASH_FILE" || write "$VEDETTE_PASSWORD_HASH_FILE" "$(password_hashes)"
 }
 
 # Brings the running server or sentinel up to date with the rotation.
@@ -68,7 +71,8 @@ follow_password() {
   load_passwords
   local wanted="$password/${accepted[*]}" hashes
   [ "$applied" != "$wanted" ] || return 0
-  mapfile -t hashes < <(password_hashes)
+  enforce_passwords
+  mapfile -t hashes < <(password_hashes | sed 's/^/#/')
   # If this sidecar was not running for a while, the node still has only the old password.
   own ACL SETUSER default resetpass "${hashes[@]}" > /dev/null 2>&1 \
     || { [ -s "$data/password.old" ] \

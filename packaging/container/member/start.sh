@@ -4,6 +4,7 @@
 # Prints the directives that servers and sentinels share.
 common_directives() {
   echo "protected-mode no"
+  echo "include $data/zone.conf"
   [ -z "${CONFIG:-}" ] || echo "include $CONFIG"
   echo "dir $data"
   if [ -z "${TLS_DIR:-}" ]; then
@@ -12,21 +13,40 @@ common_directives() {
     printf '%s\n' "port 0" "tls-port $port" "tls-replication yes" "tls-cluster yes" "tls-cert-file $TLS_DIR/tls.crt" \
       "tls-key-file $TLS_DIR/tls.key" "tls-ca-cert-file $TLS_DIR/ca.crt" "tls-auto-reload-interval 60"
   fi
-  password_directives
+  [ -z "$password" ] || echo "requirepass $(quote "$password")"
 }
 
 lines=()
 
 start_server() {
   [ -z "$password" ] || lines+=("masterauth $(quote "$password")")
+  enforce_passwords
+  write_zone_directive
   write "$data/redis.conf" "$(common_directives)" "${lines[@]}"
   exec vedette-server "$data/redis.conf" "$@"
+}
+
+# Succeeds if this server has lost its volume, and one of its replicas still has keys.
+needs_failover() {
+  local sentinel replica
+  [ -z "$(find "$data" -maxdepth 1 \( -name redis.conf -o -name '*.rdb' -o -name 'appendonly*' \))" ] || return 1
+  for replica in $(for sentinel in "${sentinels[@]}"; do query_sentinel "$sentinel" REPLICAS "$family"; done | field ip | sort -u); do
+    [[ $(query "$replica" INFO keyspace) != *keys=* ]] || return 0
+  done
+  return 1
+}
+
+# may_start_with MASTER: an empty master waits for its failover. If none comes, replica-refuse-empty-master protects the data.
+may_start_with() {
+  [ "$1" = "$NAME $port" ] && needs_failover || return 0
+  note "this master's volume is empty, but a replica has data; waiting for a failover"
+  [ $SECONDS -ge "${failover_deadline:=$((SECONDS + ${WAIT_SECONDS:-120}))}" ]
 }
 
 start_replicated() {
   local current
   note "querying ${sentinels[*]} for the master of $family"
-  until current=$(master "$quorum"); do
+  until current=$(master "$quorum") && may_start_with "$current"; do
     sleep 2
     record_password
     load_passwords
@@ -40,6 +60,7 @@ start_replicated() {
 start_cluster_node() {
   # With IP addresses in the map, the nodes would not find one another after all of them have moved.
   lines+=("cluster-enabled yes" "cluster-announce-ip $NAME" "cluster-announce-hostname $NAME" "cluster-preferred-endpoint-type hostname")
+  lines+=("cluster-auto-rejoin yes")
   # The node's name on the event bus. If it differed from the one in the map, the console would list the node twice.
   lines+=("replica-announce-ip $NAME")
   start_server "$@"
@@ -47,20 +68,24 @@ start_cluster_node() {
 
 # A sentinel's file holds its votes and its view of the group, which are kept. The settings below are replaced.
 start_sentinel() {
-  local file=$data/sentinel.conf current state
+  local file=$data/sentinel.conf current state=''
   local replaced='protected-mode|include|dir|port|tls-[a-z-]+|requirepass|user default'
   replaced+='|sentinel (resolve-hostnames|announce-[a-z]+|down-after-milliseconds|auth-pass|sentinel-pass)'
   if [ -s "$file" ]; then
     state=$(sed -E -e "/^($replaced) /d" -e "s/^(sentinel monitor $family [^ ]+ [0-9]+) [0-9]+\$/\\1 $quorum/" "$file")
-  else
+  fi
+  # A sentinel that `shrink` has removed has a file, but no master.
+  if [[ $state != *'sentinel monitor '* ]]; then
     current=$(master 1) || current="$FIRST_MASTER 6379"
     note "a new sentinel; the master of $family is $current"
     until getent hosts "${current% *}" > /dev/null; do sleep 1; done
-    state="sentinel monitor $family $current $quorum"
+    state+=$'\n'"sentinel monitor $family $current $quorum"
   fi
   lines+=("sentinel resolve-hostnames yes" "sentinel announce-hostnames yes" "sentinel announce-ip $NAME"
     "sentinel announce-port $port" "sentinel down-after-milliseconds $family ${DOWN_AFTER_MILLISECONDS:-5000}")
   [ -z "$password" ] || lines+=("sentinel auth-pass $family $(quote "$password")" "sentinel sentinel-pass $(quote "$password")")
+  enforce_passwords
+  write_zone_directive
   write "$file" "$(common_directives)" "$state" "${lines[@]}"
   exec vedette-sentinel "$file" "$@"
 }

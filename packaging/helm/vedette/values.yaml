@@ -36,7 +36,7 @@ tls:
 server:
   # The number of servers in sentinel and quorum mode, including the master.
   replicas: 3
-  # Lines for redis.conf, which override the chart's.
+  # Lines for redis.conf, which override the chart's. They cannot change the default user's password.
   config: ""
   javaOptions: ""
   resources:
@@ -52,6 +52,13 @@ server:
   podAnnotations: {}
   nodeSelector: {}
   tolerations: []
+  podLabels: {}
+  priorityClassName: ""
+  # Only topologyKey is required. The defaults are maxSkew 1, DoNotSchedule and a selector for these pods.
+  topologySpreadConstraints: []
+  # Further volumes of the pod, and their mounts in the main container.
+  extraVolumes: []
+  extraVolumeMounts: []
 
 sentinel:
   replicas: 3
@@ -67,12 +74,17 @@ sentinel:
   podAnnotations: {}
   nodeSelector: {}
   tolerations: []
+  podLabels: {}
+  priorityClassName: ""
+  topologySpreadConstraints: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 cluster:
-  # Raising either of these adds the new pods to the cluster. Before lowering one, see the manual.
+  # Raising either of these adds the new pods to the cluster. Lowering one drains the surplus pods first.
   shards: 3
   replicasPerShard: 1
-  # Each install and upgrade gives all shards equal shares of the slots. Turn this off to keep your own weights.
+  # An upgrade that adds a shard gives all shards equal shares of the slots. With false, a new shard gets none.
   rebalance: true
   # Turns quorum mode on in every shard. Needs at least two replicas per shard: with one, the writes of a shard
   # stop when either of its pods is down.
@@ -81,6 +93,38 @@ cluster:
 # "required" keeps servers on different nodes, and sentinels too. "preferred" also runs on fewer nodes than pods.
 # Default: required, but preferred in cluster mode.
 antiAffinity: ""
+
+zone:
+  # The node label that becomes the availability-zone of servers and sentinels, usually topology.kubernetes.io/zone.
+  # It needs a ClusterRole to read nodes, which the chart creates. Default: the pod's own topology.kubernetes.io/zone label.
+  nodeLabel: ""
+
+# An admission policy that refuses to remove undrained pods by `kubectl scale`, or by a rollback to an older chart.
+# Needs Kubernetes 1.30, and permission to create cluster-wide objects.
+scaleDownPolicy:
+  enabled: false
+
+# A CronJob that writes verified backups to a volume.
+backup:
+  enabled: false
+  schedule: "0 3 * * *"
+  timeZone: ""
+  # The number of backups to keep. The volume needs space for one more.
+  keep: 7
+  # Ends a stuck backup, which would block the later ones.
+  activeDeadlineSeconds: 21600
+  # Default: 100m CPU and 256Mi. Memory use depends on the largest value.
+  resources: {}
+  persistence:
+    # Without it, the chart creates the claim NAME-backup, which `helm uninstall` keeps.
+    existingClaim: ""
+    size: 16Gi
+    storageClass: ""
+
+# The pods of all Jobs, including backups. They have the servers' nodeSelector, tolerations and priorityClassName.
+jobs:
+  podLabels: {}
+  podAnnotations: {}
 
 # The Service NAME-master, which always selects the current master. With sentinels, a sidecar labels the master's pod,
 # so the chart creates a Role that may patch the server pods. Not used in cluster mode.
@@ -119,6 +163,10 @@ console:
   podAnnotations: {}
   nodeSelector: {}
   tolerations: []
+  podLabels: {}
+  priorityClassName: ""
+  extraVolumes: []
+  extraVolumeMounts: []
 
 podDisruptionBudget:
   enabled: true

@@ -12,6 +12,9 @@ securityContext:
 {{- with (first .).Values.image.pullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
+{{- with (last .).priorityClassName }}
+priorityClassName: {{ . | quote }}
+{{- end }}
 {{- with (last .).nodeSelector }}
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
@@ -160,4 +163,57 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels: {{- include "vedette.selector" . | nindent 6 }}
+{{- end }}
+
+{{/* Argument: the podLabels value. */}}
+{{- define "vedette.podLabels" -}}
+{{- range $label, $_ := . }}
+{{- if or (has $label (list "app.kubernetes.io/name" "app.kubernetes.io/component")) (hasPrefix "vedette.dev/" $label) }}
+{{- fail (printf "podLabels cannot set %s, because the chart selects pods by it" $label) }}
+{{- end }}
+{{- end }}
+{{- toYaml . }}
+{{- end }}
+
+{{/* Argument: (list $ constraints component). A constraint without a selector applies to the component's pods. */}}
+{{- define "vedette.topologySpread" -}}
+{{- $selector := dict "matchLabels" (include "vedette.selector" . | fromYaml) -}}
+topologySpreadConstraints:
+  {{- range index . 1 }}
+  {{- $constraint := merge (deepCopy .) (dict "maxSkew" 1 "whenUnsatisfiable" "DoNotSchedule") }}
+  {{- list (set $constraint "labelSelector" (.labelSelector | default $selector)) | toYaml | nindent 2 }}
+  {{- end }}
+{{- end }}
+
+{{/* The environment from which a server or sentinel gets its zone. */}}
+{{- define "vedette.zoneEnv" -}}
+{{- if (.Values.zone).nodeLabel -}}
+- {name: ZONE_FILE, value: /tmp/zone}
+{{- else -}}
+- name: ZONE
+  valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+{{- end }}
+{{- end }}
+
+{{- define "vedette.zoneContainer" -}}
+initContainers:
+  - name: zone
+    args: [vedette-member, zone]
+    env:
+      - name: NODE
+        valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+      - {name: ZONE_LABEL, value: {{ .Values.zone.nodeLabel | quote }}}
+      {{- include "vedette.zoneEnv" . | nindent 6 }}
+    resources: {{- toYaml .Values.sidecar.resources | nindent 6 }}
+    {{- include "vedette.container" . | nindent 4 }}
+      - {name: api, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+{{- end }}
+
+{{- define "vedette.apiVolume" -}}
+# The main container never gets the API token.
+- name: api
+  projected:
+    sources:
+      - serviceAccountToken: {path: token}
+      - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
 {{- end }}

@@ -21,6 +21,7 @@ spec:
   template:
     metadata:
       labels: {{- include "vedette.selector" (list . "console") | nindent 8 }}
+        {{- with .Values.console.podLabels }}{{ include "vedette.podLabels" . | nindent 8 }}{{ end }}
       {{- with .Values.console.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -79,6 +80,8 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           {{- include "vedette.container" . | nindent 10 }}
+            {{- with .Values.console.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes: {{- include "vedette.volumes" . | nindent 8 }}
+        {{- with .Values.console.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   {{- include "vedette.claim" .Values.console.persistence | nindent 2 }}
 {{- end }}

@@ -14,7 +14,10 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {{- include "vedette.metadata" (list . "-sentinel" "sentinel") | nindent 2 }}
+metadata:
+  {{- include "vedette.metadata" (list . "-sentinel" "sentinel") | nindent 2 }}
+  annotations:
+    vedette.dev/replicas: "{{ .Values.sentinel.replicas }}"
 spec:
   serviceName: {{ $name }}
   replicas: {{ .Values.sentinel.replicas }}
@@ -25,12 +28,18 @@ spec:
   template:
     metadata:
       labels: {{- include "vedette.selector" (list . "sentinel") | nindent 8 }}
+        {{- with .Values.sentinel.podLabels }}{{ include "vedette.podLabels" . | nindent 8 }}{{ end }}
       annotations:
         checksum/config: {{ include "vedette.sentinelConf" . | sha256sum }}
         {{- with .Values.sentinel.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
+      {{- if (.Values.zone).nodeLabel }}
+      serviceAccountName: {{ $servers }}-zone
+      {{- end }}
       {{- include "vedette.pod" (list . .Values.sentinel) | nindent 6 }}
       {{- include "vedette.antiAffinity" (list . "sentinel") | nindent 6 }}
+      {{- with .Values.sentinel.topologySpreadConstraints }}{{ include "vedette.topologySpread" (list $ . "sentinel") | nindent 6 }}{{ end }}
+      {{- if (.Values.zone).nodeLabel }}{{ include "vedette.zoneContainer" . | nindent 6 }}{{ end }}
       containers:
         - name: sentinel
           args:
@@ -39,6 +48,7 @@ spec:
             {{- include "vedette.busArgs" . | nindent 12 }}
           env:
             {{- include "vedette.memberEnv" (list . $name 26379) | nindent 12 }}
+            {{- include "vedette.zoneEnv" . | nindent 12 }}
             - {name: CONFIG, value: /config/sentinel.conf}
             {{- if eq .Values.mode "quorum" }}
             - {name: MUST_VOTE, value: "yes"}
@@ -51,12 +61,15 @@ spec:
           resources: {{- toYaml .Values.sentinel.resources | nindent 12 }}
           {{- include "vedette.probes" . | nindent 10 }}
           {{- include "vedette.container" . | nindent 10 }}
+            {{- with .Values.sentinel.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
         - name: sidecar
           args: [vedette-member, watch]
           env: {{- include "vedette.memberEnv" (list . $name 26379) | nindent 12 }}
           resources: {{- toYaml .Values.sidecar.resources | nindent 12 }}
           {{- include "vedette.container" . | nindent 10 }}
       volumes: {{- include "vedette.volumes" . | nindent 8 }}
+        {{- with .Values.sentinel.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- if (.Values.zone).nodeLabel }}{{ include "vedette.apiVolume" . | nindent 8 }}{{ end }}
   {{- include "vedette.claim" .Values.sentinel.persistence | nindent 2 }}
 {{- if .Values.podDisruptionBudget.enabled }}
 ---

@@ -13,7 +13,10 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {{- include "vedette.metadata" (list . "" "server") | nindent 2 }}
+metadata:
+  {{- include "vedette.metadata" (list . "" "server") | nindent 2 }}
+  annotations:
+    vedette.dev/replicas: "{{ $count }}"
 spec:
   serviceName: {{ $name }}
   replicas: {{ $count }}
@@ -28,6 +31,7 @@ spec:
   template:
     metadata:
       labels: {{- include "vedette.selector" (list . "server") | nindent 8 }}
+        {{- with .Values.server.podLabels }}{{ include "vedette.podLabels" . | nindent 8 }}{{ end }}
       annotations:
         checksum/config: {{ include "vedette.redisConf" . | sha256sum }}
         {{- with .Values.server.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
@@ -35,9 +39,13 @@ spec:
       terminationGracePeriodSeconds: {{ .Values.server.terminationGracePeriodSeconds }}
       {{- if include "vedette.labelsMaster" . }}
       serviceAccountName: {{ $name }}
+      {{- else if (.Values.zone).nodeLabel }}
+      serviceAccountName: {{ $name }}-zone
       {{- end }}
       {{- include "vedette.pod" (list . .Values.server) | nindent 6 }}
       {{- include "vedette.antiAffinity" (list . "server") | nindent 6 }}
+      {{- with .Values.server.topologySpreadConstraints }}{{ include "vedette.topologySpread" (list $ . "server") | nindent 6 }}{{ end }}
+      {{- if (.Values.zone).nodeLabel }}{{ include "vedette.zoneContainer" . | nindent 6 }}{{ end }}
       containers:
         - name: server
           args:
@@ -46,6 +54,7 @@ spec:
             {{- if include "vedette.hasBus" . }}{{ include "vedette.busArgs" . | nindent 12 }}{{ end }}
           env:
             {{- include "vedette.memberEnv" (list . $name 6379) | nindent 12 }}
+            {{- include "vedette.zoneEnv" . | nindent 12 }}
             - {name: CONFIG, value: /config/redis.conf}
             {{- with .Values.server.javaOptions }}
             - {name: VEDETTE_JAVA_OPTS, value: {{ . | quote }}}
@@ -63,6 +72,7 @@ spec:
               exec: {command: [vedette-member, leave]}
           {{- end }}
           {{- include "vedette.container" . | nindent 10 }}
+            {{- with .Values.server.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
         - name: sidecar
           args: [vedette-member, watch]
           env:
@@ -77,14 +87,8 @@ spec:
             {{- end }}
       volumes:
         {{- include "vedette.volumes" . | nindent 8 }}
-        {{- if include "vedette.labelsMaster" . }}
-        # Only the sidecar gets the API token.
-        - name: api
-          projected:
-            sources:
-              - serviceAccountToken: {path: token}
-              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
-        {{- end }}
+        {{- with .Values.server.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- if or (include "vedette.labelsMaster" .) (.Values.zone).nodeLabel }}{{ include "vedette.apiVolume" . | nindent 8 }}{{ end }}
         {{- if not .Values.server.persistence.enabled }}
         - name: data
           emptyDir: {}
