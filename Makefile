@@ -143,6 +143,7 @@ test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a w
 test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
 	$(PRINT_SEEDS)
 	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),$(FIRST_SEED))"
+	@$(MAKE) test-one T=ZonesAndShrinkingIT ARGS=-Dvedette.zones.shards=3
 
 test-large-quorum: ## Take a quorum group with 3 GB per server through a full sync, an AOF rewrite and a failover. Needs 20 GB of memory and 60 GB of disk.
 	@$(MAKE) test-one T=LargeQuorumIT ARGS=-Dvedette.quorum.megabytes=3072
