@@ -17,8 +17,10 @@ final class SnapshotFile {
 
     /** Writes and fsyncs both files. */
     static MD5Hash write(Path file, ClusterMap map) throws IOException {
-        new ConfigurationFile(file).write(Payloads.write(map).getBytes());
-        MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+        byte[] bytes = Payloads.write(map).getBytes();
+new ConfigurationFile(file).write(bytes);
+        MD5Hash digest = digest(bytes);
+MD5FileUtil.saveMD5File(file.toFile(), digest);
         fsync(file);
         return digest;
     }
@@ -41,13 +43,16 @@ final class SnapshotFile {
         } catch (IOException | RuntimeException malformed) {
             throw new DamagedFileException(digestFile(file), "it cannot be parsed");
         }
-        if (!MD5FileUtil.computeMd5ForFile(file.toFile()).equals(expected)) {
+        if (!digest(bytes).equals(expected)) {
             throw new DamagedFileException(file, "checksum mismatch");
         }
         return Payloads.read(Buffer.buffer(bytes), ClusterMap.class);
     }
 
-    private static Path digestFile(Path file) {
+    /** Ratis's own method memory-maps the file, which Windows then cannot delete until a GC unmaps it. */
+private static MD5Hash digest(byte[] bytes) { return MD5Hash.newInstance(MD5FileUtil.newMD5().digest(bytes)); }
+
+private static Path digestFile(Path file) {
         return MD5FileUtil.getDigestFileForFile(file.toFile()).toPath();
     }
 }
