@@ -15,7 +15,7 @@ endif
 PRINT_SEEDS = $(if $(SEED),,@echo "$@: seeds start at $(FIRST_SEED). Repeat with 'make $@ FIRST_SEED=$(FIRST_SEED)', or replay one with 'make $@ SEED=N'.")
 SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_SEED))
 
-.PHONY: test-jobs test-large-quorum test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
+.PHONY: test-jobs test-large-quorum test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-gradle test-checker test-history
 .PHONY: test-chart test-load jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times coverage
@@ -107,7 +107,7 @@ test-long: ## Run all targets of this group but test-release with new seeds, eve
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
 	$(MAKE) -j1 --keep-going test-history sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
-		test-large-quorum test-jobs test-load test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
+		test-large-quorum test-jobs test-load test-embedded-soak test-gradle test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	$(TOOLS) bench/check_history.py $(ARGS)
@@ -155,6 +155,10 @@ test-jobs: ## Run Lettuce, BullMQ and Celery job queues through failovers and ro
 
 test-load: ## Check that ten minutes of saturating load cause no failover, in a quorum group and in a cluster; 22 min.
 	@$(MAKE) test-one T=HeavyLoad
+
+test-gradle: ## Build the JUnit example with Gradle, from conda-forge unless it is on PATH, and three JUnit versions; 3 min.
+	@$(TOOLS) { command -v gradle > /dev/null || { conda_install gradle=9 && PATH=$$PATH:$$prefix/bin; }; } \
+		|| { echo "make test-gradle needs Gradle 9.1 or later, or micromamba." >&2; exit 1; }; $(MAKE) test-one T=GradleExample
 
 test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
 	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500

@@ -44,3 +44,32 @@ jobs:
           path: |
             **/target/*-reports/
             **/target/operator-actions/
+
+  library:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      # The last version becomes the default.
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: |
+            17
+            25
+          cache: maven
+      - name: Run the scenarios that depend on the OS
+        run: >-
+          mvn -B -ntp install -Dquick -pl embedding/junit5 -am -Dtest=none -Dit.test=PlatformScenarios
+          -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+      - name: Run the manual's example on JDK 17, which must find JDK 25
+        working-directory: examples/junit/jedis
+        run: JAVA_HOME="${JAVA_HOME_17_X64:-$JAVA_HOME_17_ARM64}" mvn -B -ntp test

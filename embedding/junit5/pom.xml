@@ -22,8 +22,13 @@
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-embedded</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
-    <!-- The aggregate rather than the API, so that an application's own JUnit version is always nearer and wins. -->
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+    <!-- The aggregate rather than the API, so that an application's own JUnit version is always nearer and wins. An engine
+         works only with the API of its own version, so Surefire must choose it. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope>
+      <exclusions><exclusion><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
@@ -45,7 +50,10 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
         <configuration><release>17</release><testRelease>${java.version}</testRelease></configuration>
       </plugin>
-      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId>
+        <configuration><pomElements><profiles>keep</profiles></pomElements></configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -73,4 +81,16 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Active only for consumers other than Maven. Gradle adds no engine or launcher, but aligns all JUnit versions. -->
+    <profile>
+      <id>gradle</id>
+      <activation><property><name>!maven.version</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><version>5.14.5</version><scope>runtime</scope></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>1.14.5</version><scope>runtime</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

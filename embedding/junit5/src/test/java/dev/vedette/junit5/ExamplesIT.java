@@ -30,11 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ExamplesIT {
 
-    private static final Path EXAMPLES = Path.of("../../examples/junit");
-    private static final Path REPOSITORY = Path.of("target/repository").toAbsolutePath();
+    static final Path EXAMPLES = Path.of("../../examples/junit");
+    static final Path REPOSITORY = Path.of("target/repository").toAbsolutePath();
 
     /** Allows for downloading Spring Boot. */
-    private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
+    static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
 
     @TempDir
     Path directory;
@@ -69,6 +69,21 @@ class ExamplesIT {
                 "test");
         assertTotals(2, 1, output);
         assertTrue(output.contains("@VedetteTest cannot configure Quarkus"), output);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"junit-jupiter-api, 5.10.3", "junit-jupiter, 5.10.3", "junit-jupiter-api, 6.1.3"})
+    void usesTheApplicationsJunit(String artifact, String version) throws IOException {
+        assertTotals(
+                2,
+                0,
+                build(
+                        Path.of("applications/own-junit"),
+                        25,
+                        "DECOY_URL",
+                        "-Djunit.artifact=" + artifact,
+                        "-Djunit.version=" + version,
+                        "test"));
     }
 
     private static void assertTotals(int tests, int errors, String output) {
@@ -119,12 +134,12 @@ class ExamplesIT {
                 """.formatted(repository));
     }
 
-    private static String jdk17() {
+    static String jdk17() {
         Need.JDK17.require();
         return System.getenv("JAVA17_HOME");
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(path -> !path.startsWith(from.resolve("target")))
                     .toList()) {

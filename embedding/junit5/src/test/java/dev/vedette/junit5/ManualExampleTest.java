@@ -12,6 +12,7 @@ class ManualExampleTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final String POM = "examples/junit/jedis/pom.xml";
+    private static final String GRADLE = "examples/junit/jedis/build.gradle.kts";
     private static final String TEST = "examples/junit/jedis/src/test/java/CheckoutTest.java";
 
     private static String read(String file) throws IOException {
@@ -22,6 +23,7 @@ class ManualExampleTest {
     void theManualShowsTheWholeProject() throws IOException {
         String manual = read("docs/getting-started/embedding.md");
         assertTrue(manual.contains("```xml\n" + read(POM) + "```"), "The manual must contain " + POM);
+        assertTrue(manual.contains("```kotlin\n" + read(GRADLE) + "```"), "The manual must contain " + GRADLE);
         assertTrue(manual.contains("```java\n" + read(TEST) + "```"), "The manual must contain " + TEST);
     }
 

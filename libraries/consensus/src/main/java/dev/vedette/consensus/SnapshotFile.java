@@ -18,9 +18,9 @@ final class SnapshotFile {
     /** Writes and fsyncs both files. */
     static MD5Hash write(Path file, ClusterMap map) throws IOException {
         byte[] bytes = Payloads.write(map).getBytes();
-new ConfigurationFile(file).write(bytes);
+        new ConfigurationFile(file).write(bytes);
         MD5Hash digest = digest(bytes);
-MD5FileUtil.saveMD5File(file.toFile(), digest);
+        MD5FileUtil.saveMD5File(file.toFile(), digest);
         fsync(file);
         return digest;
     }
@@ -50,9 +50,11 @@ MD5FileUtil.saveMD5File(file.toFile(), digest);
     }
 
     /** Ratis's own method memory-maps the file, which Windows then cannot delete until a GC unmaps it. */
-private static MD5Hash digest(byte[] bytes) { return MD5Hash.newInstance(MD5FileUtil.newMD5().digest(bytes)); }
+    private static MD5Hash digest(byte[] bytes) {
+        return MD5Hash.newInstance(MD5FileUtil.newMD5().digest(bytes));
+    }
 
-private static Path digestFile(Path file) {
+    private static Path digestFile(Path file) {
         return MD5FileUtil.getDigestFileForFile(file.toFile()).toPath();
     }
 }

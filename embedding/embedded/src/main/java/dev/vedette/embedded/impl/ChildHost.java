@@ -59,6 +59,7 @@ final class ChildHost implements Host {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "--enable-native-access=ALL-UNNAMED",
+                "-Dstderr.encoding=UTF-8",
                 // The JVM's own output could otherwise land inside a long message.
                 "-XX:+DisplayVMOutputToStderr",
                 "-Xlog:disable",
