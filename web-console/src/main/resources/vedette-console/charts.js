@@ -4,6 +4,7 @@ import {LineChart} from './chart.js';
 import {t} from './i18n.js';
 import {icon} from './icons.js';
 import {now} from './live.js';
+import {familyNamed} from './operating/family.js';
 import {micros} from './operating/parts.js';
 import {go, href} from './route.js';
 import {highest, hitRate, sample, useHistory} from './series.js';
@@ -113,11 +114,11 @@ const spanLinks = (span, address) => h('nav', {class: 'segments spans', 'aria-la
 
 export function Charts({state, path: [spanId, name]}) {
   const span = SPANS.find(({id}) => id === spanId) || SPANS[0];
-  const family = state.families.find(f => f.name === name);
+  const family = familyNamed(state, name);
   if (name && !family) return h('p', {class: 'notice'}, t('ui.unknown-replication-group-name', {name}));
   return h(Grid, {key: span.id, span, members: family?.members, families: state.families},
     h('h1', {class: 'grow'}, t('ui.charts')),
-    h('select', {id: 'chart-family', 'aria-label': t('ui.replication-group'), value: name || '', onChange: e => go('charts', span.id, e.target.value || undefined)},
+    h('select', {id: 'chart-family', 'aria-label': t('ui.replication-group'), value: family?.name ?? '', onChange: e => go('charts', span.id, e.target.value || undefined)},
       h('option', {value: ''}, t('ui.all-nodes')), state.families.map(f => h('option', {value: f.name, key: f.name}, f.name))),
     spanLinks(span, id => href('charts', id, name)));
 }

@@ -55,10 +55,13 @@ export function ClusterCard({state, cluster}) {
     const others = row.members.filter(id => id !== row.master);
     return `${others.filter(id => state.nodes.get(id)?.silent === false).length} / ${others.length}`;
   };
+  const zones = (/** @type {ShardRow} */ row) => [...new Set(row.members.map(id => state.nodes.get(id)?.zone).filter(Boolean))].sort().join(', ');
   const impaired = state.families.some(group => group.level === 'alert' && shards.some(shard => shard.master === group.master));
-  const status = cluster.state === 'ok' && shards.some(shard => isUnconfirmed(state, shard.master)) ? 'unknown' : cluster.state;
+  const partial = impaired && (cluster.state === 'ok' || state.conditions.some(({messages, nodes}) =>
+    messages?.title.code.startsWith('cluster-down.partial') && shards.some(shard => nodes.includes(shard.master))));
+  const status = !impaired && (cluster.state === 'fail' || shards.some(shard => isUnconfirmed(state, shard.master))) ? 'unknown' : cluster.state;
   return h('section', {class: 'panel cluster'},
-    h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), impaired && cluster.state === 'ok' ? badge('alert', t('ui.partly-down')) : badge(...STATES[status]),
+    h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), partial ? badge('alert', t('ui.partly-down')) : badge(...STATES[status]),
       h('span', {class: 'hint'}, t('ui.n-shards-assigned-16', {shards: shards.length, assigned: count(cluster.assignedSlots)}))),
     may('operator') && h(ClusterOperations, {state, cluster}),
     h('div', {class: 'slotmap', role: 'img', 'aria-label': t('ui.slots-by-shard')},
@@ -70,6 +73,7 @@ export function ClusterCard({state, cluster}) {
         [h('i', {class: 'swatch', style: {background: row.colour}}), h('a', {href: href('overview', row.master)}, row.master || '–')], 'lead'],
       [t('ui.state'), health],
       [t('ui.slots'), (/** @type {ShardRow} */ row) => [count(row.slotCount), ' ', h('span', {class: 'hint'}, rangesText(row.slots))]],
+      shards.some(zones) && [t('ui.zones'), zones],
       [t('ui.replicas'), replicas, 'num'],
       [t('ui.keys'), (/** @type {ShardRow} */ row) => count(row.keys), 'num'],
       [t('ui.memory'), withShare('memory', bytes), 'num'],

@@ -14,16 +14,24 @@ const STEPS = [
   ['promoted', t('ui.promoted'), '+promoted-slave', t('ui.replica-becomes-master')],
   ['switched', t('ui.announced'), '+switch-master', t('ui.clients-sent-new-master')],
 ];
+/** A cluster publishes no events, so only these steps are visible from outside. */
+const SHARD_STEPS = [
+  ['sdown', t('ui.master-unreachable'), 'INFO', t('ui.master-stops-replying')],
+  ['promoted', t('ui.promoted'), 'INFO', t('ui.replica-becomes-master')],
+  ['switched', t('ui.announced'), 'CLUSTER SHARDS', t('ui.clients-sent-new-master')],
+];
+
 const PHASE = {
   suspected: t('ui.sdown'), agreed: t('ui.odown'), electing: t('ui.electing-a-leader'), promoting: t('ui.promoting-a-replica'),
   reconfiguring: t('ui.reconfiguring-replicas'), done: t('ui.complete'), aborted: t('ui.aborted'), cleared: t('ui.master-recovered'),
 };
 
 function Steps({failover}) {
-  const reached = STEPS.filter(([id]) => failover.milestones[id] !== undefined);
+  const steps = failover.shard ? SHARD_STEPS.filter(([id]) => id in failover.milestones) : STEPS;
+  const reached = steps.filter(([id]) => failover.milestones[id] !== undefined);
   const latest = reached.length ? reached[reached.length - 1][0] : '';
   let before = failover.started;
-  return h('ol', {class: 'steps'}, STEPS.map(([id, name, event, meaning]) => {
+  return h('ol', {class: 'steps'}, steps.map(([id, name, event, meaning]) => {
     const at = failover.milestones[id];
     const took = at === undefined ? null : Math.max(0, at - before);
     if (at !== undefined) before = at;
@@ -52,15 +60,15 @@ function Timeline({failover}) {
       h('p', {class: 'raw'}, event.source === 'console' ? t('ui.detected-by-console') : `${event.source}: ${event.text}`)))));
 }
 
-export function FailoverCard({failovers}) {
+export function FailoverCard({failovers, sharded}) {
   const [chosen, setChosen] = useState(0);
   const failover = failovers.find(f => f.number === chosen) || failovers[0];
   useEffect(() => setChosen(0), [failovers.length && failovers[0].number]);
   if (!failover) {
     return h('section', {class: 'panel failover', id: 'failover'},
       h('h2', null, t('ui.failover')),
-      h('p', {class: 'hint'}, h('b', null, t('ui.no-failovers-yet')), ' ', t('ui.if-master-fails-these')),
-      h('ol', {class: 'steps'}, STEPS.map(([id, name, event, meaning]) => h('li', {class: 'ahead', key: id, title: meaning},
+      h('p', {class: 'hint'}, h('b', null, t('ui.no-failovers-yet')), ' ', sharded ? t('ui.after-failover-these') : t('ui.if-master-fails-these')),
+      h('ol', {class: 'steps'}, (sharded ? SHARD_STEPS : STEPS).map(([id, name, event, meaning]) => h('li', {class: 'ahead', key: id, title: meaning},
         h('span', {class: 'bullet', 'aria-hidden': 'true'}), h('span', {class: 'stepname'}, name, h('small', null, meaning)),
         h('code', null, event)))));
   }
@@ -68,6 +76,7 @@ export function FailoverCard({failovers}) {
   return h('section', {class: 'panel failover', id: 'failover', 'data-phase': failover.phase},
     h('div', {class: 'panelhead'},
       h('h2', null, t('ui.failover-number', failover)),
+      failover.shard && h('span', {class: 'hint'}, failover.master),
       h('span', {class: `badge ${failover.running ? 'alert' : failover.phase === 'aborted' ? 'alert' : 'ok'}`, id: 'failover-phase'}, PHASE[failover.phase]),
       failovers.length > 1 && h('select', {'aria-label': t('ui.select-a-failover'), value: failover.number, onChange: e => setChosen(Number(e.target.value))},
         failovers.map(f => h('option', {value: f.number, key: f.number}, `${f.number}: ${moment(f.started)}`)))),

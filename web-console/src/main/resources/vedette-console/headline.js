@@ -17,7 +17,7 @@ const TABS = {memory: t('ui.memory-usage'), persistence: t('ui.persistence'), cl
 const TAB_OF = {
   'memory-short.title': 'memory', 'memory-short.replica.title': 'memory', 'memory-short.host.title': 'memory', 'writes-refused.oom.title': 'memory',
   'save-failed.title': 'persistence', 'writes-refused.misconf.title': 'persistence', 'writes-refused.noreplicas.title': 'config',
-  'clients-full.title': 'clients', 'writes-paused.title': 'operate', 'replica-promoted.title': 'operate',
+  'clients-full.title': 'clients', 'writes-paused.title': 'operate', 'quorum-degraded.title': 'operate', 'replica-promoted.title': 'operate',
 };
 
 /** The console's last headline is outdated once the connection is lost. */
@@ -49,14 +49,15 @@ export function Health({state}) {
 }
 
 function Action({condition: {code, level, messages, nodes: [node]}}) {
-  if (!node || level === 'info') return null;
+  if (!node || level === 'info' || ['starting', 'roles-changing'].includes(code)) return null;
   const wanted = code === 'no-candidate' ? 'operate' : TAB_OF[messages?.title?.code];
   const tab = wanted === 'operate' && !may('operator') ? undefined : wanted;
   return h('a', {class: 'button', href: href('node', node, tab)}, TABS[tab] ?? t('ui.open-node'), icon('right'));
 }
 
 const rows = (conditions, running) => h('ul', null, conditions.map(condition =>
-  h('li', {class: condition.level, key: `${condition.code} ${condition.messages?.title?.code} ${condition.nodes}`, 'data-code': condition.code},
+  h('li', {class: condition.level, key: `${condition.code} ${condition.messages?.title?.code} ${condition.nodes} ${condition.code === 'zone-risk' && condition.detail}`,
+    'data-code': condition.code},
     icon(condition.level),
     h('div', null,
       h('h2', {'data-since': running && condition.level === 'alert' && running.oldMaster === condition.nodes[0] ? ago(now() - running.started) : undefined},

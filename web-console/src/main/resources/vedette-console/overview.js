@@ -6,6 +6,7 @@ import {RecentHistory} from './history.js';
 import {t} from './i18n.js';
 import {icon} from './icons.js';
 import {NodeTable} from './nodes.js';
+import {familyNamed} from './operating/family.js';
 import {Quorum} from './quorum.js';
 import {href} from './route.js';
 import {may} from './session.js';
@@ -21,7 +22,7 @@ function Title({scope, all}) {
   const size = list => new Set(scope.flatMap(list)).size;
   return h('div', {class: 'pagehead'},
     h('h1', null, only ? only.name : t('ui.overview')),
-    h('span', {class: 'hint grow', id: 'counts'}, t('healthy.detail',
+    h('span', {class: 'hint grow', id: 'counts'}, t(size(f => f.sentinels) > 0 ? 'healthy.detail' : 'ui.masters-and-replicas',
       {masters: scope.length, replicas: size(f => f.members.filter(id => id !== f.master)), sentinels: size(f => f.sentinels)})),
     scope.length < all.length && h('a', {class: 'button', href: '#overview'}, icon('left'), t('ui.all-groups')),
     only && may('operator') && h('a', {class: 'button', href: href('node', only.master, 'operate')}, t('ui.operate'), icon('right')));
@@ -32,11 +33,13 @@ export function Overview({state, path: [name]}) {
   const sharded = new Set(state.clusters.flatMap(cluster => cluster.shards).flatMap(shard => shard.members));
   const unsharded = families.filter(f => !sharded.has(f.master));
   // Among equals, the family that failed over last: it should not vanish the moment that it is well again.
-  const family = name ? families.find(f => f.name === name)
+  const family = name ? familyNamed(state, name)
     : unsharded.find(f => f.level === unsharded[0].level && f.name === state.failovers[0]?.master) || unsharded[0];
   const scope = name && family ? [family] : families;
   const failovers = state.failovers.filter(f => f.master === family?.name || family?.members.includes(f.newMaster));
-  const withFailover = family && (family.guarded || failovers.length > 0);
+  const isShard = sharded.has(family?.master);
+  const withFailover = family && (family.guarded || isShard || failovers.length > 0);
+  const ofShards = name ? [] : state.failovers.filter(f => f.shard);
   useEffect(() => {
     if (name) document.querySelector('.topology')?.scrollIntoView({block: 'nearest'});
   }, [name]);
@@ -45,9 +48,11 @@ export function Overview({state, path: [name]}) {
     name && !family && h('p', {class: 'notice', id: 'no-family'}, t('ui.unknown-replication-group-name', {name})),
     scope.length > 0 && h(Tiles, {state, groups: scope}),
     state.clusters.map(cluster => h(ClusterCard, {state, cluster})),
+    ofShards.length > 0 && h(FailoverCard, {failovers: ofShards}),
     unsharded.length > 1 && h(Families, {state, families: unsharded, shown: family}),
     family && h(Quorum, {state, group: family}),
-    family && h('div', {class: withFailover ? 'split' : ''}, h(Topology, {state, family, failovers}), withFailover && h(FailoverCard, {failovers})),
+    family && h('div', {class: withFailover ? 'split' : ''},
+      h(Topology, {state, family, failovers, sharded: isShard}), withFailover && h(FailoverCard, {failovers, sharded: isShard})),
     h(NodeTable, {state, family: name && family}),
     h(RecentHistory));
 }

@@ -3,15 +3,18 @@ import {localized, t} from './i18n.js';
 import {icon} from './icons.js';
 import {infoOf} from './operating/family.js';
 import {badge, facts} from './operating/parts.js';
+import {operationButton} from './operating/plan.js';
 import {h} from './preact.js';
 import {href} from './route.js';
+import {may} from './session.js';
 import {count} from './words.js';
 
 /** @import {Group, State} from './types.js' */
 
 /** @type {Record<string, [string, string]>} */
 const STATUS = {
-  ok: ['ok', t('ui.committing')], activating: ['warn', t('ui.activating')], blocked: ['alert', t('ui.writes-blocked')], waiting: ['alert', t('ui.waiting-for-voters')],
+  ok: ['ok', t('ui.committing')], degraded: ['warn', t('ui.degraded')],
+  activating: ['warn', t('ui.activating')], blocked: ['alert', t('ui.writes-blocked')], waiting: ['alert', t('ui.waiting-for-voters')],
   unconfirmed: ['off', t('ui.unknown')],
 };
 
@@ -20,7 +23,8 @@ const STATUS = {
  * @param {State} state
  * @param {string} master
  */
-export const isUnconfirmed = (state, master) => state.conditions.some(condition => condition.code === 'commit-unconfirmed' && condition.nodes.includes(master));
+export const isUnconfirmed = (state, master) =>
+  state.conditions.some(condition => ['commit-unconfirmed', 'starting', 'roles-changing'].includes(condition.code) && condition.nodes.includes(master));
 
 /**
  * Returns the INFO of the group's master, or that of a replica while the master is unreachable; undefined if the mode is off.
@@ -31,8 +35,20 @@ export const isUnconfirmed = (state, master) => state.conditions.some(condition 
 export const quorumOf = (state, group) => [group.master, ...group.members]
   .filter(id => !state.nodes.get(id)?.silent).map(id => infoOf(state, id)).find(info => info.quorum_status);
 
-/** @param {Record<string, string>} info */
-export const inSyncSet = info => (info.quorum_in_sync ?? '').split(' ').filter(Boolean).map(address => address.replace(/^(localhost|::1):/, '127.0.0.1:'));
+/** @param {string} list */
+const ids = (list = '') => list.split(' ').filter(Boolean).map(address => address.replace(/^(localhost|::1):/, '127.0.0.1:'));
+
+/**
+ * Returns a badge that shows whether a server counts towards the write quorum, and if not, why.
+ * @param {Record<string, string>} info The master's INFO.
+ * @param {string} id
+ */
+export function membership(info, id) {
+  if (info.quorum_status === 'waiting') return null; // Its set predates its restart.
+  if (ids(info.quorum_slow_replicas).includes(id)) return badge('warn', t('ui.slow'));
+  if (ids(info.quorum_in_sync).includes(id)) return badge('ok', t('ui.in-sync'));
+  return ids(info.quorum_non_members).includes(id) ? badge('off', t('ui.never-counts')) : badge('warn', t('ui.not-in-sync'));
+}
 
 /**
  * Returns the voter status of the reachable sentinel that is best connected.
@@ -54,10 +70,12 @@ export function Quorum({state, group}) {
   if (!info) return null;
   const voters = votersOf(state, group);
   const blocked = state.conditions.find(condition => condition.code === 'quorum-blocked' && group.members.includes(condition.nodes[0]));
-  const members = inSyncSet(info);
+  const members = ids(info.quorum_in_sync);
+  const outsiders = group.members.filter(id => members.length > 0 && !members.includes(id));
   const number = (/** @type {string} */ field) => count(Number(info[field] ?? -1));
-  const unconfirmed = isUnconfirmed(state, group.master) && 'unconfirmed';
-  const code = info.quorum_status === 'ok' ? (blocked && 'blocked') || unconfirmed || 'ok' : info.quorum_status;
+  // A replica's INFO stands in for a master that is unreachable, or that has not reported its role yet.
+  const unconfirmed = isUnconfirmed(state, group.master) || (info.quorum_status === 'replica' && !state.nodes.get(group.master)?.silent);
+  const code = blocked ? (info.quorum_status === 'waiting' ? 'waiting' : 'blocked') : unconfirmed ? 'unconfirmed' : info.quorum_status;
   const status = code === 'ok' && voters?.majority === '0' ? ['warn', t('ui.no-voter-majority')] : STATUS[code];
   return h('section', {class: 'panel', id: 'quorum'},
     h('div', {class: 'panelhead'}, h('h2', null, t('ui.quorum-mode')), badge(...(/** @type {[string, string]} */ (status) ?? ['alert', t('ui.no-master-reachable')]))),
@@ -65,10 +83,14 @@ export function Quorum({state, group}) {
       [t('ui.epoch'), h('span', {id: 'quorum-epoch'}, number('quorum_epoch'))],
       [t('ui.committed-offset'), h('span', {id: 'quorum-offset'}, number('quorum_committed_offset'))],
       [t('ui.held-replies'), number('quorum_held_replies')],
-      [t('ui.voters'), h('span', {id: 'quorum-voters'}, voters ? t('ui.n-all-reachable', {n: voters.voters_reachable, all: voters.voters}) : t('ui.unknown'))],
+      info.cluster_enabled !== '1'
+        && [t('ui.voters'), h('span', {id: 'quorum-voters'}, voters ? t('ui.n-all-reachable', {n: voters.voters_reachable, all: voters.voters}) : t('ui.unknown'))],
       voters?.leader && [t('ui.raft-leader'), voters.leader],
       [t('ui.in-sync-set-at', {n: number('quorum_min_in_sync')}), h('span', {class: 'members', id: 'in-sync'}, members.length === 0 ? '–' : members.map(id =>
-        h('a', {key: id, class: `badge ${state.nodes.get(id)?.silent ? 'alert' : 'ok'}`, href: href('node', id)}, icon(id === group.master ? 'master' : 'replica'), id)))],
+        h('a', {key: id, class: `badge ${state.nodes.get(id)?.silent ? 'alert' : code === 'waiting' ? 'off' : 'ok'}`, href: href('node', id)}, icon(id === group.master ? 'master' : 'replica'), id)))],
+      outsiders.length > 0 && [t('ui.not-counting'), h('span', {class: 'members', id: 'not-counting'}, outsiders.map(id => h('span', {key: id},
+        h('a', {href: href('node', id)}, id), ' ', state.nodes.get(id)?.silent ? badge('alert', t('ui.unreachable')) : membership(info, id))))],
     ]),
-    blocked && h('p', {class: 'failure', id: 'quorum-blocked'}, localized(blocked, 'detail'), ' ', h('b', null, localized(blocked, 'advice'))));
+    blocked && h('p', {class: 'failure', id: 'quorum-blocked'}, localized(blocked, 'detail'), ' ', h('b', null, localized(blocked, 'advice'))),
+    blocked && may('administrator') && h('div', {class: 'controls'}, operationButton('recover', group.master)));
 }

@@ -1,5 +1,6 @@
 // A small redis-cli: a command, a node, the answer.
 import {localized, t} from './i18n.js';
+import {candidates} from './operating/candidates.js';
 import {ShellConnection} from './shell-connection.js';
 import {commandOf, suggestions, Suggestions, Syntax, useCommands} from './shell-help.js';
 import {sendFollowing} from './shell-redirects.js';
@@ -51,10 +52,11 @@ function Lost({connection, onReconnect}) {
     h('button', {id: 'shell-reconnect', class: 'primary', onClick: onReconnect}, t('ui.reconnect')));
 }
 
-function Question({text, onYes, onNo}) {
+function Question({text, copies, onYes, onNo}) {
   const no = useRef(null);
   useEffect(() => no.current.focus(), [text]);
   return h('div', {class: 'question', role: 'alertdialog', 'aria-labelledby': 'shell-question', id: 'shell-ask', onKeyDown: e => { if (e.key === 'Escape') onNo(); }},
+    copies?.length > 0 && h('div', {class: 'operating'}, candidates(copies)),
     h('p', {id: 'shell-question'}, text),
     h('button', {type: 'button', ref: no, onClick: onNo}, t('ui.cancel')),
     h('button', {type: 'button', class: 'harm', id: 'shell-yes', onClick: onYes}, t('ui.run')));
@@ -178,7 +180,7 @@ export function Shell({state, chosen, onChoose}) {
     node && connection.status === 'lost' && h(Lost, {connection, onReconnect: reconnect}),
     connection?.status === 'bus' && h('p', {class: 'notice', id: 'shell-bus'},
       t('ui.there-no-direct-connection')),
-    asked && h(Question, {text: localized(asked, 'question'), onNo: dismiss, onYes: () => {
+    asked && h(Question, {text: localized(asked, 'question'), copies: asked.candidates, onNo: dismiss, onYes: () => {
       send(asked.line, asked.question);
       input.current.focus();
     }}),

@@ -4,7 +4,7 @@ import {Connectors} from './connectors.js';
 import {t} from './i18n.js';
 import {icon} from './icons.js';
 import {now} from './live.js';
-import {inSyncSet, quorumOf} from './quorum.js';
+import {membership, quorumOf} from './quorum.js';
 import {href} from './route.js';
 import {ago, bytes, count, lag, ROLE} from './words.js';
 
@@ -36,30 +36,32 @@ function absence(node) {
   return node.via === 'mention' ? t('ui.not-polled') : '';
 }
 
-function status(node) {
-  if (node.replacedBy) return t('ui.still-accepts-writes');
+function status(node, fenced) {
+  if (node.replacedBy) return fenced || node.problem ? t('ui.not-rejoined') : t('ui.still-accepts-writes');
   if (node.role === 'master' || node.link === 'up') return '';
   if (node.link === 'sync') return t('ui.full-sync');
   return node.downSeconds >= 0 ? t('ui.disconnected-for-time', {time: ago(node.downSeconds * 1000)}) : t('ui.disconnected');
 }
 
-function mark(node, running, inSync) {
+function mark(node, running, quorum) {
   if (node.id === running?.newMaster) return h('span', {class: 'badge ok'}, node.role === 'master' ? t('ui.new') : t('ui.selected'));
   if (node.id === running?.oldMaster) return h('span', {class: 'badge alert'}, running.phase === 'suspected' ? t('ui.sdown') : t('ui.down-lower'));
-  if (!inSync || node.silent) return null;
-  return inSync.includes(node.id) ? h('span', {class: 'badge ok'}, t('ui.in-sync')) : h('span', {class: 'badge warn'}, t('ui.not-in-sync'));
+  return quorum && !node.silent ? membership(quorum, node.id) : null;
 }
 
 const metrics = node => h('span', {class: 'metrics'}, [[t('ui.ops-s'), count(node.ops)], [t('ui.memory'), bytes(node.memory)], [t('ui.keys'), count(node.keys)]]
   .map(([label, value]) => h('span', null, h('b', null, value), label)));
 
-function Card({node, running, inSync}) {
-  const note = absence(node) || status(node);
-  const kind = node.silent ? 'silent' : node.via === 'mention' ? 'mention' : node.replacedBy ? 'replaced' : node.role;
-  const badge = mark(node, running, inSync);
+const zone = node => node.zone && h('span', {class: 'hint zone'}, t('ui.zone-name', node));
+
+function Card({node, running, quorum, sharded}) {
+  const note = absence(node) || status(node, quorum || sharded);
+  const kind = node.silent && (node.seen || node.problem) ? 'silent' : !node.seen ? 'mention' : node.replacedBy ? 'replaced' : node.role;
+  const badge = mark(node, running, quorum);
   return h('a', {class: `card ${kind}`, href: href('node', node.id), title: node.problem, 'data-node': node.id, 'data-role': node.role},
     h('span', {class: 'role'}, icon(node.role), node.replacedBy ? t('ui.former-master') : ROLE[node.role], badge),
     h('span', {class: 'name'}, node.id),
+    zone(node),
     note ? h('span', {class: 'status'}, note) : metrics(node));
 }
 
@@ -95,11 +97,12 @@ function Guard({node, family, voting}) {
   return h('a', {class: 'guard', href: href('node', node.id), title: node.problem, 'data-node': node.id, 'data-role': 'sentinel', 'data-opinion': opinion},
     h('span', {class: 'role'}, icon('sentinel'), ROLE.sentinel),
     h('span', {class: 'name'}, node.id),
+    zone(node),
     h('span', {class: 'status'}, absence(node) || (!belief ? t('ui.monitors-no-master') : OPINION[opinion] ?? t('ui.master-is-node', {node: belief.address}))),
     voting && !node.silent && node.vote && h('span', {class: 'status vote', title: node.vote}, t('ui.voted-for-vote', {vote: node.vote.split(' (')[0]})));
 }
 
-export function Topology({state, family, failovers}) {
+export function Topology({state, family, failovers, sharded}) {
   const box = useRef(null);
   const [{width}, setSize] = useState({width: 0});
   useLayoutEffect(() => {
@@ -125,9 +128,9 @@ export function Topology({state, family, failovers}) {
   return h('section', {class: 'panel topology', 'aria-labelledby': 'topology-title'},
     h('div', {class: 'panelhead'}, h('h2', {id: 'topology-title', class: 'grow'}, t('ui.topology-of-name', family)),
       h('span', {class: 'key replicates'}, t('ui.replication')),
-      h('span', {class: family.guarded ? 'key monitors' : 'hint'}, family.guarded ? t('ui.monitoring') : t('ui.no-sentinels'))),
+      !sharded && h('span', {class: family.guarded ? 'key monitors' : 'hint'}, family.guarded ? t('ui.monitoring') : t('ui.no-sentinels'))),
     h('div', {ref: box, class: `drawing ${indented ? 'indented' : 'top-down'}`},
       sentinels.length > 0 && h('div', {class: 'guards'}, sentinels.map(node => h(Guard, {key: node.id, node, family, voting}))),
-      h(Branches, {trees, roots: true, conditions: state.conditions, running, inSync: quorum && inSyncSet(quorum)}),
+      h(Branches, {trees, roots: true, conditions: state.conditions, running, quorum, sharded}),
       h(Connectors, {links, indented})));
 }

@@ -5,6 +5,7 @@
  * @property {string} id
  * @property {string} role
  * @property {string} via
+ * @property {string} zone
  * @property {boolean} silent
  * @property {number} ops
  * @property {number} memory
@@ -19,7 +20,7 @@
 /** @typedef {{name: string, slots: string, source: string, target: string, state: string, started: number, keysCopied: number, keysTotal: number}} Migration */
 /** @typedef {{id: string, leader: boolean, unresponsive: boolean}} Voter */
 /** @typedef {{state: string, voters: Voter[], assignedSlots: number, shards: Shard[], migrations: Migration[]}} Cluster */
-/** @typedef {{level: string, code: string, nodes: string[]}} Condition */
+/** @typedef {{level: string, code: string, nodes: string[], messages?: {title: {code: string}}}} Condition */
 
 /**
  * @typedef {object} State

@@ -19,5 +19,6 @@ export function Voters({state, cluster: {voters}}) {
   return h('div', {class: 'voters'},
     h('h3', null, t('ui.voters'), ' ',
       h('span', {class: 'hint'}, t('ui.voters-needed', {n: voters.filter(voter => !isDown(voter)).length, all: voters.length, needed: Math.floor(voters.length / 2) + 1}))),
-    h('ul', null, voters.map(voter => h('li', {key: voter.id}, h('a', {href: href('node', voter.id)}, voter.id), status(voter)))));
+    h('ul', null, voters.map(voter => h('li', {key: voter.id}, h('a', {href: href('node', voter.id)}, voter.id),
+      state.nodes.get(voter.id)?.zone && h('span', {class: 'hint'}, state.nodes.get(voter.id)?.zone), status(voter)))));
 }

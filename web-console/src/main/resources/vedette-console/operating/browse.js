@@ -7,12 +7,12 @@ import {bulkDelete} from './bulk-delete.js';
 import {edit, TYPES} from './edit.js';
 import {ExportButtons} from './export.js';
 import {keysHref} from './family.js';
-import {badge, data, hint, memo, panel, pending, scanStatus, sent, table, timeToLive, typeBadge} from './parts.js';
+import {badge, data, hint, memo, panel, pending, problem, scanStatus, sent, table, timeToLive, typeBadge} from './parts.js';
 import {useAnswer, useScan} from './requests.js';
 import {Value} from './value.js';
 
 const {h} = window.preact;
-const {useState} = window.preactHooks;
+const {useRef, useState} = window.preactHooks;
 
 const ROWS_PER_SCAN = 200;
 const EXPORTED_KEYS_MAX = 100_000;
@@ -31,14 +31,19 @@ function add(found, step) {
 
 const sorted = map => [...map].sort(([a], [b]) => ORDER.compare(a, b));
 
-/** A key's value, from the master that serves its slot. */
-function ShardValue({seed, change, ...props}) {
+/** A key's value, from the shard that serves its slot now. `replica` is read only if it belongs to that shard. */
+function ShardValue({cluster, seed, replica, change, ...props}) {
   const owner = useAnswer('api/keys/owner', {node: seed, key: props.name});
-  const node = owner.answer?.node;
-  return pending(owner) || h(Value, {...props, node, master: node, change: request => change({node, ...request})});
+  const known = useRef();
+  const slot = known.current ??= owner.answer?.slot;
+  if (slot === undefined) return pending(owner);
+  const shard = cluster.shards.find(({slots}) => slots.some(([first, last]) => first <= slot && slot <= last));
+  if (!shard?.master) return problem({message: t('shards.no-owner', {slot})});
+  const {master, members} = shard;
+  return h(Value, {...props, node: members.includes(replica) ? replica : master, master, change: request => change({node: master, ...request})});
 }
 
-export const Browse = memo(({id, reader, master, shards, name, ...place}) => {
+export const Browse = memo(({id, reader, master, cluster, seed, shards, name, ...place}) => {
   const {db, prefix, separator, match, type} = place;
   // A replica may not have applied a bulk delete yet.
   const [purged, setPurged] = useState(false);
@@ -50,7 +55,7 @@ export const Browse = memo(({id, reader, master, shards, name, ...place}) => {
   const {keys, prefixes} = scan.result;
 
   async function change(request) {
-    const done = await edit({node: masters[0], anyShard: Boolean(shards) && request.action === 'create', db, ...request});
+    const done = await edit({node: seed ?? master, anyShard: Boolean(cluster) && request.action === 'create', db, ...request});
     if (!done) return;
     if (done.key !== request.key && request.action !== 'create') keys.delete(request.key);
     setLastEdit(done);
@@ -109,6 +114,8 @@ export const Browse = memo(({id, reader, master, shards, name, ...place}) => {
     h('section', {class: name === null ? 'panel' : 'panel open', id: 'value'},
       name === null ? h('div', {class: 'placeholder'}, icon('keys'), hint(t('ui.select-key-see-value')))
         // A replica may not have an edit yet, so its result is read from the master.
-        : h(shards ? ShardValue : Value, {key: name, seed: masters[0], name, db, master, node: edited ? master : reader, version: lastEdit, change, onRead}),
+        : h(cluster ? ShardValue : Value, {
+          key: name, cluster, seed, replica: !edited && !shards && reader !== master && reader, name, db, master, node: edited ? master : reader, version: lastEdit, change, onRead,
+        }),
       edited && sent(lastEdit)));
 });

@@ -2,6 +2,7 @@
 import {post} from '../api.js';
 import {modal} from '../confirm.js';
 import {t} from '../i18n.js';
+import {asLiteral, escapeLiteral} from './formats.js';
 import {data, form, hint, input, JSON_TYPE, problem, select, typeOptions} from './parts.js';
 import {useAction} from './requests.js';
 
@@ -24,6 +25,21 @@ const TITLES = {
   'expire-field': t('ui.time-live-field'), rename: t('ui.rename'), delete: t('ui.delete'),
 };
 
+/** The typed fields that the console's API reads with \xHH escapes. JSON text has its own escapes. */
+function escapedFields({action, type, container}) {
+  const typed = {create: ['key', 'name', 'value'], add: container === 'array' ? [] : ['name', 'value'], replace: ['value'], rename: ['name']};
+  return (typed[action] ?? []).filter(field => field !== 'value' || type !== JSON_TYPE);
+}
+
+const converted = (draft, convert) => Object.fromEntries(escapedFields(draft).map(field => [field, convert(draft[field])]));
+
+/** Text is saved as typed. Escapes apply only if the user turns them on, or the value cannot be shown without them. */
+function firstDraft(request) {
+  const draft = {name: '', value: '', ...request, ...(request.type === 'set' && {value: request.name ?? ''})};
+  const literal = converted(draft, asLiteral);
+  return Object.values(literal).includes(undefined) ? {...draft, binary: true, escapes: true} : {...draft, ...literal, escapes: false};
+}
+
 function fields(draft, set) {
   const labels = TYPES[draft.type];
   const line = (label, name, more) => input(label, draft[name], set(name), {id: `edit-${name}`, ...more});
@@ -31,8 +47,7 @@ function fields(draft, set) {
     id: 'edit-value', rows: 8, spellcheck: false, value: draft.value, placeholder: draft.type === 'stream' ? t('ui.name-value') : '',
     onInput: e => set('value')(e.target.value),
   })));
-  const escapes = hint(t('ui.write-any-byte-as', {escape: '\\xHH'}));
-  const element = () => [labels.named && line(labels.name, 'name'), labels.value && value(labels.value), escapes];
+  const element = () => [labels.named && line(labels.name, 'name'), labels.value && value(labels.value)];
   const which = () => (draft.type !== 'string' || draft.name !== '0') && h('p', {class: 'clamp'}, `${labels.name}: `, data(draft.name));
   const seconds = () => line(t('ui.seconds-empty-for-no'), 'seconds', {type: 'number', min: 1});
   switch (draft.action) {
@@ -40,7 +55,7 @@ function fields(draft, set) {
       select(t('ui.type'), draft.type, set('type'), typeOptions(Object.keys(TYPES)), 'edit-type'), element()];
     case 'add': return [draft.path && h('p', {class: 'clamp'}, `${labels.name}: `, data(draft.path)),
       draft.container === 'object' && line(t('ui.json-member'), 'name'), element()];
-    case 'replace': return [which(), value(labels.value ?? labels.name), escapes];
+    case 'replace': return [which(), value(labels.value ?? labels.name)];
     case 'remove': return [which(), draft.preview && h('pre', {class: 'clamp', tabIndex: 0}, data(draft.preview))];
     case 'expire': return seconds();
     case 'expire-field': return [which(), seconds()];
@@ -50,18 +65,23 @@ function fields(draft, set) {
 }
 
 function Edit({request, close}) {
-  const [draft, setDraft] = useState({name: '', value: '', ...request, ...(request.type === 'set' && {value: request.name})});
+  const [draft, setDraft] = useState(() => firstDraft(request));
+  const set = name => value => setDraft(before => ({...before, [name]: value}));
   const saving = useAction();
   const destroys = ['remove', 'delete'].includes(draft.action);
   const save = () => saving.run(async () => {
-    const {node} = draft.anyShard ? await post('api/keys/owner', {node: draft.node, key: draft.key}) : draft;
-    const {sent} = await post('api/keys/edit', {...draft, node});
-    const key = draft.action === 'rename' ? draft.name : draft.key;
+    const change = draft.escapes ? draft : {...draft, ...converted(draft, escapeLiteral)};
+    const {node} = draft.anyShard ? await post('api/keys/owner', {node: draft.node, key: change.key}) : draft;
+    const {sent} = await post('api/keys/edit', {...change, node});
+    const key = draft.action === 'rename' ? change.name : change.key;
     close({sent, at: Date.now(), key: draft.action === 'delete' ? null : key});
   });
   return form(save, {class: 'operating'},
     draft.action !== 'create' && h('p', {class: 'clamp'}, `${t('ui.key')}: `, data(draft.key)),
-    fields(draft, name => text => setDraft(before => ({...before, [name]: text}))),
+    fields(draft, set),
+    escapedFields(draft).length > 0 && h('label', {class: 'check'},
+      h('input', {type: 'checkbox', id: 'edit-escapes', checked: draft.escapes, disabled: draft.binary, onChange: e => set('escapes')(e.target.checked)}),
+      t('ui.read-escapes-as-bytes', {escape: '\\xHH'})),
     hint(draft.anyShard ? t('ui.applies-to-owner') : t('ui.applies-database-db-on', {node: draft.node, db: draft.db || 0})),
     problem(saving.error),
     h('div', {class: 'buttons'},

@@ -3,7 +3,6 @@ import {post} from '../api.js';
 import {t} from '../i18n.js';
 import {icon} from '../icons.js';
 import {h, useState} from '../preact.js';
-import {plainText} from './formats.js';
 import {problem} from './parts.js';
 import {useAction} from './requests.js';
 
@@ -32,7 +31,7 @@ const withoutMarkup = json => json.replace(/[<>&]/g, sign => `\\u00${sign.charCo
  * Exports a JSON document as itself.
  * @type {Formats}
  */
-export const DOCUMENT_FORMATS = {json: {type: 'application/json', encode: rows => withoutMarkup(plainText(String(rows[0].value)))}};
+export const DOCUMENT_FORMATS = {json: {type: 'application/json', encode: rows => withoutMarkup(String(rows[0].value))}};
 
 /** @type {Formats} */
 const FORMATS = {

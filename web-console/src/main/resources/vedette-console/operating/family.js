@@ -3,6 +3,11 @@ import {href} from '../route.js';
 
 export const familyOf = (state, id) => state.families.find(f => f.members.includes(id) || f.sentinels.includes(id));
 
+/** A group without sentinels is named after its master, so after a failover the old name is that of a member. */
+export const familyNamed = (state, name) => state.families.find(f => f.name === name) ?? state.families.find(f => f.members.includes(name));
+
+export const clusterOf = (state, id) => state.clusters.find(cluster => cluster.shards.some(shard => shard.members.includes(id)));
+
 export const serversOf = (state, family) => (family?.members ?? []).map(id => state.nodes.get(id)).filter(Boolean);
 
 /** The fields of all sections of a node's INFO. */
@@ -24,9 +29,9 @@ export function useReader(state, id) {
   const chosen = window.preactHooks.useRef(id);
   const family = familyOf(state, id);
   const fit = serversOf(state, family)
-    .filter(n => n.role === 'replica' && n.link === 'up' && !n.silent && n.via !== 'mention' && n.lagSeconds <= LAG_SECONDS_MAX)
+    .filter(n => n.role === 'replica' && n.link === 'up' && !n.silent && !n.problem && n.via !== 'mention' && n.lagSeconds <= LAG_SECONDS_MAX)
     .map(n => n.id)
-    // In cluster mode a replica redirects reads to its master.
+    // In cluster mode, reads go to the masters unless the user selects a replica.
     .filter(replica => infoOf(state, replica).cluster_enabled !== '1')
     .filter(replica => replica === id || infoOf(state, replica).replica_announced !== '0');
   if (!fit.includes(chosen.current)) chosen.current = fit[0] ?? family?.master ?? id;

@@ -15,6 +15,21 @@ export function bytesOf(escaped) {
 }
 
 /**
+ * Escapes text so that each character stands for itself.
+ * @param {string} text
+ */
+export const escapeLiteral = text => text.replace(/\\(?=x[0-9a-fA-F]{2})/g, '\\x5c');
+
+/**
+ * The inverse of escapeLiteral; returns undefined if the value has bytes that only escapes can show.
+ * @param {string} escaped
+ */
+export function asLiteral(escaped) {
+  const text = escaped.replaceAll('\\x5c', '\\');
+  return escapeLiteral(text) === escaped ? text : undefined;
+}
+
+/**
  * Returns the value as plain text, or with its escapes if it is not UTF-8.
  * @param {string} escaped
  */

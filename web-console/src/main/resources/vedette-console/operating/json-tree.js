@@ -9,8 +9,8 @@ import {badge, data, JSON_TYPE, pending, problem} from './parts.js';
 import {useAction, useAnswer} from './requests.js';
 
 /**
- * One value. `name` is its JSONPath; `value` and `digest` are present for small scalars.
- * @typedef {{name: string, label: string, kind: string, length: number, value?: string, digest?: string}} Row
+ * One value. `name` is its JSONPath; `value` and `digest` are present for small scalars, and `guard` within an array.
+ * @typedef {{name: string, label: string, kind: string, length: number, value?: string, digest?: string, guard?: string}} Row
  */
 
 /**
@@ -23,6 +23,13 @@ const PAGE_ROWS = 50;
 /** Leaves space for indentation and escapes in an edit request, which may have 1 MiB. */
 const EDITED_CHARS_MAX = 256 << 10;
 const PREVIEW_CHARS = 1000;
+
+/**
+ * A level that was loaded after its array had changed may belong to another element than the one above it. It gets a guard that never matches.
+ * @param {Row} parent
+ * @param {Row} row
+ */
+const below = (parent, row) => (parent.guard && parent.guard !== row.guard ? {...row, guard: 'stale'} : row);
 
 /** @param {{tree: Tree, parent: Row}} props */
 function Children({tree, parent}) {
@@ -39,7 +46,7 @@ function Children({tree, parent}) {
   }, icon(side));
   return h('ul', null,
     (page.error || !known.current) && h('li', null, pending({answer: undefined, error: page.error})),
-    known.current?.rows.map(row => h(Branch, {key: row.name, tree, row})),
+    known.current?.rows.map(row => h(Branch, {key: row.name, tree, row: below(parent, row)})),
     parent.length > PAGE_ROWS && h('li', {class: 'json-pages'},
       turn('left', t('ui.previous-page'), first - PAGE_ROWS),
       t('ui.json-range', {first: first + 1, last: Math.min(first + PAGE_ROWS, parent.length), total: parent.length}),
@@ -90,7 +97,7 @@ export function JsonTree({source, rows, change}) {
   const preparing = /** @type {{error?: Error, run: Function}} */ (useAction());
   /** @type {Tree['edit']} */
   const edit = (action, row) => preparing.run(async (/** @type {AbortSignal} */ signal) => {
-    const request = {action, key: source.key, type: JSON_TYPE};
+    const request = {action, key: source.key, type: JSON_TYPE, guard: row.guard};
     if (action === 'add') {
       change({...request, path: row.name, container: row.kind});
       return;

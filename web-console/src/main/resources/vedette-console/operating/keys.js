@@ -4,7 +4,7 @@ import {go} from '../route.js';
 import {count} from '../words.js';
 import {Browse} from './browse.js';
 import {TYPES} from './edit.js';
-import {databasesOf, familyOf, keysHref, serversOf, useReader} from './family.js';
+import {clusterOf, databasesOf, familyOf, infoOf, keysHref, serversOf, useReader} from './family.js';
 import {Hottest} from './hottest.js';
 import {NoNode} from './node.js';
 import {data, form, input, MODULE_TYPES, nodeName, panel, select, tabs, typeOptions} from './parts.js';
@@ -48,22 +48,27 @@ function breadcrumbs(id, place) {
 function Keys({state, id, family, query}) {
   const place = Object.fromEntries(['db', 'prefix', 'separator', 'view', 'from', 'match', 'type', 'scope'].map(name => [name, query.get(name) ?? '']));
   const view = VIEWS.some(([known]) => known === place.view) ? place.view : '';
-  const db = place.db || '0';
+  const cluster = clusterOf(state, id);
+  const shards = cluster?.shards.filter(shard => shard.slotCount > 0) ?? [];
+  const sharded = Boolean(cluster) || infoOf(state, id).cluster_enabled === '1';
+  const master = shards.find(shard => shard.members.includes(id))?.master ?? family.master;
+  const isDown = node => Number(!state.nodes.has(node) || state.nodes.get(node).silent || state.nodes.get(node).problem !== '');
   const automatic = useReader(state, id);
-  const reader = family.members.includes(place.from) ? place.from : automatic;
-  const {master} = family;
-  const shards = state.clusters.find(cluster => cluster.shards.some(shard => shard.members.includes(id)))?.shards.filter(shard => shard.slotCount > 0) ?? [];
-  const searchable = view === '' && shards.length > 1;
+  const reader = family.members.includes(place.from) && !isDown(place.from) ? place.from : sharded ? master : automatic;
+  const searchable = ['', 'usage'].includes(view) && shards.length > 1;
   const all = searchable && place.scope !== 'shard';
   // Unreachable masters come last, because a scan stops at the first failure.
-  const isDown = node => Number(state.nodes.get(node)?.silent ?? true);
-  const masters = all ? shards.map(shard => shard.master).sort((a, b) => isDown(a) - isDown(b)) : [];
+  const masters = shards.map(shard => shard.master).sort((a, b) => isDown(a) - isDown(b));
+  const readers = all ? masters : [reader];
   const choose = other => {
     if (shards.length === 0) go('keys', other);
     else location.hash = keysHref(other || id, {...place, from: '', scope: other && 'shard'});
   };
-  const sizes = new Map([...Array(DEFAULT_DATABASES).keys(), db].map(n => [String(n), 0]));
-  (all ? masters : [reader]).flatMap(node => databasesOf(state, node))
+  // A cluster has only database 0, except that Valkey can be configured with more. Those are listed if they have keys or are open.
+  if (sharded && !infoOf(state, master).valkey_version) place.db = '';
+  const db = place.db || '0';
+  const sizes = new Map([...Array(sharded ? 1 : DEFAULT_DATABASES).keys(), db].map(n => [String(n), 0]));
+  readers.flatMap(node => databasesOf(state, node))
     .forEach(filled => sizes.set(String(filled.db), filled.keys + (sizes.get(String(filled.db)) ?? 0)));
   const move = to => {
     location.hash = keysHref(id, {...place, ...to});
@@ -78,8 +83,8 @@ function Keys({state, id, family, query}) {
         && select(t('ui.read-from'), reader, from => move({from, key: query.get('key')}), serversOf(state, family).map(n => [n.id, nodeName(n)]), 'reader')),
     tabs(t('ui.keys'), view, VIEWS.map(([each, name]) => [each, name, keysHref(id, {...place, view: each, match: '', type: ''})])),
     view !== 'traffic' && panel('key-filters', '', h(PrefixForm, {place, move, filters: view === ''}), place.prefix && breadcrumbs(id, place)),
-    view === '' && h(Browse, {key: db, id, reader, master, shards: masters.join(' '), name: query.get('key'), ...place}),
-    view === 'usage' && h(Usage, {id, reader, place, databases: [{db, keys: sizes.get(db)}]}),
+    view === '' && h(Browse, {key: db, id, reader, master, cluster, seed: masters[0], shards: all ? masters.join(' ') : '', name: query.get('key'), ...place}),
+    view === 'usage' && h(Usage, {id, readers, place, databases: [{db, keys: sizes.get(db)}]}),
     view === 'hottest' && h(Hottest, {key: `${master} ${db} ${place.prefix}`, id, master, place}),
     view === 'traffic' && h(Traffic, {key: master, id: master}),
   ];

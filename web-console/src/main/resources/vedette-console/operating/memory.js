@@ -38,7 +38,7 @@ export function Memory({id, state}) {
       h('p', {class: 'notice buffers', key: part.name},
         t('ui.what-size-share-memory', {what: part.name, size: bytes(part.bytes), share: percent(part.bytes / used)}),
         part.clients && h(LargestClient, {id}))),
-    h(Usage, {id, reader: node.role === 'master' && !node.replacedBy ? replica : id, databases: databasesOf(state, id)},
+    h(Usage, {id, readers: [node.role === 'master' && !node.replacedBy ? replica : id], databases: databasesOf(state, id)},
       panel('memory-parts', t('ui.breakdown'),
         table('by-part', parts.filter(part => part.bytes > 0).sort((a, b) => b.bytes - a.bytes), [
           [t('ui.part'), part => part.name, 'lead'],

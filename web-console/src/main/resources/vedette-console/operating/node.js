@@ -57,6 +57,7 @@ function summary(node, info, family) {
     [t('ui.clients'), count(node.clients)],
     [t('ui.operations-per-second'), count(node.ops)],
     info.uptime_in_seconds && [t('ui.uptime'), ago(1000 * info.uptime_in_seconds)],
+    node.zone && [t('ui.zone'), node.zone],
     node.software && [t('ui.version'), node.software],
   ]);
 }

@@ -37,7 +37,7 @@ export function Operate({id, state}) {
     panel('replicas', t('ui.replicas-of-node', {node: master}),
       hint(t('ui.each-button-first-opens')),
       h(Replicas, {state, family}),
-      may('administrator') ? form(() => rehearse('add', master, {address}), {},
+      infoOf(state, id).cluster_enabled === '1' ? hint(t('ui.add-cluster-replica')) : may('administrator') ? form(() => rehearse('add', master, {address}), {},
         input(t('ui.standalone-server'), address, setAddress, {id: 'new-replica', placeholder: 'host:port', required: true}),
         h('button', null, `${OPERATIONS.add}…`)) : hint(t('ui.administrator-can-add-replica'))),
     h('div', {class: 'halves'},
@@ -48,5 +48,7 @@ export function Operate({id, state}) {
           operationButton('resume', master))),
       panel('files', t('ui.files-of-node', {node: id}),
         h('div', {class: 'controls'}, ['save', 'rewrite', 'rewrite-config'].map(operation => operationButton(operation, id))))),
+    infoOf(state, id).quorum_status && may('administrator') && panel('recovery', t('ui.recovery'),
+      hint(t('ui.recovery-hint')), h('div', {class: 'controls'}, operationButton('recover', id))),
   ];
 }

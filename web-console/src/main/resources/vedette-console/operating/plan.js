@@ -3,6 +3,7 @@ import {post} from '../api.js';
 import {modal} from '../confirm.js';
 import {localized, t} from '../i18n.js';
 import {may} from '../session.js';
+import {candidates} from './candidates.js';
 import {badge, data, pending, problem} from './parts.js';
 import {useAction, useAnswer} from './requests.js';
 
@@ -19,8 +20,9 @@ export const OPERATIONS = {
   'take-out': t('ui.exclude-from-failover'),
   'put-back': t('ui.include-in-failover'),
   add: t('ui.add-a-replica'),
+  recover: t('ui.recover'),
 };
-const DISRUPTIVE = ['failover', 'pause', 'take-out', 'add'];
+const DISRUPTIVE = ['failover', 'pause', 'take-out', 'add', 'recover'];
 const VERDICTS = {ok: ['ok', t('ui.passed')], warn: ['warn', t('ui.warning')], stop: ['alert', t('ui.not-passed')]};
 const STATES = {done: ['ok', t('ui.done')], failed: ['alert', t('ui.failed')], skipped: ['off', t('ui.skipped')]};
 
@@ -66,7 +68,7 @@ function Plan({request, close}) {
   };
   return h('div', {class: 'operating'},
     pending(rehearsal) || [
-      !plan.results && checks(plan),
+      !plan.results && [candidates(plan.candidates), checks(plan)],
       !plan.stopped && !plan.aborted && [h('h3', null, t('ui.effects')), h('ul', {id: 'effects'}, plan.effectDetails.map(effect => h('li', null, localized(effect, 'text'))))],
       !plan.stopped && steps(plan),
       problem(run.error),
@@ -78,7 +80,8 @@ function Plan({request, close}) {
 }
 
 export const rehearse = (operation, node, more) =>
-  modal('plan', `${OPERATIONS[operation]} · ${node}`, close => h(Plan, {request: {operation, node, ...more}, close}));
+  modal('plan', operation === 'recover' ? t('ui.recovery') : `${OPERATIONS[operation]} · ${node}`,
+    close => h(Plan, {request: {operation, node, ...more}, close}));
 
 export const operationButton = (operation, node, more) => may('operator') && h('button',
   {type: 'button', class: DISRUPTIVE.includes(operation) ? 'danger' : '', 'data-operation': operation, 'data-node': node, onClick: () => rehearse(operation, node, more)}, `${OPERATIONS[operation]}…`);

@@ -3,6 +3,23 @@ import {post} from '../api.js';
 
 const {useEffect, useMemo, useRef, useState} = window.preactHooks;
 
+/** Replies that end once a failover or a slot migration has reached the node. */
+const TRANSIENT = /\b(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|NOREPLICAS|MASTERDOWN|LOADING) /;
+const RETRIES_MAX = 6;
+const RETRY_MILLIS = 500;
+
+/** Posts a request that changes nothing, and repeats it after a transient error. */
+async function read(path, request, signal) {
+  for (let retries = 0; ; retries++) {
+    try {
+      return await post(path, request, signal);
+    } catch (error) {
+      if (retries === RETRIES_MAX || !TRANSIENT.test(error.message)) throw error;
+    }
+    await new Promise(resolve => setTimeout(resolve, RETRY_MILLIS));
+  }
+}
+
 /** Asks when the request changes, and again on reload(). Requests are POSTs, since a key can be too long for a URL. */
 export function useAnswer(path, request) {
   const question = JSON.stringify([path, request]);
@@ -10,7 +27,7 @@ export function useAnswer(path, request) {
   const [round, setRound] = useState(0);
   useEffect(() => {
     const abort = new AbortController();
-    post(path, request, abort.signal).then(answer => ({answer}), error => ({error}))
+    read(path, request, abort.signal).then(answer => ({answer}), error => ({error}))
       .then(outcome => abort.signal.aborted || setResult({question, ...outcome}));
     return () => abort.abort();
   }, [question, round]);
@@ -54,7 +71,7 @@ export function useScan(path, requests, start, add) {
     try {
       while (scan.left.length > 0 && !scan.paused && Date.now() < until) {
         redraw({});
-        const step = await post(path, {...scan.left[0], cursor: scan.cursor});
+        const step = await read(path, {...scan.left[0], cursor: scan.cursor});
         if (add(scan.result, step, scan.left[0])) scan.paused = true;
         scan.cursor = step.next;
         if (!step.next) scan.left.shift();

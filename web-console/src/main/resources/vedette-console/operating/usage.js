@@ -37,9 +37,9 @@ function add(usage, step, {db}) {
 }
 
 /** place: the prefix and separator, and whatever else links to the keys page should keep. */
-export function Usage({id, reader, databases, place = {}, children}) {
+export function Usage({id, readers, databases, place = {}, children}) {
   const {prefix, separator} = place;
-  const scan = useScan('api/keys/usage', databases.map(({db}) => ({node: reader, db, prefix, separator})), start, add);
+  const scan = useScan('api/keys/usage', readers.flatMap(node => databases.map(({db}) => ({node, db, prefix, separator}))), start, add);
   const usage = scan.result;
   const link = (row, text, to) => [h('a', {href: keysHref(id, {...place, db: row.db, ...to})}, text),
     databases.length > 1 && [' ', badge('off', `db${row.db}`)]];
@@ -55,7 +55,8 @@ export function Usage({id, reader, databases, place = {}, children}) {
   const types = largestFirst(usage.types.values());
   const culprit = (label, row, name) => row && h('div', null, h('dt', null, label),
     h('dd', null, name(row), h('div', {class: 'hint'}, `${bytes(row.bytes)} · ${percent(row.bytes / usage.bytes)}`)));
-  const totals = {keys: count(usage.keys), size: bytes(usage.bytes), node: reader, all: count(databases.reduce((sum, db) => sum + db.keys, 0))};
+  const totals = {keys: count(usage.keys), size: bytes(usage.bytes), node: readers.length > 1 ? t('ui.n-masters', {n: readers.length}) : readers[0],
+    all: count(databases.reduce((sum, db) => sum + db.keys, 0))};
   const none = scan.complete ? t('ui.no-keys') : t('ui.scanning');
   return [
     panel('blame', t('ui.memory-usage'),

@@ -5,7 +5,7 @@ import {bytes, count} from '../words.js';
 import {ConsumerGroups} from './consumer-groups.js';
 import {TYPES} from './edit.js';
 import {CopyButton, DOCUMENT_FORMATS, ExportButtons, readWhole} from './export.js';
-import {hexDump, indentedJson, plainText} from './formats.js';
+import {asLiteral, hexDump, indentedJson, plainText} from './formats.js';
 import {JsonTree} from './json-tree.js';
 import {badge, data, facts, form, hint, input, JSON_TYPE, pending, problem, refresh, table, timeToLive, typeBadge} from './parts.js';
 import {useAnswer} from './requests.js';
@@ -24,6 +24,9 @@ const JSON_BYTES_MAX = 1 << 20;
 
 function formatted(text, format, offset) {
   if (format === 'hex') return h('span', {class: 'data hex'}, hexDump(text, offset));
+  // Text that only looks like an escape is shown as it was typed, and marked to tell it from binary data.
+  const literal = format === 'text' && asLiteral(text);
+  if (literal && literal !== text) return [data(literal), ' ', badge('off', t('ui.no-escapes'))];
   const json = format === 'json' ? indentedJson(text) : text;
   return json === undefined ? [data(text), ' ', badge('off', t('ui.not-json'))] : data(json);
 }
@@ -41,7 +44,7 @@ function elements({type, rows}, button, format) {
     labels.value && [labels.value, row => [cell(row.value, !members), row.cut && badge('warn', t('ui.first-32-kib-only'))], 'lead'],
     rows.some(row => 'ttl' in row) && ['TTL', row => timeToLive(row.ttl ?? -1), 'num'],
     ['', row => [
-      'ttl' in row && button('expire-field', t('ui.time-to-live'), {name: row.name, seconds: secondsOf(row.ttl)}, true),
+      'ttl' in row && button('expire-field', t('ui.time-to-live'), {name: row.name, cut: row.cut, seconds: secondsOf(row.ttl)}, true),
       type !== 'stream' && !row.cut && button('replace', t('ui.edit'), row, true),
       button('remove', t('ui.remove'), row, true),
     ], 'num actions'],
@@ -88,7 +91,11 @@ export function Value({node, master, db, name, version, change, onRead}) {
   }, icon(ICONS[action]), !iconOnly && label);
   const isJson = value?.type === JSON_TYPE;
   const allRows = async signal => exported(value.type, await readWhole({node, db, key: name}, signal));
-  const asText = async () => (value.type === 'string' || isJson ? plainText((await allRows())[0].value) : JSON.stringify(await allRows(), null, 2));
+  const asText = async () => {
+    const all = await allRows();
+    if (isJson) return all[0].value;
+    return value.type === 'string' ? plainText(all[0].value) : JSON.stringify(all, null, 2);
+  };
   const groups = value?.type === 'stream' && part === 'groups';
   const searched = SEARCHED.includes(value?.type);
   const find = () => {

@@ -126,7 +126,8 @@ public final class ConsoleVerticle extends VerticleBase {
                 },
                 cluster::memberListFailed);
         Nodes nodes = new Nodes(vertx, options, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
-        StateProbe stateProbe = new StateProbe(calls, nodes, cluster, certificates.nodes() != null);
+        StateProbe stateProbe =
+                new StateProbe(calls, nodes, cluster, System::currentTimeMillis, certificates.nodes() != null);
         PauseProbe pauseProbe = new PauseProbe(nodes, cluster, System::currentTimeMillis);
         Shell shell = new Shell(
                 nodes,

@@ -206,6 +206,17 @@ public final class Browser implements AutoCloseable {
                         .toList());
     }
 
+    /** Saves the visible part of the page as {@code NAME.png}. */
+    public void screenshot(Path directory, String name) {
+        try {
+            Files.write(
+                    Files.createDirectories(directory).resolve(name + ".png"),
+                    driver.getScreenshotAs(OutputType.BYTES));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** With {@code -Dvedette.screenshots=DIR}, saves the page at three widths, light and dark. */
     public void screenshots(String name) {
         String folder = System.getProperty("vedette.screenshots");
@@ -218,14 +229,7 @@ public final class Browser implements AutoCloseable {
                 dark(scheme.equals("dark"));
                 driver.executeAsyncScript(
                         "document.getAnimations().forEach(each => each.cancel()); setTimeout(arguments[0], 100)");
-                try {
-                    Files.write(
-                            Files.createDirectories(Path.of(folder))
-                                    .resolve(name + "-" + width + "-" + scheme + ".png"),
-                            driver.getScreenshotAs(OutputType.BYTES));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
+                screenshot(Path.of(folder), name + "-" + width + "-" + scheme);
             }
         }
         resize(WIDTH);

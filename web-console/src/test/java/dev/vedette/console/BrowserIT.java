@@ -40,6 +40,7 @@ class BrowserIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final SimulatedCluster cluster = new SimulatedCluster();
+    private volatile String extraInfo = "";
 
     @BeforeAll
     static void startBrowser() {
@@ -81,7 +82,10 @@ class BrowserIT {
 
     private void report() {
         cluster.reports(System.currentTimeMillis())
-                .forEach(r -> vertx.eventBus().publish(NodeStatus.ADDRESS, r));
+                .forEach(r -> vertx.eventBus()
+                        .publish(
+                                NodeStatus.ADDRESS,
+                                new NodeStatus(r.node(), r.kind(), r.timeMillis(), r.info() + extraInfo)));
     }
 
     private void play(SimulatedCluster.Step step) {
@@ -94,6 +98,17 @@ class BrowserIT {
 
     private String role(String node) {
         return String.valueOf(find(".card[data-node='" + node + "']").getDomAttribute("data-role"));
+    }
+
+    @Test
+    void aSlowReplicaIsMarked() {
+        String master = real("127.0.0.1:6379");
+        String slow = real("127.0.0.1:6380");
+        extraInfo = "quorum_status:ok\r\nquorum_in_sync:" + master + "\r\nquorum_slow_replicas:" + slow
+                + "\r\nquorum_advice:Check its CPU.\r\n";
+        browser.awaitText("#headline [data-code=quorum-degraded]", "Check its CPU.");
+        browser.awaitText("#not-counting", slow + " slow");
+        browser.awaitText(".card[data-node='" + slow + "'] .badge", "slow");
     }
 
     @Test

@@ -96,6 +96,19 @@ final class ConsoleClient implements AutoCloseable {
         return new JsonObject(body);
     }
 
+    /** Edits the key {@code k} as the page does, by returning the row that was read. */
+    JsonObject edit(int status, String node, String action, String type, JsonObject row, String value)
+            throws Exception {
+        JsonObject body = row.copy().mergeIn(JsonObject.of("key", "k", "action", action, "type", type, "value", value));
+        return expect(
+                status,
+                "keys/edit",
+                node,
+                body.stream()
+                        .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                        .toArray());
+    }
+
     JsonObject post(String path, Node node, Object... fields) throws Exception {
         return expect(200, path, node, fields);
     }

@@ -76,8 +76,19 @@ class ModesBrowserIT {
             assertTrue(servers.contains(browser.text(".voters a")), "voters are named by their client ports");
             look("cluster-healthy");
             Accessibility.check(browser);
+            String replica = cluster.redis().replicas().getFirst().address();
+            browser.awaitMatch(
+                    "a planned failover needs no sentinels",
+                    () -> cluster.console().expect(200, "operations/rehearse", replica, "operation", "failover"),
+                    plan -> !plan.getBoolean("stopped"));
+            browser.awaitMatch(
+                    "a recovery lists the shard's copies",
+                    () -> cluster.console().expect(200, "operations/rehearse", replica, "operation", "recover"),
+                    plan -> plan.getBoolean("stopped")
+                            && plan.getJsonArray("candidates").size() == 3);
             block(cluster, "cluster");
             browser.awaitText("#shards", failOver(cluster.redis(), "cluster").address());
+            browser.awaitText("#failover-cause", "unreachable");
             browser.noComplaints();
         }
     }

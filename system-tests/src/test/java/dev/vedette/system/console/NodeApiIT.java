@@ -146,7 +146,56 @@ class NodeApiIT {
 
         edit(200, "remove", type, before.removeLast(), "");
 
-        assertEquals(Set.copyOf(before), Set.copyOf(allPages("k")));
+        List<JsonObject> after = allPages("k");
+        Stream.concat(before.stream(), after.stream()).forEach(row -> row.remove("guard"));
+        assertEquals(Set.copyOf(before), Set.copyOf(after));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "list, RPUSH k x x x, LPOP k",
+        "list, RPUSH k x, LPUSH k x",
+        "list, RPUSH k x x y, LMOVE k k LEFT RIGHT",
+        "list, RPUSH k x y, LPUSH k x",
+        "list, RPUSH k x, SET k x",
+        "hash, HSET k f 1, HSET k f 2",
+        "zset, ZADD k 0.1 m, ZINCRBY k 1 m"
+    })
+    void aStaleRowIsNeitherEditedNorRemoved(String type, String fill, String change) throws Exception {
+        client.text(fill.split(" "));
+        JsonObject seen = allPages("k").getFirst();
+        client.text(change.split(" "));
+        List<JsonObject> changed = allPages("k");
+        for (String action : List.of("replace", "remove")) {
+            assertTrue(console.edit(409, id(node), action, type, seen, "7")
+                    .getString("error")
+                    .contains("has changed"));
+        }
+        assertEquals(changed, allPages("k"));
+    }
+
+    @Test
+    void aListThatHasNotShiftedIsEdited() throws Exception {
+        client.text("RPUSH", "k", "a", "b");
+        JsonObject seen = allPages("k").getLast();
+        client.text("RPUSH", "k", "c", "a");
+        console.edit(200, id(node), "replace", "list", seen, "a");
+        console.edit(200, id(node), "remove", "list", allPages("k").getLast(), "");
+        assertEquals(List.of("a", "a", "c"), column(console.post("keys/value", node, "key", "k"), "rows", "value"));
+    }
+
+    @Test
+    void nothingIsTruncatedOrRounded() throws Exception {
+        client.text("HSET", "k", "f", "x".repeat(40_000));
+        JsonObject cut = allPages("k").getFirst();
+        console.edit(409, id(node), "replace", "hash", cut, cut.getString("value"));
+        console.edit(200, id(node), "remove", "hash", cut, "");
+        client.text("SADD", "k", "x".repeat(40_000));
+        cut = allPages("k").getFirst();
+        client.text("SADD", "k", cut.getString("name"));
+        console.edit(409, id(node), "remove", "set", cut, "");
+        client.text("DEL", "k");
+        edit(400, "create", "zset", JsonObject.of("name", "m"), "9007199254740993");
     }
 
     @Test

@@ -289,6 +289,7 @@ class OperatingBrowserIT {
         browser.awaitText("#elements", "job 51");
         browser.click("#elements [data-edit=replace]");
         overwrite("#edit-value", "第51\\x00");
+        browser.click("#edit-escapes");
         look("edit");
         browser.click("#edit-save");
         assertTrue(browser.awaitText("#value", "Sent:").contains("LSET"));
@@ -308,7 +309,7 @@ class OperatingBrowserIT {
     void aKeyIsCreatedExpiredRenamedAndDeletedByKeyboard() throws Exception {
         browser.go("keys/" + id(master));
         browser.type("#new-key", Keys.ENTER);
-        browser.type("#edit-key", "draft", Keys.TAB, Keys.TAB, "hello", Keys.TAB, Keys.TAB, Keys.ENTER);
+        browser.type("#edit-key", "draft", Keys.TAB, Keys.TAB, "hello", Keys.TAB, Keys.TAB, Keys.TAB, Keys.ENTER);
         browser.awaitText("#elements", "hello");
         browser.type("[data-edit=expire]", Keys.ENTER);
         browser.type("#edit-seconds", "3000", Keys.ENTER);

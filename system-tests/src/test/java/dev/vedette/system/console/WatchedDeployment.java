@@ -26,7 +26,11 @@ record WatchedDeployment(VedetteDeployment redis, ConsoleOptions options, Consol
     }
 
     static WatchedDeployment group(Path directory) {
-        VedetteDeployment redis = start(quorum().setSentinels(3));
+        return group(quorum(), directory);
+    }
+
+    static WatchedDeployment group(VedetteOptions servers, Path directory) {
+        VedetteDeployment redis = start(servers.setSentinels(3));
         return watch(redis, new ConsoleOptions().withSentinels(List.copyOf(redis.sentinelAddresses())), directory);
     }
 

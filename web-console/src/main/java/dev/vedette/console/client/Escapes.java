@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 public final class Escapes {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
+    private static final Pattern BYTE_IN_JSON = Pattern.compile("\\\\\\\\|\\\\x([89a-fA-F]\\p{XDigit})");
     private static final HexFormat HEX = HexFormat.of().withPrefix("\\x");
 
     private Escapes() {}
@@ -46,6 +47,31 @@ public final class Escapes {
     /** Like {@link #line}, but truncates to {@code bytesMax} bytes and adds an ellipsis. For display only. */
     public static String abbreviated(String bytes, int bytesMax) {
         return bytes.length() <= bytesMax ? line(bytes) : line(bytes.substring(0, bytesMax)) + "…";
+    }
+
+    /** Shows compact JSON text, with JSON's own escapes for invisible characters. The result is equivalent JSON. */
+    public static String json(String bytes) {
+        StringBuilder out = new StringBuilder(bytes.length());
+        ByteText.decode(bytes).codePoints().forEach(point -> {
+            if (isVisible(point)) {
+                out.appendCodePoint(point);
+            } else {
+                for (char unit : Character.toChars(point)) {
+                    out.append("\\u").append(HEX.toHexDigits(unit));
+                }
+            }
+        });
+        return out.toString();
+    }
+
+    /** Encodes JSON text without changing valid JSON. The bytes of a non-ASCII character may also be written as {@code \xHH}. */
+    public static String jsonBytes(String text) {
+        return BYTE_IN_JSON
+                .matcher(ByteText.encode(text))
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(1) == null
+                                ? match.group()
+                                : Character.toString(HexFormat.fromHexDigits(match.group(1)))));
     }
 
     private static String escape(String bytes, boolean multiline) {

@@ -72,9 +72,11 @@ public final class NodeSession {
         }
         throw new Refusal(
                 409,
-                error.startsWith("NOAUTH")
-                        ? Message.of("node.needs-password", "node", id)
-                        : Message.of("node.replied", "node", id, "reply", error));
+                switch (error.split(" ", 2)[0]) {
+                    case "NOAUTH" -> Message.of("node.needs-password", "node", id);
+                    case "CROSSSLOT" -> Message.of("node.cross-slot");
+                    default -> Message.of("node.replied", "node", id, "reply", error);
+                });
     }
 
     /**

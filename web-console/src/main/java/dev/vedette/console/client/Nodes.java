@@ -92,11 +92,22 @@ public final class Nodes {
     public <T> Future<T> with(ApiRequest request, Function<NodeSession, Future<T>> work) {
         long database = database(request);
         return with(request.text("node"), session -> {
-            if (database == 0) {
+            NodeView node = get(session.id());
+            List<List<String>> setup = new ArrayList<>();
+            if (database != 0) {
+                setup.add(List.of("SELECT", Long.toString(database)));
+            }
+            if (node.isClusterNode() && node.role().equals("replica")) {
+                setup.add(List.of("READONLY")); // Otherwise it redirects reads to its master.
+            }
+            if (setup.isEmpty()) {
                 return work.apply(session);
             }
             session.connection();
-            return session.ask("SELECT", Long.toString(database)).compose(selected -> work.apply(session));
+            return session.pipeline(setup).compose(replies -> {
+                replies.forEach(session::unlessError);
+                return work.apply(session);
+            });
         });
     }
 

@@ -5,6 +5,7 @@ import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterView.Reach;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,8 @@ public final class Conditions {
     /** Returns the current conditions; empty if the deployment is healthy. */
     public static List<Condition> of(ClusterView view) {
         if (view.nodes().isEmpty()) {
-            return List.of(Condition.of(Severity.WARN, "no-nodes", List.of()));
+            return List.of(Condition.of(
+                    view.reach() == Reach.SETTLING ? Severity.UNKNOWN : Severity.WARN, "no-nodes", List.of()));
         }
         List<FamilyGroup> groups = FamilyGroup.of(view);
         List<Condition> found = new ArrayList<>();
@@ -37,7 +39,11 @@ public final class Conditions {
             case PARTITIONED -> found.add(Condition.of(Severity.ALERT, "console-cut-off", TextFormats.ids(silent)));
             case NEVER_CONNECTED ->
                 found.add(Condition.of(
-                        Severity.WARN, "no-answer-yet", TextFormats.ids(silent), "error", firstError(silent)));
+                        firstError(silent).isEmpty() ? Severity.UNKNOWN : Severity.WARN,
+                        "no-answer-yet",
+                        TextFormats.ids(silent),
+                        "error",
+                        firstError(silent)));
             case CONNECTED, SETTLING, PROBING -> {}
         }
         // Nodes that a master condition already names. Later rules skip the consequences of that failure.
@@ -45,7 +51,9 @@ public final class Conditions {
         if (view.reach() == Reach.CONNECTED || view.reach() == Reach.SETTLING) {
             List<Condition> ofMasters = MasterRules.of(view, groups);
             ofMasters.forEach(condition -> blamed.addAll(condition.nodes()));
-            found.addAll(ofMasters);
+            ofMasters.stream()
+                    .filter(condition -> !suspectsWaitingMaster(condition, view))
+                    .forEach(found::add);
         }
         List<NodeView> refusing =
                 view.nodes().stream().filter(NodeView::refusesLogin).toList();
@@ -75,6 +83,8 @@ public final class Conditions {
             found.addAll(AbsenceRules.of(view, blamed));
             found.addAll(ofFailover);
         }
+        found.addAll(ZoneRules.of(view));
+        Transition.explain(found, view, groups);
         found.addAll(CommitRules.of(view, found));
         if (found.stream().allMatch(condition -> condition.severity() == Severity.INFO)
                 && (isUnsure(view) || !ofFailover.isEmpty())) {
@@ -82,6 +92,16 @@ public final class Conditions {
         }
         found.sort(Comparator.comparing(Condition::severity));
         return List.copyOf(found);
+    }
+
+    /** Sentinels report a master that waits for its role as down, although they reach it. {@link WriteRules} gives the cause. */
+    private static boolean suspectsWaitingMaster(Condition condition, ClusterView view) {
+        return condition.code().equals("master-suspected")
+                && view.node(condition.nodes().getFirst())
+                        .filter(node -> node.isResponsive()
+                                && node.role().equals("master")
+                                && QuorumFields.of(node.info()).status().equals("waiting"))
+                        .isPresent();
     }
 
     /** Returns whether a node may have failed, although it is too early to report that. */

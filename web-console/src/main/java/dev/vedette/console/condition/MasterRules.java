@@ -6,6 +6,7 @@ import dev.vedette.console.observe.ClusterView.Reach;
 import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,15 @@ final class MasterRules {
         boolean down = lost
                 && (suspecting > 0 || group.servers().stream().noneMatch(node -> isLinkedTo(node, group.master())));
         Optional<FailoverReadiness.Obstacle> obstacle = down && !promoting ? readiness.obstacle() : Optional.empty();
-        if (obstacle.isPresent()) {
+        // The event of a switch arrives before the sentinels' next reports.
+        Optional<FailoverRecord> switched = latestFailover(group.name())
+                .filter(failover -> failover.phase() == FailoverRecord.Phase.DONE
+                        && failover.oldMaster().equals(group.master())
+                        && view.nowMillis() - failover.milestones().getOrDefault(FailoverRecord.Step.SWITCHED, 0L)
+                                < Transition.ROLE_CHANGE_MILLIS);
+        if (lost && switched.isPresent()) {
+            progress(switched.get(), Message.NONE);
+        } else if (obstacle.isPresent()) {
             found.add(Condition.of(
                     Severity.ALERT,
                     "outage",
@@ -153,7 +162,9 @@ final class MasterRules {
     }
 
     private void suspected(String name, String master, Message agreement) {
-        boolean lost = view.node(master).filter(node -> !node.isKnownAlive()).isPresent();
+        boolean lost = view.node(master)
+                .filter(node -> !node.isKnownAlive() || node.isReporting() && !node.isResponsive())
+                .isPresent();
         found.add(Condition.worded(
                 lost ? Severity.ALERT : Severity.WARN,
                 "master-suspected",
@@ -183,7 +194,8 @@ final class MasterRules {
                 found.stream().anyMatch(condition -> condition.nodes().contains(root.id()));
         boolean replaced = anyMaster
                 && view.failovers().stream()
-                        .anyMatch(failover -> failover.oldMaster().equals(root.id()));
+                        .anyMatch(failover ->
+                                !failover.isOfShard() && failover.oldMaster().equals(root.id()));
         if (explained || replaced || root.refusesLogin()) {
             return;
         }
@@ -196,25 +208,30 @@ final class MasterRules {
                             : hasRunningServer ? "master-silent.promote" : "master-silent.start");
         } else if (!root.role().equals("master") && (hasRunningServer || !anyMaster)) {
             found.add(Condition.of(Severity.ALERT, "no-master", TextFormats.ids(group.servers())));
+        } else if (root.isClusterNode() && root.isReporting()) {
+            rivals(group, root, "");
         }
     }
 
-    /** Reports the group's other masters, except the replica that is being promoted. */
+    /** Reports the group's other masters, except the replica that is being promoted and those whose report predates the promotion. */
     private void rivals(FamilyGroup group, NodeView master, String promoted) {
         String history = master.info().text("master_replid");
         for (NodeView node : group.servers()) {
-            if (!node.isReporting()
+            if (!node.isResponsive()
+                    || node.seenMillis() < master.changes().roleMillis()
                     || !node.role().equals("master")
                     || node.id().equals(master.id())
                     || node.id().equals(promoted)) {
                 continue;
             }
+            boolean fenced =
+                    node.isClusterNode() || QuorumFields.of(node.info()).isActive();
             boolean byHand =
                     !history.isEmpty() && node.info().text("master_replid2").equals(history);
             found.add(Condition.worded(
                     Severity.WARN,
                     "master-replaced",
-                    byHand ? "replica-promoted" : "master-replaced",
+                    fenced ? "master-replaced.fenced" : byHand ? "replica-promoted" : "master-replaced",
                     List.of(node.id()),
                     "master",
                     master.id(),

@@ -22,7 +22,8 @@ final class ShardConditions {
         List<NodeView> masters = view.nodes().stream()
                 .filter(node -> node.isReporting()
                         && node.isClusterNode()
-                        && node.role().equals("master"))
+                        && node.role().equals("master")
+                        && node.replacedBy().isEmpty())
                 .toList();
         List<ShardMap> maps = view.shardMaps();
         Set<String> uncovered = new HashSet<>();
@@ -59,7 +60,10 @@ final class ShardConditions {
                                 && !spares.contains(node.id()))
                         .toList(),
                 view);
-        view.nodes().stream().filter(NodeView::isReporting).forEach(node -> voters(found, node, view));
+        view.nodes().stream()
+                .filter(node ->
+                        node.isResponsive() && maps.contains(node.probed().shards()))
+                .forEach(node -> voters(found, node, view));
         add(found, Severity.INFO, "cluster-spare", spares.stream());
         add(
                 found,
@@ -133,7 +137,9 @@ final class ShardConditions {
                 voters.members().stream()
                         .filter(ClusterVoters.Voter::isUnresponsive)
                         .map(ClusterVoters.Voter::id)
-                        .filter(id -> view.node(id).filter(NodeView::silent).isEmpty()));
+                        .filter(id -> view.node(id)
+                                .filter(node -> node.silent() || !node.problem().isEmpty())
+                                .isEmpty()));
     }
 
     private static void add(List<Condition> found, Severity severity, String code, Stream<String> ids) {

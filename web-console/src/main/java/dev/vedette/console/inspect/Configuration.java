@@ -27,6 +27,14 @@ public final class Configuration {
     /** Settings that are expected to differ between the servers of a replication group. */
     private static final Set<String> INDIVIDUAL = Set.of(
             "port",
+            "cluster-port",
+            "cluster-config-file",
+            "cluster-announce-ip",
+            "cluster-announce-port",
+            "cluster-announce-tls-port",
+            "cluster-announce-bus-port",
+            "cluster-announce-hostname",
+            "availability-zone",
             "tls-port",
             "metrics-port",
             "bind",

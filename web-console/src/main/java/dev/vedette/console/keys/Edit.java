@@ -3,15 +3,19 @@ package dev.vedette.console.keys;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
+import dev.vedette.wire.resp.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
  * One change to a key, as a single atomic command.
  *
- * <p>The page may show a stale value from a replica. An overwrite is therefore a compare-and-set script, which checks
+ * <p>The page may show a stale value from a replica. An overwrite or a removal is therefore a compare-and-set script, which checks
  * the master's value against the digest of the displayed one. WATCH is unsuitable because it covers the whole key and
  * fails on any busy hash.
  *
@@ -21,12 +25,37 @@ import java.util.stream.Stream;
 record Edit(List<String> command, String unchanged) {
 
     /** The reply of HEXPIRE and HPERSIST for a missing field. */
-    static final long NO_SUCH_FIELD = -2;
+    private static final long NO_SUCH_FIELD = -2;
+
+    /** The reply of a script whose key has shifted, has another type or is missing. */
+    private static final long SHIFTED = -3;
 
     private static final String STALE = "changed";
     private static final String GONE = "missing";
     private static final String TAKEN = "exists";
-    private static final String READ_JSON = "redis.call('JSON.GET', key, name)";
+
+    /** The Lua expression that reads an element as {@link Values} does, by type. It is false if the element is missing. */
+    private static final Map<String, String> READS = Map.of(
+            "string",
+            "redis.call('GETRANGE', key, name, name + " + (Values.PIECE_BYTES - 1) + ")",
+            "list",
+            "redis.call('LINDEX', key, name)",
+            "hash",
+            "redis.call('HGET', key, name)",
+            "set",
+            "redis.call('SISMEMBER', key, name) == 1 and ''",
+            "zset",
+            "redis.call('ZSCORE', key, name)",
+            JsonTree.TYPE,
+            "redis.call('JSON.GET', key, name)",
+            "stream",
+            """
+            (function()
+              local entry, lines = redis.call('XRANGE', key, name, name, 'COUNT', 1)[1], {}
+              if not entry then return false end
+              for i = 2, #entry[2], 2 do lines[i / 2] = entry[2][i - 1] .. ' = ' .. entry[2][i] end
+              return table.concat(lines, string.char(10))
+            end)()""");
 
     /** Builds the edit from the request's {@code action}, {@code type}, {@code key}, {@code name} and {@code value}. */
     static Edit of(ApiRequest request) {
@@ -46,7 +75,7 @@ record Edit(List<String> command, String unchanged) {
             }
             case "expire-field" -> {
                 long seconds = request.number("seconds", 0, 1, Integer.MAX_VALUE);
-                String name = field(request, "name");
+                String name = elementName(request);
                 yield new Edit(
                         seconds == 0
                                 ? List.of("HPERSIST", key, "FIELDS", "1", name)
@@ -62,7 +91,7 @@ record Edit(List<String> command, String unchanged) {
             return new Edit(List.of("SET", key, field(request, "value"), "NX"), TAKEN);
         }
         if (request.text("type").equals(JsonTree.TYPE)) {
-            return new Edit(List.of("JSON.SET", key, JsonTree.ROOT, field(request, "value"), "NX"), TAKEN);
+            return new Edit(List.of("JSON.SET", key, JsonTree.ROOT, value(request), "NX"), TAKEN);
         }
         List<String> eval =
                 List.of("EVAL", "return redis.call('EXISTS', KEYS[1]) == 0 and redis.call(unpack(ARGV))", "1", key);
@@ -79,11 +108,11 @@ record Edit(List<String> command, String unchanged) {
                     case "list" -> List.of("RPUSH", key, field(request, "value"));
                     case "hash" -> List.of("HSETNX", key, field(request, "name"), field(request, "value"));
                     case "set" -> List.of("SADD", key, field(request, "name"));
-                    case "zset" -> List.of("ZADD", key, "NX", field(request, "value"), field(request, "name"));
+                    case "zset" -> List.of("ZADD", key, "NX", value(request), field(request, "name"));
                     case "stream" ->
                         Stream.concat(
                                         Stream.of("XADD", key, "*"),
-                                        request.text("value").lines().flatMap(Edit::streamField))
+                                        text(request, "value").lines().flatMap(Edit::streamField))
                                 .toList();
                     default -> throw unknown();
                 },
@@ -93,23 +122,27 @@ record Edit(List<String> command, String unchanged) {
     /** Adds to the object or array at the request's {@code path}. */
     private static Edit addToDocument(ApiRequest request, String key) {
         String path = field(request, "path");
-        String value = field(request, "value");
+        String value = value(request);
+        PositionGuard position = PositionGuard.inDocument(request.text("guard"), path);
         return switch (request.text("container")) {
-            case "object" ->
-                new Edit(
-                        List.of("JSON.SET", key, JsonTree.memberPath(path, field(request, "name")), value, "NX"),
+            case "object" -> {
+                String member = JsonTree.memberPath(path, field(request, "name"));
+                yield new Edit(
+                        position.equals(PositionGuard.NONE)
+                                ? List.of("JSON.SET", key, member, value, "NX")
+                                : script(
+                                        "JSON.SET",
+                                        JsonTree.TYPE,
+                                        List.of(key, member, value, ""),
+                                        position,
+                                        "return redis.pcall('JSON.SET', key, name, value, 'NX')"),
                         TAKEN);
+            }
             // The script turns an empty list of matches into nil.
             case "array" ->
-                new Edit(
-                        List.of(
-                                "EVAL",
-                                "return redis.call('JSON.ARRAPPEND', KEYS[1], ARGV[1], ARGV[2])[1]",
-                                "1",
-                                key,
-                                path,
-                                value),
-                        GONE);
+                new Edit(script("JSON.ARRAPPEND", JsonTree.TYPE, List.of(key, path, value, ""), position, """
+                    local lengths = redis.pcall('JSON.ARRAPPEND', key, name, value)
+                    return lengths.err and lengths or lengths[1]"""), GONE);
             default -> throw unknown();
         };
     }
@@ -123,30 +156,18 @@ record Edit(List<String> command, String unchanged) {
     }
 
     private static Edit replace(ApiRequest request, String key) {
-        String value = field(request, "value");
+        if (request.flag("cut")) {
+            throw truncated();
+        }
+        String value = value(request);
         return switch (request.text("type")) {
-            case "string" ->
-                guarded(
-                        request,
-                        key,
-                        value,
-                        "splice string",
-                        "redis.call('TYPE', key).ok == 'string' and redis.call('GETRANGE', key, name, name + %d)"
-                                .formatted(Values.PIECE_BYTES - 1),
-                        """
+            case "string" -> guarded(request, key, value, "splice string", """
                     if #value == #old then redis.call('SETRANGE', key, name, value) return 1 end
                     local all = redis.call('GET', key)
                     redis.call('SET', key, all:sub(1, name) .. value .. all:sub(name + #old + 1), 'KEEPTTL')""");
-            case "list" ->
-                guarded(
-                        request,
-                        key,
-                        value,
-                        "LSET",
-                        "redis.call('LINDEX', key, name)",
-                        "redis.call('LSET', key, name, value)");
+            case "list" -> guarded(request, key, value, "LSET", "redis.call('LSET', key, name, value)");
             // HSET clears a field's TTL on servers with field expiration, so the script restores it.
-            case "hash" -> guarded(request, key, value, "HSET", "redis.call('HGET', key, name)", """
+            case "hash" -> guarded(request, key, value, "HSET", """
                     local expiry = redis.pcall('HPEXPIRETIME', key, 'FIELDS', 1, name)[1] or -1
                     redis.call('HSET', key, name, value)
                     if expiry > 0 then redis.call('HPEXPIREAT', key, expiry, 'FIELDS', 1, name) end""");
@@ -156,25 +177,16 @@ record Edit(List<String> command, String unchanged) {
                         key,
                         value,
                         "SADD and SREM",
-                        "redis.call('SISMEMBER', key, name) == 1 and ''",
                         "if name ~= value then redis.call('SADD', key, value) redis.call('SREM', key, name) end");
-            case "zset" ->
-                guarded(
-                        request,
-                        key,
-                        value,
-                        "ZADD",
-                        "redis.call('ZSCORE', key, name)",
-                        "redis.call('ZADD', key, value, name)");
-            case JsonTree.TYPE -> guarded(request, key, value, "JSON.SET", READ_JSON, """
+            case "zset" -> guarded(request, key, value, "ZADD", "redis.call('ZADD', key, value, name)");
+            case JsonTree.TYPE -> guarded(request, key, value, "JSON.SET", """
                     local set = redis.pcall('JSON.SET', key, name, value)
-                    if set.err then return set end""");
+                    if not set or set.err then return set end""");
             default -> throw unknown();
         };
     }
 
     private static Edit remove(ApiRequest request, String key) {
-        String name = field(request, "name");
         return switch (request.text("type")) {
             // No command removes by index, so the script sets the element to a unique value and removes that.
             case "list" ->
@@ -183,39 +195,107 @@ record Edit(List<String> command, String unchanged) {
                         key,
                         UUID.randomUUID().toString(),
                         "LREM by index",
-                        "redis.call('LINDEX', key, name)",
                         "redis.call('LSET', key, name, value) redis.call('LREM', key, 1, value)");
-            case "hash" -> new Edit(List.of("HDEL", key, name), GONE);
-            case "set" -> new Edit(List.of("SREM", key, name), GONE);
-            case "zset" -> new Edit(List.of("ZREM", key, name), GONE);
-            case JsonTree.TYPE -> guarded(request, key, "", "JSON.DEL", READ_JSON, "redis.call('JSON.DEL', key, name)");
-            case "stream" -> new Edit(List.of("XDEL", key, name), GONE);
+            case "hash" -> removeByName(request, key, "HDEL");
+            case "set" -> new Edit(List.of("SREM", key, elementName(request)), GONE);
+            case "zset" -> removeByName(request, key, "ZREM");
+            case JsonTree.TYPE -> guarded(request, key, "", "JSON.DEL", "redis.call('JSON.DEL', key, name)");
+            case "stream" -> removeByName(request, key, "XDEL");
             default -> throw unknown();
         };
     }
 
-    /**
-     * Builds a compare-and-set script. The title comes first because the audit log and the slow log truncate scripts.
-     */
-    private static Edit guarded(ApiRequest request, String key, String value, String title, String read, String write) {
-        String script = """
-                --[[ %s, if unchanged ]] local key, name, value = KEYS[1], ARGV[1], ARGV[2]
-                local old = %s
-                if not old or redis.sha1hex(old) ~= ARGV[3] then return 0 end
-                %s
-                return 1""".formatted(title, read, write).replace('\n', ' ');
+    /** A request without a {@code digest} removes the element whatever its value. */
+    private static Edit removeByName(ApiRequest request, String key, String command) {
+        return request.text("digest").isEmpty()
+                ? new Edit(List.of(command, key, elementName(request)), GONE)
+                : guarded(request, key, "", command, "redis.call('" + command + "', key, name)");
+    }
+
+    /** Builds a compare-and-set script for the request's element. */
+    private static Edit guarded(ApiRequest request, String key, String value, String title, String write) {
+        String type = request.text("type");
+        String name = elementName(request);
+        PositionGuard position = switch (type) {
+            case "list" -> PositionGuard.inList(request.text("guard"));
+            case JsonTree.TYPE -> PositionGuard.inDocument(request.text("guard"), name);
+            default -> PositionGuard.NONE;
+        };
         return new Edit(
-                List.of("EVAL", script, "1", key, field(request, "name"), value, field(request, "digest")), STALE);
+                script(title, type, List.of(key, name, value, field(request, "digest")), position, """
+                local old = %s
+                if not old or redis.sha1hex(old) ~= digest then return 0 end
+                %s
+                return 1""".formatted(
+                                READS.get(type), write)),
+                STALE);
     }
 
     /**
-     * Returns a required field. A missing field must not default to the empty string, which is a valid key or value.
+     * Builds an EVAL that runs {@code body} if the key has this type and has not shifted. The title comes first because the
+     * audit log and the slow log truncate scripts.
+     *
+     * @param arguments the script's {@code key}, {@code name}, {@code value} and {@code digest}
      */
-    private static String field(ApiRequest request, String name) {
-        if (request.body().getValue(name) instanceof String text) {
-            return Escapes.bytes(text);
+    private static List<String> script(
+            String title, String type, List<String> arguments, PositionGuard position, String body) {
+        String script =
+                """
+                --[[ %s, if unchanged ]] local key, name, value, digest = KEYS[1], ARGV[1], ARGV[2], ARGV[3]
+                local guard = {unpack(ARGV, 4)}
+                if redis.call('TYPE', key).ok ~= '%s' or not (%s) then return %s end
+                %s""".formatted(title, type, position.condition(), SHIFTED, body).replace('\n', ' ');
+        return Stream.of(List.of("EVAL", script, "1"), arguments, position.arguments())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns why this reply means that nothing was written; empty if the edit succeeded. */
+    String refusal(Reply reply) {
+        if (ReplyFields.number(reply) == SHIFTED) {
+            return STALE;
         }
-        throw new Refusal(400, Message.of("request.missing-field", "name", name));
+        return reply instanceof Reply.Null
+                        || ReplyFields.number(reply) == 0
+                        || ReplyFields.number(ReplyFields.at(reply, 0)) == NO_SUCH_FIELD
+                ? unchanged
+                : "";
+    }
+
+    /** Refuses a truncated name, which could be the whole name of another element. */
+    private static String elementName(ApiRequest request) {
+        String name = field(request, "name");
+        if (request.flag("cut") && name.length() > Values.PIECE_BYTES) {
+            throw truncated();
+        }
+        return name;
+    }
+
+    private static String value(ApiRequest request) {
+        return switch (request.text("type")) {
+            case JsonTree.TYPE -> ExactNumbers.json(Escapes.jsonBytes(text(request, "value")));
+            case "zset" -> ExactNumbers.score(field(request, "value"));
+            default -> field(request, "value");
+        };
+    }
+
+    private static String field(ApiRequest request, String name) {
+        return Escapes.bytes(text(request, name));
+    }
+
+    /** Returns a required field. A missing field must not default to the empty string, which is a valid key or value. */
+    private static String text(ApiRequest request, String name) {
+        if (!(request.body().getValue(name) instanceof String text)) {
+            throw new Refusal(400, Message.of("request.missing-field", "name", name));
+        }
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new Refusal(400, Message.of("edit.bad-unicode", "name", name));
+        }
+        return text;
+    }
+
+    private static Refusal truncated() {
+        return new Refusal(409, Message.of("edit.truncated"));
     }
 
     private static Refusal unknown() {

@@ -33,15 +33,9 @@ public final class Edits {
         Edit edit = Edit.of(request);
         return onMaster(request, edit.command(), node -> node.call(edit.command()))
                 .compose(reply -> {
-                    boolean unchanged = reply instanceof Reply.Null
-                            || ReplyFields.number(reply) == 0
-                            || ReplyFields.number(ReplyFields.at(reply, 0)) == Edit.NO_SUCH_FIELD;
-                    if (unchanged && !edit.unchanged().isEmpty()) {
-                        return refuse(
-                                request,
-                                edit.command(),
-                                edit.unchanged(),
-                                new Refusal(409, Message.of("edit." + edit.unchanged())));
+                    String reason = edit.refusal(reply);
+                    if (!reason.isEmpty()) {
+                        return refuse(request, edit.command(), reason, new Refusal(409, Message.of("edit." + reason)));
                     }
                     return Future.succeededFuture(JsonObject.of("sent", CommandText.of(edit.command())));
                 });

@@ -5,12 +5,15 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.ReplyFields;
+import dev.vedette.console.keys.PositionGuard.ArrayPage;
 import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -20,6 +23,7 @@ import java.util.stream.LongStream;
  * <p>A request without a {@code path} gets the root's row, and one with a path gets a page of that value's children. A
  * row's {@code name} is its JSONPath. Only small scalars have a {@code value}, which is the server's JSON text, so
  * numbers keep all digits. With {@code whole}, the only row has the full text of the value at the path.
+ * Rows within an array have a {@link PositionGuard}.
  */
 final class JsonTree {
 
@@ -59,7 +63,8 @@ final class JsonTree {
     Future<JsonObject> read(ApiRequest request, long first, int rows) {
         String path = Escapes.bytes(request.text("path"));
         if (request.flag("whole")) {
-            return whole(path.isEmpty() ? ROOT : path);
+            String at = path.isEmpty() ? ROOT : path;
+            return guards(List.of(at)).compose(guards -> whole(at, guards));
         } else if (path.isEmpty()) {
             return page(List.of(new Location(ROOT, ROOT)), "");
         }
@@ -84,9 +89,9 @@ final class JsonTree {
         return ReplyFields.at(node.unlessError(matches), 0);
     }
 
-    private Future<JsonObject> whole(String path) {
+    private Future<JsonObject> whole(String path, Map<ArrayPage, String> guards) {
         return node.ask("JSON.GET", key, path).map(reply -> {
-            JsonObject row = withValue(JsonObject.of("name", Escapes.line(path)), reply);
+            JsonObject row = withValue(rowAt(path, guards), reply);
             if (!row.containsKey("value")) {
                 throw new Refusal(409, Message.of("edit.missing"));
             }
@@ -95,7 +100,25 @@ final class JsonTree {
     }
 
     private Future<JsonObject> page(List<Location> locations, String next) {
-        return describe(locations).compose(this::rows).map(rows -> JsonObject.of("rows", rows, "next", next));
+        return guards(locations.stream().map(Location::path).toList())
+                .compose(guards -> describe(locations).compose(values -> rows(values, guards)))
+                .map(rows -> JsonObject.of("rows", rows, "next", next));
+    }
+
+    private Future<Map<ArrayPage, String>> guards(List<String> paths) {
+        Map<ArrayPage, String> guards = new HashMap<>();
+        return Future.all(paths.stream()
+                        .flatMap(path -> ArrayPage.around(path).stream())
+                        .distinct()
+                        .map(page -> page.readGuard(node, key).onSuccess(guard -> guards.put(page, guard)))
+                        .toList())
+                .map(guards);
+    }
+
+    private static JsonObject rowAt(String path, Map<ArrayPage, String> guards) {
+        JsonObject row = JsonObject.of("name", Escapes.line(path));
+        ArrayPage.around(path).ifPresent(page -> row.put("guard", guards.get(page)));
+        return row;
     }
 
     /** Omits the locations that no longer exist. */
@@ -120,7 +143,7 @@ final class JsonTree {
         });
     }
 
-    private Future<List<JsonObject>> rows(List<Described> values) {
+    private Future<List<JsonObject>> rows(List<Described> values, Map<ArrayPage, String> guards) {
         List<List<String>> commands = values.stream()
                 .filter(Described::showsValue)
                 .map(value -> List.of("JSON.GET", key, value.location.path))
@@ -129,8 +152,7 @@ final class JsonTree {
             List<JsonObject> rows = new ArrayList<>();
             int next = 0;
             for (Described value : values) {
-                JsonObject row = new JsonObject()
-                        .put("name", Escapes.line(value.location.path))
+                JsonObject row = rowAt(value.location.path, guards)
                         .put("label", Escapes.abbreviated(value.location.label, Values.PIECE_BYTES))
                         .put("kind", value.kind)
                         .put("length", value.length);
@@ -145,7 +167,7 @@ final class JsonTree {
         String matches = ReplyFields.bytes(reply);
         return matches.length() <= "[]".length()
                 ? row
-                : row.put("value", Escapes.text(matches.substring(1, matches.length() - 1)))
+                : row.put("value", Escapes.json(matches.substring(1, matches.length() - 1)))
                         .put("digest", Values.sha1(matches));
     }
 }

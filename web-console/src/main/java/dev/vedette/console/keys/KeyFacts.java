@@ -7,6 +7,7 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,12 +23,21 @@ record KeyFacts(String name, String type, long ttlMillis, long bytes) {
 
     /** Queries the keys. Omits keys that do not exist or that the console's ACL user may not read. */
     static Future<List<KeyFacts>> of(NodeSession node, List<String> keys) {
+        return query(node, keys, KeyFacts::isForbiddenKey);
+    }
+
+    /** Like {@link #of}, but also omits the keys of slots that are migrating, which SCAN lists on a node that does not serve them. */
+    static Future<List<KeyFacts>> ofScanned(NodeSession node, List<String> keys) {
+        return query(node, keys, type -> isForbiddenKey(type) || ReplyFields.isRedirection(type));
+    }
+
+    private static Future<List<KeyFacts>> query(NodeSession node, List<String> keys, Predicate<Reply> omitted) {
         List<List<String>> commands = keys.stream()
                 .flatMap(key -> Stream.of(List.of("TYPE", key), List.of("PTTL", key), List.of("MEMORY", "USAGE", key)))
                 .toList();
         return node.pipeline(commands)
                 .map(replies -> IntStream.range(0, keys.size())
-                        .filter(i -> !isForbiddenKey(replies.get(3 * i)))
+                        .filter(i -> !omitted.test(replies.get(3 * i)))
                         .mapToObj(i -> new KeyFacts(
                                 keys.get(i),
                                 ReplyFields.bytes(node.unlessError(replies.get(3 * i))),

@@ -4,9 +4,11 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
+import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -47,7 +49,8 @@ public final class KeyScans {
                             .collect(Collectors.groupingBy(scan::group, TreeMap::new, Collectors.counting()))
                             .forEach((group, count) ->
                                     groups.add(JsonObject.of("name", Escapes.line(group), "keys", count)));
-                    return KeyFacts.of(node, keys.stream().filter(ungrouped).toList())
+                    return KeyFacts.ofScanned(
+                                    node, keys.stream().filter(ungrouped).toList())
                             .map(facts -> new JsonObject()
                                     .put("next", scan.next())
                                     .put("prefixes", groups)
@@ -65,9 +68,9 @@ public final class KeyScans {
         KeyScan scan = new KeyScan(request);
         return nodes.with(
                         request,
-                        node -> node.ask("MEMORY", "USAGE", Escapes.bytes(request.text("prefix")))
+                        node -> requireMemoryUsage(node, Escapes.bytes(request.text("prefix")))
                                 .compose(allowed -> scan.run(node, MEASURED_PER_STEP, key -> true))
-                                .compose(keys -> KeyFacts.of(node, keys)))
+                                .compose(keys -> KeyFacts.ofScanned(node, keys)))
                 .map(facts -> {
                     List<KeyFacts> named = request.may(Role.OPERATOR) ? facts : List.of();
                     return new JsonObject()
@@ -83,6 +86,15 @@ public final class KeyScans {
                                             .map(KeyFacts::toJson)
                                             .toList());
                 });
+    }
+
+    /** Fails if MEMORY USAGE is disabled or forbidden. A cluster checks that before it routes the key, whose slot may be elsewhere or down. */
+    private static Future<Reply> requireMemoryUsage(NodeSession node, String key) {
+        return node.call(List.of("MEMORY", "USAGE", key))
+                .map(reply -> ReplyFields.isRedirection(reply)
+                                || ReplyFields.bytes(reply).startsWith("CLUSTERDOWN")
+                        ? reply
+                        : node.unlessError(reply));
     }
 
     /** Returns the master that serves the request's {@code key} in the cluster of its {@code node}. */

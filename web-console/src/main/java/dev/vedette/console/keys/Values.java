@@ -110,7 +110,7 @@ public final class Values {
                         whole ? WHOLE_PIECE_BYTES : PIECE_BYTES,
                         length,
                         reply -> List.of(row(cursor, ReplyFields.bytes(reply))));
-            case "list" -> range(List.of("LRANGE"), rows, length, this::indexed);
+            case "list" -> range(List.of("LRANGE"), rows, length, reply -> indexed(reply, length));
             case "hash" -> scan("HSCAN", cursor, 1, this::paired).compose(this::withFieldTtls);
             case "set" ->
                 scan(
@@ -189,10 +189,12 @@ public final class Values {
                 .put("fields", whole ? words.stream().map(Escapes::text).toList() : null);
     }
 
-    private List<JsonObject> indexed(Reply reply) {
+    private List<JsonObject> indexed(Reply reply, long length) {
         List<String> elements = ReplyFields.strings(reply);
+        String guard = PositionGuard.ofListPage(position(), elements, length);
         return IntStream.range(0, elements.size())
-                .mapToObj(i -> row(Long.toString(position() + i), elements.get(i)))
+                .mapToObj(
+                        i -> row(Long.toString(position() + i), elements.get(i)).put("guard", guard))
                 .toList();
     }
 

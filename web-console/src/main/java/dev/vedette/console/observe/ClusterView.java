@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,14 +56,26 @@ public record ClusterView(
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
+    /**
+     * Returns the nodes in the order in which their cluster maps are trusted. A partitioned node has an old epoch. Among equals, the
+     * node that already supplies the map comes first, so that the map never moves back in time.
+     */
+    public List<NodeView> bestInformedFirst() {
+        return nodes.stream()
+                .sorted(Comparator.comparing((NodeView node) -> !node.isResponsive())
+                        .thenComparingLong(node -> -node.probed().clusterEpoch())
+                        .thenComparing(node -> node.probed().shards() == null))
+                .toList();
+    }
+
     /** Returns one map for each deployment in cluster mode. Beside a cluster, an empty lone node is a spare and has none. */
     public List<ShardMap> shardMaps() {
         List<ShardMap> maps = new ArrayList<>();
         Set<String> covered = new HashSet<>();
-        for (NodeView node : nodes) {
+        for (NodeView node : bestInformedFirst()) {
             ShardMap map = node.probed().shards();
             if (map != null
-                    && node.isReporting()
+                    && (node.isReporting() || !map.isLoneAndEmpty())
                     && !maps.contains(map)
                     && map.members().noneMatch(member -> covered.contains(member.clusterId()))) {
                 maps.add(map);

@@ -63,6 +63,7 @@ public final class DeploymentState {
     private final FailoverLog failoverLog = new FailoverLog();
     private final RecentEvents events = new RecentEvents(failoverLog);
     private final ReplicationLinks topology = new ReplicationLinks(nodes);
+    private final ShardFailovers shardFailovers = new ShardFailovers(nodes, failoverLog);
     private final Reachability reachability;
     private final Masters masters = new Masters();
     private final Map<String, SentinelPoller.MemberList> memberLists = new HashMap<>();
@@ -180,6 +181,7 @@ public final class DeploymentState {
         if (node != null && !node.isOnBus(nowMillis)) {
             node.problem = problem;
             node.failedMillis = nowMillis;
+            node.roles.lost(nowMillis);
             failoverLog.recordPollFailure(node.id, problem);
         }
     }
@@ -223,6 +225,16 @@ public final class DeploymentState {
         TrackedNode node = nodes.get(id);
         if (node != null) {
             node.probed = probed;
+            if (probed.clusterState().equals("ok")) {
+                node.roles.served();
+            }
+        }
+    }
+
+    /** Detects failovers in cluster mode. Call it when a cluster's map has changed; {@link #tick} does so too. */
+    public void compareShardMaps(long nowMillis) {
+        if (nodes.values().stream().anyMatch(node -> node.probed.shards() != null)) {
+            shardFailovers.observe(view(nowMillis));
         }
     }
 
@@ -287,6 +299,7 @@ public final class DeploymentState {
         for (TrackedNode node : nodes.values()) {
             if (!node.silent && isSilent(node, nowMillis)) {
                 node.silent = true;
+                node.roles.lost(nowMillis);
                 events.recordConsoleEvent(nowMillis, "silent", Message.of("event.silent", "instance", node.label()));
             }
         }
@@ -300,6 +313,7 @@ public final class DeploymentState {
                                         && nowMillis - node.lastSignMillis() > FORGET_UNLISTED_MILLIS
                                         && !listed.contains(node.id)));
         failoverLog.tick(nowMillis);
+        compareShardMaps(nowMillis);
     }
 
     /** Restores the failover history of an earlier run. */
@@ -329,7 +343,8 @@ public final class DeploymentState {
                         .map(family -> family(family.getKey(), family.getValue()))
                         .sorted(Comparator.comparing(ClusterView.Family::name))
                         .toList(),
-                new NodeViews(nodes, masters, named, failovers, events).build(memberLists.values(), nowMillis),
+                new NodeViews(nodes, masters, named, failovers, shardFailovers, events)
+                        .build(memberLists.values(), nowMillis),
                 failovers,
                 events.recent());
     }
@@ -357,9 +372,12 @@ public final class DeploymentState {
 
     /** Notifies the failover log if the node is a writable master or has reported lost writes. */
     private void noteWrites(TrackedNode node, InfoFields before, long nowMillis) {
-        boolean handsOver = node.info.text("master_failover_state").startsWith("failover-in-progress")
-                || node.info.text("master_failover_state").equals("waiting-for-sync");
-        if (node.info.text("role").equals("master") && !handsOver && node.refusedMillis != nowMillis) {
+        boolean writable = node.isWritableMaster();
+        node.roles.reported(before, node.info, writable, nowMillis);
+        if (node.info.text("quorum_status").equals("ok") && node.info.number("cluster_enabled", 0) == 0) {
+            node.roles.served();
+        }
+        if (writable) {
             failoverLog.recordWritableMaster(node.id, nowMillis);
         }
         failoverLog.recordDiskState(

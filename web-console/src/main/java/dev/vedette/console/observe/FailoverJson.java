@@ -24,6 +24,7 @@ public final class FailoverJson {
                 .putInto(new JsonObject(), "cause")
                 .put("number", failover.number())
                 .put("master", failover.master())
+                .put("shard", failover.isOfShard())
                 .put("oldMaster", failover.oldMaster())
                 .put("newMaster", failover.newMaster())
                 .put("leader", failover.leader())

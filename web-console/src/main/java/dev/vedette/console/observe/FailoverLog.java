@@ -3,6 +3,7 @@ package dev.vedette.console.observe;
 import dev.vedette.console.text.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Groups sentinel events into failovers. At most one failover is in progress per master name.
+ * {@link ShardFailovers} adds the completed failovers of clusters.
  *
  * <pre>
  *   SUSPECTED -> AGREED -> ELECTING -> PROMOTING -> RECONFIGURING -> DONE
@@ -63,6 +65,7 @@ final class FailoverLog {
 
         String problem = "";
         boolean couldNotSave;
+        boolean couldNotWrite;
 
         /** The console user who started the failover; empty if it is unknown. */
         String user = "";
@@ -120,6 +123,9 @@ final class FailoverLog {
             }
             if (!user.isEmpty()) {
                 return Message.of("cause.user", "user", user);
+            }
+            if (master.startsWith(FailoverRecord.SHARD_PREFIX)) {
+                return Message.of(!couldNotWrite ? "cause.planned" : couldNotSave ? "cause.disk" : "cause.unwritable");
             }
             return Message.of(milestones.containsKey(FailoverRecord.Step.TRY) ? "cause.manual" : "cause.roles");
         }
@@ -384,6 +390,27 @@ final class FailoverLog {
         }
     }
 
+    /** Records a completed failover in cluster mode, with the recent events since its first milestone. */
+    void recordShardFailover(
+            String shard,
+            TrackedNode old,
+            TrackedNode successor,
+            Map<FailoverRecord.Step, Long> milestones,
+            List<SeenEvent> recent) {
+        Draft draft = begin(shard, old.id, Collections.min(milestones.values()));
+        draft.phase = FailoverRecord.Phase.DONE;
+        draft.newMaster = successor.id;
+        draft.milestones.putAll(milestones);
+        draft.lastMillis = Collections.max(milestones.values());
+        draft.couldNotWrite = old.roles.wasUnwritable();
+        if (successor.roles.writableSinceMillis() >= draft.startedMillis) {
+            draft.writableFromMillis = successor.roles.writableSinceMillis();
+        }
+        recent.stream()
+                .filter(event -> event.source().equals(SeenEvent.CONSOLE) && event.atMillis() >= draft.startedMillis)
+                .forEach(draft::add);
+    }
+
     /** Attaches an event that the console generated to every current failover. */
     void recordConsoleEvent(SeenEvent event) {
         for (Draft draft : drafts) {
@@ -422,7 +449,7 @@ final class FailoverLog {
             return; // A late event from a sentinel that was partitioned.
         }
         if (draft == null || (draft.phase == FailoverRecord.Phase.CLEARED)) {
-            draft = begin(words[0], from, event);
+            draft = begin(words[0], from, event.atMillis());
         }
         draft.newMaster = to;
         draft.reached(FailoverRecord.Step.SWITCHED, event.atMillis());
@@ -469,16 +496,16 @@ final class FailoverLog {
                 break;
             }
         }
-        return begin(about.master(), about.masterAddress(), event);
+        return begin(about.master(), about.masterAddress(), event.atMillis());
     }
 
-    private Draft begin(String master, String oldMaster, SeenEvent event) {
-        Draft draft = new Draft(++count, master, oldMaster, event.atMillis());
+    private Draft begin(String master, String oldMaster, long atMillis) {
+        Draft draft = new Draft(++count, master, oldMaster, atMillis);
         draft.writableUntilMillis = writableMillis.getOrDefault(oldMaster, 0L);
         draft.problem = problems.getOrDefault(oldMaster, "");
         draft.couldNotSave = cannotSave.contains(oldMaster);
         if (request != null
-                && event.atMillis() - request.atMillis() < REQUEST_MILLIS
+                && atMillis - request.atMillis() < REQUEST_MILLIS
                 && List.of(master, oldMaster).contains(request.master())) {
             draft.user = request.user();
             request = null;

@@ -8,7 +8,7 @@ import java.util.Map;
  * One failover, from the first SDOWN to its end, with the related events.
  *
  * @param number a sequence number, starting at 1
- * @param master the master name that sentinels use
+ * @param master the master name that sentinels use, or a shard's slots
  * @param oldMaster ID of the master at the start
  * @param newMaster ID of the selected replica; empty until it is known
  * @param leader ID of the leading sentinel; empty until it is known
@@ -34,6 +34,14 @@ public record FailoverRecord(
         long writersMillis,
         long lostWrites,
         List<SeenEvent> events) {
+
+    /** Starts the name of a shard. Sentinels allow no space in a master name. */
+    static final String SHARD_PREFIX = "slots ";
+
+    /** Returns whether this is a failover in cluster mode, which has only the steps SDOWN, PROMOTED and SWITCHED. */
+    public boolean isOfShard() {
+        return master.startsWith(SHARD_PREFIX);
+    }
 
     /** The progress of a failover. */
     public enum Phase {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param recentRefusal the error code, such as {@code OOM}, if the node recently rejected writes; otherwise empty
  * @param paused whether the node is known to hold writes because of CLIENT PAUSE
  * @param commitsStalled whether a master in quorum mode has held replies since its previous report without committing
+ * @param changes the changes that the console has observed
  * @param probed the state that INFO does not show
  * @param vote a sentinel's latest vote; empty if the console has seen none
  * @param info the complete INFO output
@@ -53,6 +54,7 @@ public record NodeView(
         String recentRefusal,
         boolean paused,
         boolean commitsStalled,
+        Changes changes,
         Probed probed,
         String vote,
         InfoFields info) {
@@ -69,6 +71,11 @@ public record NodeView(
     /** Returns whether {@link #info} is current. */
     public boolean isReporting() {
         return !silent && via != Via.MENTION;
+    }
+
+    /** Returns whether the node is reporting and its latest poll has not failed. */
+    public boolean isResponsive() {
+        return isReporting() && problem.isEmpty();
     }
 
     /** Returns the product name and version. Vedette and Valkey also report a {@code redis_version}, for compatibility. */
@@ -92,6 +99,17 @@ public record NodeView(
     /** Returns whether the error is an authentication or ACL failure. */
     static boolean isRefusal(String problem) {
         return problem.startsWith("NOAUTH") || problem.startsWith("WRONGPASS") || problem.startsWith("NOPERM");
+    }
+
+    /**
+     * A server's latest changes. Times are on the console's clock, and 0 means never.
+     *
+     * @param roleMillis when it changed its role or its master
+     * @param unlinkedMillis when its replication link dropped, unless the link is flapping
+     * @param hasServed whether it has been a master of a working cluster or write quorum
+     */
+    public record Changes(long roleMillis, long unlinkedMillis, boolean hasServed) {
+        static final Changes NONE = new Changes(0, 0, false);
     }
 
     /** The source of the console's information about a node. */

@@ -16,6 +16,7 @@ final class NodeViews {
     private final Masters masters;
     private final Map<String, String> named;
     private final List<FailoverRecord> failovers;
+    private final ShardFailovers shards;
     private final RecentEvents events;
     private final Map<String, Map<String, ReplicationLinks.Attached>> attached = new HashMap<>();
     private final Map<String, NodeView> views = new TreeMap<>(NodeId.BY_HOST_AND_PORT);
@@ -26,12 +27,14 @@ final class NodeViews {
             Masters masters,
             Map<String, String> named,
             List<FailoverRecord> failovers,
+            ShardFailovers shards,
             RecentEvents events) {
         this.nodes = nodes;
         this.topology = new ReplicationLinks(nodes);
         this.masters = masters;
         this.named = named;
         this.failovers = failovers;
+        this.shards = shards;
         this.events = events;
     }
 
@@ -57,6 +60,9 @@ final class NodeViews {
     private String replacedBy(TrackedNode node) {
         if (node.isSentinel() || !node.info.text("role").equals("master") || named.containsValue(node.id)) {
             return "";
+        }
+        if (node.info.number("cluster_enabled", 0) == 1) {
+            return shards.successorOf(node);
         }
         // Sentinels report the old master until a failover ends, so the promoted replica must not be mistaken for a
         // stale master.
@@ -103,7 +109,7 @@ final class NodeViews {
                 node.via,
                 node.seenMillis,
                 node.silent,
-                node.silent || node.via == NodeView.Via.POLL ? node.problem : "",
+                node.problem,
                 node.via == NodeView.Via.POLL && node.busMillis > 0,
                 role,
                 replacedBy(node),
@@ -119,6 +125,7 @@ final class NodeViews {
                 node.recentRefusal(nowMillis),
                 node.holdsWrites || nowMillis < node.pausedUntilMillis,
                 node.commitsStalled,
+                node.roles.view(),
                 node.probed,
                 node.isSentinel() ? events.vote(node.id) : "",
                 info);
@@ -135,7 +142,8 @@ final class NodeViews {
         ReplicationLinks.Attached entry =
                 attached.getOrDefault(master, Map.of()).get(node.id);
         if (masterNode != null && masterNode.seenMillis > 0) {
-            long confirmed = entry != null ? entry.offset() : node.offset();
+            // A master lists a replica that has just connected with offset 0, until its first acknowledgement.
+            long confirmed = entry != null && (entry.offset() > 0 || !up) ? entry.offset() : node.offset();
             lagBytes = Math.max(0, masterNode.offset() - confirmed);
             lagSeconds = lagSeconds(masterNode, confirmed);
         }
@@ -239,6 +247,7 @@ final class NodeViews {
                 "",
                 false,
                 false,
+                NodeView.Changes.NONE,
                 Probed.NOTHING,
                 "",
                 InfoFields.EMPTY);

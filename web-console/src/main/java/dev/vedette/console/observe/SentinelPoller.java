@@ -30,6 +30,7 @@ public final class SentinelPoller {
      * @param quorum the number of sentinels that must agree that the master is down
      * @param quorumProblem why a failover could not be authorized; empty if it could
      * @param sentinels includes the queried sentinel
+     * @param zoneWarning the zones whose loss would stop a group in quorum mode, in English; may be empty
      */
     public record MemberList(
             String name,
@@ -38,7 +39,19 @@ public final class SentinelPoller {
             long quorum,
             String quorumProblem,
             List<Entry> replicas,
-            List<Entry> sentinels) {
+            List<Entry> sentinels,
+            String zoneWarning) {
+
+        public MemberList(
+                String name,
+                String master,
+                long epoch,
+                long quorum,
+                String quorumProblem,
+                List<Entry> replicas,
+                List<Entry> sentinels) {
+            this(name, master, epoch, quorum, quorumProblem, replicas, sentinels, "");
+        }
 
         /** Returns the IDs of the master, the replicas and the sentinels. */
         Stream<String> ids() {
@@ -119,7 +132,8 @@ public final class SentinelPoller {
                         answer.apply("MASTER"),
                         answer.apply("REPLICAS"),
                         answer.apply("SENTINELS"),
-                        answer.apply("CKQUORUM"))
+                        answer.apply("CKQUORUM"),
+                        zoneWarning(sentinel, name))
                 .compose(all -> {
                     Map<String, String> master = all.<Reply>resultAt(0).fields();
                     if (master.isEmpty()
@@ -133,12 +147,29 @@ public final class SentinelPoller {
                     return Future.succeededFuture(new MemberList(
                             name,
                             id(master),
-                            InfoFields.whole(master.getOrDefault("config-epoch", ""), 0),
+                            epoch(master),
                             InfoFields.whole(master.getOrDefault("quorum", ""), 0),
                             problem,
                             entries(all.resultAt(1)),
-                            includingSelf(sentinel, entries(all.resultAt(2)))));
+                            includingSelf(sentinel, entries(all.resultAt(2))),
+                            all.resultAt(4)));
                 });
+    }
+
+    /** Returns 0 during a failover, when the leader reports the new epoch with the old master's address. */
+    private static long epoch(Map<String, String> master) {
+        return master.getOrDefault("flags", "").contains("failover_in_progress")
+                ? 0
+                : InfoFields.whole(master.getOrDefault("config-epoch", ""), 0);
+    }
+
+    private Future<String> zoneWarning(NodeView sentinel, String name) {
+        boolean inQuorumMode = sentinel.info().sections().getOrDefault("Sentinel", Map.of()).keySet().stream()
+                .anyMatch(field -> field.matches("quorum\\d+"));
+        return !inQuorumMode
+                ? Future.succeededFuture("")
+                : calls.query(sentinel, List.of("SENTINEL", "QUORUM", "STATUS", ByteText.encode(name)), login)
+                        .map(status -> status.fields().getOrDefault("zone-warning", ""));
     }
 
     /** Adds the queried sentinel, which SENTINEL SENTINELS omits. */

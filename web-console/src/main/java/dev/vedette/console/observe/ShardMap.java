@@ -48,6 +48,14 @@ public record ShardMap(List<Shard> shards) {
                 .flatMap(Shard::master);
     }
 
+    /** Returns whether the node is the master of a shard that has slots. */
+    public boolean servesSlots(String id) {
+        return shards.stream()
+                .filter(shard -> shard.slotCount() > 0)
+                .flatMap(shard -> shard.master().stream())
+                .anyMatch(master -> master.id.equals(id));
+    }
+
     /** Returns whether this is the map of a node that is new or has been reset. */
     public boolean isLoneAndEmpty() {
         return assignedSlots() == 0 && members().count() == 1;

@@ -44,6 +44,7 @@ final class TrackedNode {
     private final Map<String, NodeView.SentinelView> sentinelViews = new HashMap<>();
     InfoFields info = InfoFields.EMPTY;
     final MetricSamples history = new MetricSamples();
+    final RoleHistory roles = new RoleHistory();
 
     TrackedNode(String id, String address, String kind, NodeView.Via via) {
         this.id = id;
@@ -67,6 +68,18 @@ final class TrackedNode {
 
     boolean isReplica() {
         return !isSentinel() && info.text("role").equals("slave");
+    }
+
+    /** Returns whether the latest report shows a master that accepts writes. */
+    boolean isWritableMaster() {
+        QuorumFields quorum = QuorumFields.of(info);
+        // With a write quorum, the cluster's reason may concern another shard.
+        boolean blocked =
+                quorum.status().isEmpty() ? !info.text("cluster_state_reason").isEmpty() : quorum.isBlocked();
+        return info.text("role").equals("master")
+                && info.text("master_failover_state").matches("(no-failover)?")
+                && refusedMillis != seenMillis
+                && !blocked;
     }
 
     long offset() {

@@ -125,7 +125,7 @@ final class FailoverChecks {
         QuorumFields mode = master.writeQuorum();
         if (mode.status().equals("activating")) {
             plan.stop("Quorum", Message.of("check.activating"));
-        } else if (mode.isActive() && !family.guarded()) {
+        } else if (mode.isActive() && !family.guarded() && !target.isClusterNode()) {
             plan.stop("Quorum", Message.of("check.no-voters"));
         } else if (mode.excludes(target.id(), target.info())) {
             plan.stop("Quorum", Message.of("check.not-in-sync", "node", target));

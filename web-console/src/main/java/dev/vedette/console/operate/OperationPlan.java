@@ -27,6 +27,7 @@ final class OperationPlan {
     private final List<Step> steps = new ArrayList<>();
     private final List<Step.Send> cleanup = new ArrayList<>();
     private final List<Message> effects = new ArrayList<>();
+    private final List<JsonObject> candidates = new ArrayList<>();
 
     void ok(String topic, Message text) {
         checks.add(new Check(topic, Verdict.OK, text));
@@ -58,6 +59,11 @@ final class OperationPlan {
 
     void effect(Message text) {
         effects.add(text);
+    }
+
+    /** Adds one of the {@link RecoveryPreview#candidates}. */
+    void candidate(JsonObject copy) {
+        candidates.add(copy);
     }
 
     List<Check> checks() {
@@ -106,6 +112,7 @@ final class OperationPlan {
                         effects.stream()
                                 .map(effect -> effect.putInto(new JsonObject(), "text"))
                                 .toList())
+                .put("candidates", List.copyOf(candidates))
                 .put("stopped", isStopped())
                 .put("fingerprint", fingerprint());
     }

@@ -101,6 +101,10 @@ public final class Operations {
     }
 
     private Future<OperationPlan> plan(ApiRequest request, FamilyGroup family) {
+        if (request.text("operation").equals("recover")) {
+            request.require(Role.ADMINISTRATOR);
+            return ShardRecovery.plan(nodes, family);
+        }
         return planner(request)
                 .compose(planner -> survey.of(family, request.text("node")).map(situation -> {
                     if (situation.target().answers()) {

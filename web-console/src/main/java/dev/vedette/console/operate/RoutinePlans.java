@@ -89,7 +89,7 @@ final class RoutinePlans {
         } else {
             plan.ok("Replicas", Message.of("check.other-replicas", "count", left));
         }
-        plan.effect(Message.of("effect.exclude"));
+        plan.effect(Message.of(family.target().isClusterNode() ? "effect.exclude.cluster" : "effect.exclude"));
         plan.effect(
                 Message.of("effect.old-priority", "priority", family.target().priority()));
         return plan;
@@ -100,7 +100,7 @@ final class RoutinePlans {
         if (!family.target().isLinked()) {
             plan.warn("Lag", Message.of("check.link-down", "node", family.target()));
         }
-        plan.effect(Message.of("effect.include"));
+        plan.effect(Message.of(family.target().isClusterNode() ? "effect.include.cluster" : "effect.include"));
         return plan;
     }
 
@@ -112,6 +112,11 @@ final class RoutinePlans {
         checkVersion(plan, replica);
         plan.then(Step.send(replica.id(), "CONFIG", "SET", "replica-priority", Long.toString(priority)));
         plan.then(Step.send(replica.id(), "CONFIG", "SET", "replica-announced", announced));
+        if (replica.isClusterNode()) {
+            // A Redis or Valkey cluster ignores the priority.
+            plan.then(Step.send(
+                    replica.id(), "CONFIG", "SET", "cluster-replica-no-failover", priority == 0 ? "yes" : "no"));
+        }
         plan.thenRewriteConfig(replica);
         return plan;
     }

@@ -108,7 +108,8 @@ final class ClusterReplies {
                                 unresponsive.contains(address)))
                         .sorted(Comparator.comparing(ClusterVoters.Voter::id))
                         .toList(),
-                fields.text("error"));
+                fields.text("error"),
+                fields.text("zone_warning"));
     }
 
     private static long copied(Map<String, String> fields, String name) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** Queries servers for their {@link Probed} state. A server gets no command unless its INFO shows that the reply matters. */
 public final class StateProbe {
@@ -26,26 +27,32 @@ public final class StateProbe {
     private final NodeCalls calls;
     private final Nodes nodes;
     private final DeploymentState state;
+    private final LongSupplier clock;
     private final boolean tls;
     private final Set<String> busy = new HashSet<>();
     private final Set<String> busyWithVoters = new HashSet<>();
     private final Map<String, ClusterVoters> voters = new HashMap<>();
 
     /** {@code tls} specifies whether the console connects to the TLS ports of the nodes that it discovers. */
-    public StateProbe(NodeCalls calls, Nodes nodes, DeploymentState state, boolean tls) {
+    public StateProbe(NodeCalls calls, Nodes nodes, DeploymentState state, LongSupplier clock, boolean tls) {
         this.calls = calls;
         this.nodes = nodes;
         this.state = state;
+        this.clock = clock;
         this.tls = tls;
     }
 
     /** Starts a round of queries, except on servers whose previous round is still pending. */
     public void run(ClusterView view) {
-        // CLUSTER SHARDS is large, so it goes only to the first node of each cluster.
+        // CLUSTER SHARDS is large, so it goes only to the best informed node of each cluster.
         Set<String> mapped = new HashSet<>();
         Set<String> suppliers = new HashSet<>();
-        for (NodeView node : view.nodes()) {
+        for (NodeView node : view.bestInformedFirst()) {
             if (!node.isReporting() || node.role().equals("sentinel")) {
+                // An unreachable node's map stays in use until another node supplies one.
+                if (mapped.contains(node.id())) {
+                    state.probed(node.id(), Probed.NOTHING);
+                }
                 continue;
             }
             boolean wantsShards = node.isClusterNode() && !mapped.contains(node.id());
@@ -57,7 +64,12 @@ public final class StateProbe {
             }
             if (busy.add(node.id())) {
                 probe(node, wantsShards)
-                        .onSuccess(probed -> state.probed(node.id(), probed))
+                        .onSuccess(probed -> {
+                            state.probed(node.id(), probed);
+                            if (known != null && probed.shards() != null && !known.equals(probed.shards())) {
+                                state.compareShardMaps(clock.getAsLong());
+                            }
+                        })
                         .onComplete(done -> busy.remove(node.id()));
             }
         }
@@ -93,7 +105,7 @@ public final class StateProbe {
                 "min-replicas-to-write");
         Future<Reply> stops = query(saveFailed, node, "CONFIG", "GET", "stop-writes-on-bgsave-error");
         Future<Reply> save = query(saveFailed, node, "CONFIG", "GET", "save");
-        Future<Reply> clusterInfo = query(master && node.isClusterNode(), node, "CLUSTER", "INFO");
+        Future<Reply> clusterInfo = query(wantsShards || master && node.isClusterNode(), node, "CLUSTER", "INFO");
         boolean hasMigrations = !info.text("vedette_version").isEmpty()
                 || info.text("valkey_version").matches("(9|\\d\\d+)\\..*");
         Future<Reply> migrations =
@@ -102,12 +114,17 @@ public final class StateProbe {
         return Future.all(minimum, stops, save, clusterInfo, migrations, shards).map(all -> {
             Map<String, String> settings = new HashMap<>();
             List.of(minimum, stops, save).forEach(setting -> settings.putAll(ReplyFields.pairs(setting.result())));
+            InfoFields cluster = InfoFields.parse(ReplyFields.bytes(clusterInfo.result()));
+            ShardMap map = ClusterReplies.shards(shards.result(), Addresses.hostOf(node.id()), tls);
             return new Probed(
                     Map.copyOf(settings),
-                    InfoFields.parse(ReplyFields.bytes(clusterInfo.result())).text("cluster_state"),
-                    ClusterReplies.shards(shards.result(), Addresses.hostOf(node.id()), tls),
+                    master ? cluster.text("cluster_state") : "",
+                    wantsShards && shards.result().equals(SKIPPED)
+                            ? node.probed().shards()
+                            : map,
                     ClusterReplies.migrations(migrations.result()),
-                    voters.getOrDefault(node.id(), ClusterVoters.UNKNOWN));
+                    voters.getOrDefault(node.id(), ClusterVoters.UNKNOWN),
+                    cluster.number("cluster_current_epoch", 0));
         });
     }
 

@@ -66,10 +66,28 @@ final class DangerousCommands {
                 : List.of();
     }
 
+    /** Returns whether the command is a RECOVER-SHARD without DRYRUN. */
+    static boolean isRecovery(List<String> command) {
+        int optionsAt = recoveryOptionsAt(command);
+        return optionsAt > 0 && command.stream().skip(optionsAt).noneMatch("DRYRUN"::equalsIgnoreCase);
+    }
+
+    /** Returns the index of the first option of a RECOVER-SHARD, or 0 for any other command. */
+    private static int recoveryOptionsAt(List<String> command) {
+        return switch (word(command, 0) + " " + word(command, 1)) {
+            case "CLUSTER RECOVER-SHARD" -> 2;
+            case "SENTINEL QUORUM" -> word(command, 2).equals("RECOVER-SHARD") ? 4 : 0;
+            default -> 0;
+        };
+    }
+
     private static Message effect(List<String> command, NodeView node, long database, Map<String, String> settings) {
         String name = word(command, 0);
         String sub = word(command, 1);
         Message replicas = node.role().equals("master") ? Message.of("confirm.replicas-too") : Message.NONE;
+        if (recoveryOptionsAt(command) > 0) {
+            return isRecovery(command) ? Message.of("recovery.loss") : Message.NONE;
+        }
         if (SUBCOMMANDS.getOrDefault(name, Set.of()).contains(sub)) {
             return Message.of("confirm." + name.toLowerCase(Locale.ROOT), "command", name + " " + sub);
         }
@@ -92,6 +110,7 @@ final class DangerousCommands {
                 sub.equals("QUORUM") && !word(command, 2).equals("STATUS")
                         ? Message.of("confirm.quorum")
                         : Message.NONE;
+            case "CLUSTER" -> sub.equals("RECOVER-VOTERS") ? Message.of("confirm.quorum") : Message.NONE;
             case "CONFIG" -> sub.equals("REWRITE") ? Message.of("confirm.rewrite") : changes(command, settings);
             default -> Message.NONE;
         };

@@ -10,6 +10,7 @@ import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.operate.RecoveryPreview;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
@@ -148,13 +149,30 @@ public final class Shell {
         }
         long database = session == null ? 0 : session.state.nextDatabase();
         // The prompt includes the node's role, so a role change requires a new confirmation.
-        Future<Message> question = request.flag("ask")
-                ? settings(request, node, command)
-                        .map(settings -> DangerousCommands.question(command, node, database, settings))
-                : Future.succeededFuture(Message.NONE);
-        return question.compose(asked -> asked.isEmpty() || asked.text().equals(request.text("agreed"))
-                ? execute(request, node, session, command, database)
-                : Future.succeededFuture(asked.putInto(new JsonObject(), "question")));
+        Future<JsonObject> prompt = request.flag("ask")
+                ? prompt(request, node, command, database)
+                : Future.succeededFuture(new JsonObject());
+        return prompt.compose(asked -> {
+            String question = asked.getString("question", "");
+            return question.isEmpty() || question.equals(request.text("agreed"))
+                    ? execute(request, node, session, command, database)
+                    : Future.succeededFuture(asked);
+        });
+    }
+
+    /** Returns the {@code question}, which is empty for a harmless command, and the {@code candidates} of a recovery. */
+    private Future<JsonObject> prompt(ApiRequest request, NodeView node, List<String> command, long database) {
+        return settings(request, node, command).compose(settings -> {
+            Message question = DangerousCommands.question(command, node, database, settings);
+            if (!DangerousCommands.isRecovery(command)) {
+                return Future.succeededFuture(question.putInto(new JsonObject(), "question"));
+            }
+            return calls.run(node, RecoveryPreview.dryRunOf(command), typedLogin(request))
+                    .recover(cause -> Future.failedFuture(unreachable(node, cause)))
+                    .map(RecoveryPreview::of)
+                    .map(preview -> question.and(preview.outcome())
+                            .putInto(JsonObject.of("candidates", preview.candidates()), "question"));
+        });
     }
 
     private Future<JsonObject> execute(
@@ -173,6 +191,10 @@ public final class Shell {
             onFailover.accept(
                     name.equals("FAILOVER") ? node.id() : ByteText.decode(command.get(2)),
                     request.caller().name());
+        } else if (name.equals("CLUSTER")
+                && command.size() > 1
+                && command.get(1).equalsIgnoreCase("FAILOVER")) {
+            onFailover.accept(node.following().master(), request.caller().name());
         }
         AtomicLong startedNanos = new AtomicLong();
         return request.audited(database == 0 ? node.id() : node.id() + "/" + database, command, () -> {

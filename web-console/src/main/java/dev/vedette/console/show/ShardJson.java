@@ -27,7 +27,7 @@ final class ShardJson {
                 .collect(Collectors.toMap(ShardMap.Member::clusterId, ShardMap.Member::id, (first, second) -> first));
         Set<String> ids = Set.copyOf(addresses.values());
         List<Probed> reports = view.nodes().stream()
-                .filter(node -> node.isReporting() && ids.contains(node.id()))
+                .filter(node -> node.isReporting() && node.replacedBy().isEmpty() && ids.contains(node.id()))
                 .map(NodeView::probed)
                 .toList();
         // Source and target both list a migration, but only the source counts its keys.

@@ -290,6 +290,7 @@ final class StateJson {
                 .put("clients", node.clients())
                 .put("runId", node.runId())
                 .put("software", node.software())
+                .put("zone", node.info().text("availability_zone"))
                 .put("beliefs", sentinelViews)
                 .put("vote", node.vote());
     }

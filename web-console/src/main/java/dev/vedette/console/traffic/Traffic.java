@@ -129,6 +129,9 @@ public final class Traffic {
     private static boolean isHeartbeat(List<String> command) {
         return switch (ByteText.lower(command.getFirst())) {
             case "ping", "info" -> true;
+            case "cluster" ->
+                command.size() == 2
+                        && ByteText.lower(command.getLast()).matches("info|shards|nodes|voters|getslotmigrations");
             case "publish" -> command.indexOf(HELLO_CHANNEL) == 1;
             default -> false;
         };

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import io.vertx.core.json.JsonArray;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -53,5 +54,21 @@ class EscapesTest {
     @Test
     void invisibleCharactersAreSpelledOut() {
         assertEquals("a\\xe2\\x80\\xae\\x0d\\x0a", Escapes.line(ByteText.encode("a\u202e\r\n")));
+    }
+
+    @Test
+    void jsonTextKeepsItsMeaningBothWays() {
+        List<String> pieces = List.of(
+                "\\", "x", "5c", "e2", "\"", "\r\n", "张", Character.toString(0x200b), Character.toString(0xe0001));
+        for (int seed = 0; seed < 2000; seed++) {
+            JsonArray document = JsonArray.of(new Random(seed)
+                    .ints(12, 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining()));
+            String shown = Escapes.json(ByteText.encode(document.encode()));
+            assertEquals(document, new JsonArray(shown), "seed " + seed);
+            assertEquals(ByteText.encode(shown), Escapes.jsonBytes(shown), "seed " + seed);
+        }
+        assertEquals(ByteText.encode("\"é\""), Escapes.jsonBytes("\"\\xc3\\xa9\""));
     }
 }

@@ -372,8 +372,9 @@ class ConditionsTest {
                 List.of(new ShardMap.Range(0, 16383)), List.of(new ShardMap.Member(MASTER, "a", true, health)));
         ShardMap.Shard empty =
                 new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(REPLICA, "b", true, "online")));
-        ClusterVoters voters = new ClusterVoters(List.of(new ClusterVoters.Voter(MASTER, leader, unresponsive)), error);
-        state.probed(MASTER, new Probed(Map.of(), "ok", new ShardMap(List.of(full)), List.of(), voters));
+        ClusterVoters voters =
+                new ClusterVoters(List.of(new ClusterVoters.Voter(MASTER, leader, unresponsive)), error, "");
+        state.probed(MASTER, new Probed(Map.of(), "ok", new ShardMap(List.of(full)), List.of(), voters, 0));
         state.probed(REPLICA, new Probed(Map.of(), "fail", new ShardMap(List.of(empty)), List.of()));
         assertEquals(code, codes().getFirst());
     }
@@ -497,5 +498,78 @@ class ConditionsTest {
 
         assertEquals(List.of("sentinel-dissents"), codes());
         assertEquals(List.of("127.0.0.1:26381"), conditions().getFirst().nodes());
+    }
+
+    @Test
+    void aConsoleThatHasJustStartedReportsNoProblem() {
+        nowMillis = 100;
+        assertEquals("unknown", headline().level());
+        state.expect(MASTER, nowMillis);
+        assertEquals("unknown", headline().level());
+        state.unreachable(MASTER, "Connection refused", nowMillis);
+        assertEquals("warn", headline().level());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, no_map, false, starting",
+        "60, no_map, false, quorum-blocked",
+        "2, not_promoted, false, quorum-blocked",
+        "2, too_few_copies, true, quorum-blocked"
+    })
+    void onlyANewGroupHasTimeToFormItsQuorum(int uptimeSeconds, String reason, boolean hasServed, String code) {
+        if (hasServed) {
+            quorumGroup("");
+        }
+        String uptime = "uptime_in_seconds:" + uptimeSeconds;
+        family(uptime + "|quorum_status:waiting|quorum_blocked_reason:" + reason, uptime, "");
+        assertEquals(code, codes().getFirst());
+    }
+
+    @Test
+    void aNewClusterHasTimeToAssignItsSlots() {
+        clusterOfOne("uptime_in_seconds:59", "fail", 5000);
+        assertEquals("starting", codes().getFirst());
+        clusterOfOne("uptime_in_seconds:60", "fail", 5000);
+        assertEquals("slots-unassigned", codes().getFirst());
+    }
+
+    @Test
+    void aReplicaIsBlamedForItsLinkOnceTheMasterHasProvedAlive() {
+        family("", "", "");
+        family("", "master_link_status:down", "");
+        assertEquals(List.of("checking"), codes());
+        nowMillis += Transition.DOUBT_MILLIS;
+        family("", "master_link_status:down", "");
+        assertEquals("replica-unlinked", codes().getFirst());
+        family("", "", "");
+        family("", "master_link_status:down", "");
+        assertEquals("replica-unlinked", codes().getFirst(), "a flapping link gets no second delay");
+    }
+
+    @Test
+    void aPlannedFailoverIsNotTakenForAPromotionByHand() {
+        family("master_replid:a", "", "");
+        family("master_replid:a", "role:master|master_replid:b|master_replid2:a", "");
+        assertEquals(List.of("roles-changing"), codes());
+        nowMillis += Transition.ROLE_CHANGE_MILLIS;
+        assertEquals("master-replaced", codes().getFirst());
+    }
+
+    @Test
+    void aFailoverThatTheSentinelsHaveNotReportedYetIsNoOutage() {
+        family("", "", "");
+        nowMillis += 20_000;
+        report(REPLICA, NodeStatus.SERVER, "role:master");
+        report(
+                SENTINEL,
+                NodeStatus.SENTINEL,
+                "master0:name=m,status=odown,address=127.0.0.1:6379,slaves=1,sentinels=1");
+        state.tick(nowMillis);
+        assertEquals(List.of("roles-changing"), codes());
+        state.recordEvent(
+                new SentinelEvent(SENTINEL, "a", 0, "#", "+switch-master", "m 127.0.0.1 6379 127.0.0.1 6380"),
+                nowMillis);
+        assertEquals("failover-turning", codes().getFirst());
     }
 }

@@ -290,6 +290,8 @@ class DeploymentStateTest {
         server("127.0.0.1:6380", "role:master");
 
         assertEquals("", node("127.0.0.1:6380").replacedBy());
+        assertEquals("Roles are changing", headline().title().text());
+        nowMillis += 3000;
         assertEquals("The sentinels' master is a replica", headline().title().text());
     }
 

@@ -40,6 +40,9 @@ class DangerousCommandsTest {
                 "SWAPDB 0 1",
                 "FAILOVER",
                 "CLUSTER RESET",
+                "CLUSTER RECOVER-SHARD",
+                "CLUSTER RECOVER-VOTERS",
+                "SENTINEL QUORUM RECOVER-SHARD dryrun",
                 "SENTINEL RESET *",
                 "EVAL return(redis.call('FLUSHALL')) 0"
             })
@@ -50,7 +53,17 @@ class DangerousCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"GET flushall", "CONFIG GET *", "KEYS *", "SENTINEL MASTERS", "FAILOVER ABORT", "DEL a"})
+    @ValueSource(
+            strings = {
+                "GET flushall",
+                "CONFIG GET *",
+                "KEYS *",
+                "SENTINEL MASTERS",
+                "FAILOVER ABORT",
+                "DEL a",
+                "cluster recover-shard dryrun",
+                "SENTINEL QUORUM RECOVER-SHARD m FORCE DRYRUN"
+            })
     void runsTheRestAtOnce(String line) {
         assertEquals("", question(List.of(line.split(" ")), master(1)));
     }

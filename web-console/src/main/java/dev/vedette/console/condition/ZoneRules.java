@@ -1,0 +1,34 @@
+package dev.vedette.console.condition;
+
+import dev.vedette.console.condition.Condition.Severity;
+import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.SentinelPoller;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reports the voters' warnings that the loss of one availability zone would stop writes or failovers. */
+final class ZoneRules {
+
+    private ZoneRules() {}
+
+    static List<Condition> of(ClusterView view) {
+        Stream<String> ofGroups = view.families().stream()
+                .flatMap(group -> Stream.ofNullable(group.members()))
+                .map(SentinelPoller.MemberList::zoneWarning);
+        Stream<String> ofClusters = view.nodes().stream()
+                .filter(NodeView::isResponsive)
+                .map(node -> node.probed().voters().zoneWarning());
+        return Stream.concat(ofGroups, ofClusters)
+                .flatMap(warnings -> Stream.of(warnings.split(" \\| ")))
+                .filter(warning -> !warning.isEmpty())
+                .distinct()
+                .map(warning -> Condition.of(Severity.WARN, "zone-risk", namedIn(warning, view), "warning", warning))
+                .toList();
+    }
+
+    private static List<String> namedIn(String warning, ClusterView view) {
+        List<String> words = List.of(warning.split("[:,.]?( |$)"));
+        return view.nodes().stream().map(NodeView::id).filter(words::contains).toList();
+    }
+}
