@@ -17,6 +17,7 @@ SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_
 
 .PHONY: test-jobs test-large-quorum test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-gradle test-checker test-history
 .PHONY: test-chart test-load jars release packaging-tools test-image test-release test-upgrade
+.PHONY: test-interruptions test-transfers
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times coverage
 
@@ -107,6 +108,7 @@ test-long: ## Run all targets of this group but test-release with new seeds, eve
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
 	$(MAKE) -j1 --keep-going test-history sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
+		test-interruptions test-transfers \
 		test-large-quorum test-jobs test-load test-embedded-soak test-gradle test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
@@ -144,6 +146,14 @@ test-drill: ## Rehearse the runbook three times on a quorum group and on a clust
 	$(PRINT_SEEDS)
 	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),$(FIRST_SEED))"
 	@$(MAKE) test-one T=ZonesAndShrinkingIT ARGS=-Dvedette.zones.shards=3
+
+test-interruptions: ## Interrupt restore, import and export with every fault at every step; 10 min. SEED=42 CASES=IMPORT/FENCE replays some.
+	$(PRINT_SEEDS)
+	@$(MAKE) test-one T=InterruptedTransfersIT ARGS="-Dvedette.transfer.seed=$(or $(SEED),$(FIRST_SEED)) -Dvedette.transfer.cases='$(or $(CASES),.)'"
+
+test-transfers: ## Move live data from Redis 8.8 and Valkey 9.1 and back; check the tools' memory with 10 million keys; 25 min.
+	@scripts/with-peers.sh $(MAKE) test-one T=CutOverLive ARGS=-Dvedette.transfer.seconds=120
+	@$(MAKE) test-one T=FlatMemory
 
 test-large-quorum: ## Take a quorum group with 3 GB per server through a full sync, an AOF rewrite and a failover. Needs 20 GB of memory and 60 GB of disk.
 	@$(MAKE) test-one T=LargeQuorumIT ARGS=-Dvedette.quorum.megabytes=3072

@@ -232,6 +232,20 @@ class DirectionsTest {
             slices().matching("dev.vedette.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule transferStepsMeetOnlyInThePipeline = slices().matching(
+                    "dev.vedette.tools.transfer.(check|keep|fence|verify)..")
+            .should()
+            .notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule theCopyKnowsNoOtherStep = noClasses()
+            .that()
+            .resideInAPackage("dev.vedette.tools.transfer.[copy|destination|deployment|report]..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.vedette.tools.transfer.[check|keep|fence|verify]..");
+
+    @ArchTest
     static final ArchRule nodesDoNotUseTheConsole = noClasses()
             .that()
             .resideInAnyPackage("dev.vedette.launcher.node..", "dev.vedette.launcher.membership..")

@@ -1,8 +1,8 @@
 package dev.vedette.launcher.family;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.shards.ClusterCommand;
-import dev.vedette.tools.shards.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

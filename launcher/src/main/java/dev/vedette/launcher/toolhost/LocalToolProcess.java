@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sets up a tool's process with the launcher's log, Vert.x options, signal handling and Hazelcast membership. */
@@ -44,8 +45,8 @@ public final class LocalToolProcess implements ToolProcess {
     }
 
     @Override
-    public void onStopSignal(Runnable action) {
-        Signals.handle(signal -> action.run(), "INT", "TERM");
+    public void onStopSignal(Consumer<String> handler) {
+        Signals.handle(handler, "INT", "TERM", "HUP");
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.host.KeyState;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.RdbMeta;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +32,8 @@ final class PayloadDigest extends ValueInspector implements ServerEngine.Payload
     @Override
     public KeyState of(byte[] payload, long keyExpireAtMillis) throws IOException {
         expireAtMillis = keyExpireAtMillis;
+        // An empty collection is never inspected.
+        state = KeyState.MISSING;
         DumpPayload.read(payload, false, this);
         return state;
     }
@@ -42,6 +45,15 @@ final class PayloadDigest extends ValueInspector implements ServerEngine.Payload
             Arrays.fill(value, CACHED_COUNT_FROM, CACHED_COUNT_TO, (byte) 0);
         }
         state = new KeyState("string", Hashing.komihash5_0().hashBytesToLong(value), expireAtMillis);
+    }
+
+    @Override
+    public void moduleValue(byte[] key, RdbMeta meta, ModuleReader fields) throws IOException {
+        if (fields.typeName().equals(VectorSetDigest.TYPE) && fields.version() == 0) {
+            state = new KeyState(VectorSetDigest.TYPE, VectorSetDigest.of(fields), expireAtMillis);
+        } else {
+            super.moduleValue(key, meta, fields);
+        }
     }
 
     @Override

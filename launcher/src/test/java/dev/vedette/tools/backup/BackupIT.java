@@ -12,6 +12,7 @@ import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,5 +152,28 @@ class BackupIT {
         Run.vedette(scratch, "check", Samples.write(file, dump)).expect(0, "OK");
         Run.vedette(scratch, "check", Samples.write(file, dump.replace("end", "dne")))
                 .expect(1, "unsupported", "does not load");
+    }
+
+    @Test
+    void marksTheBackupOfOneShard() throws Exception {
+        Node node = servers.start(
+                Maker.REDIS,
+                "cluster-enabled yes",
+                "cluster-port " + Ports.reserve(),
+                "user backup on >pw +psync +replconf");
+        assertEquals("OK", TestClient.text(node.port(), "CLUSTER", "ADDSLOTSRANGE", "0", "8000"));
+        populate(node, 1, 10);
+        backup("-p", node.port(), "--user", "backup", "-a", "pw").expect(0, "only one shard", "(1 of 16384 slots)");
+        backup("-p", node.port()).expect(0, "only one shard", "vedette cluster backup");
+        Run.check(file).expect(0, "checksum verified; only one shard of a cluster (8001 of 16384 slots)");
+
+        Path converted = scratch.resolve("converted.rdb");
+        Run.vedette(scratch, "convert", file, converted, "--to", "redis-7.0").expect(0);
+        assertEquals(SlotSet.of(0, 8000), ShardMark.read(converted));
+
+        Node loader = servers.start(Maker.REDIS);
+        Files.copy(file, loader.file("dump.rdb"));
+        assertEquals("OK", TestClient.text(loader.port(), "DEBUG", "RELOAD", "NOSAVE"));
+        assertEquals("1", TestClient.text(loader.port(), "DBSIZE"));
     }
 }

@@ -3,6 +3,7 @@ package dev.vedette.tools.backup;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.Words;
@@ -14,11 +15,15 @@ import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -191,5 +196,65 @@ class ComparisonIT {
         check(nodes.get(1)).expect(0, address(replica) + ": 1 key, no difference", "has no replica");
         replica.close();
         check(first).expect(3, "NOT COMPARED: " + address(replica));
+    }
+
+    @Test
+    void aBusyKeyIsEqualOnlyIfItsCopyFollowsIt() throws Exception {
+        Node master = servers.start(Maker.REDIS);
+        Node copy = servers.start(Maker.REDIS, "replica-read-only no");
+        try (RunningProgram _ = Program.of("redis-benchmark", "-p", master.port(), "-c", 1, "-l", "incr", "hot")
+                .in(scratch)
+                .start()) {
+            Eventually.equal("the writes have begun", "1", () -> TestClient.text(master.port(), "EXISTS", "hot"));
+            check(master, copy).expect(1, "1 missing");
+            copy.follow(master);
+            copy.awaitInfo("replication", "master_link_status", "up");
+            check(master).expect(0, "1 key, no difference");
+            run(copy, "INCRBY hot 1000000000");
+            // The difference is certain if the writer happens to stall.
+            Run wrong = check(master);
+            assertTrue(wrong.status() == 1 || wrong.status() == 3, wrong.output());
+            assertTrue(wrong.output().contains("key \"hot\"") && !wrong.output().contains("OK"), wrong.output());
+        }
+    }
+
+    @Test
+    void comparesAFileWithAServerOfAnotherProduct() throws Exception {
+        Node redis = servers.start(Maker.REDIS);
+        Node vedette = servers.start(Maker.VEDETTE);
+        long expiry = System.currentTimeMillis() + 3_600_000;
+        for (Node node : List.of(redis, vedette)) {
+            run(
+                    node,
+                    "EVAL " + Quoting.quote(FILL) + " 0 k: 3; CONFIG SET rdbcompression no; EVAL " + Quoting.quote(FILL)
+                            + " 0 large: 600; DEBUG POPULATE 2500; SELECT 2; SET ttl v PXAT " + expiry
+                            + "; FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', function() end)\"");
+        }
+        run(redis, "DEBUG SET-ACTIVE-EXPIRE 0; SET expired v PX 1; SAVE");
+        Path file = redis.file("dump.rdb");
+        compare(file, vedette, Scope.EVERYTHING).expect(0, "2514 keys");
+        // The stray key makes up for the expired one in the number of keys.
+        run(vedette, "SELECT 5; SET stray v");
+        compare(file, vedette, Scope.EVERYTHING).expect(1, "\"stray\" in database 5 exists only", "1 extra");
+        compare(file, vedette, Scope.MERGED).expect(0);
+        compare(file, vedette, Scope.DATABASES).expect(0);
+        run(
+                vedette,
+                "DEL key:1 key:2; SADD key:2 v; HSET k:hash 1 y; LSET large:list 0 y; EXPIRE key:3 9999; FUNCTION FLUSH; SELECT 2; PERSIST ttl");
+        compare(file, vedette, Scope.MERGED).expect(1, "2 missing, 0 extra, 5 different", "library \"l\" is missing");
+    }
+
+    private static Run compare(Path file, Node node, Scope scope) throws ToolException {
+        SlotSet all = SlotSet.of(0, SlotSet.SLOTS - 1);
+        StringWriter output = new StringWriter();
+        try (Connector connector = new Connector(new CredentialOptions())) {
+            Differences found = FileComparison.run(
+                    Map.of(file, all),
+                    database -> database,
+                    new DataComparison.Masters(connector, Map.of(Endpoint.of("127.0.0.1", node.port()), all)),
+                    scope,
+                    new PrintWriter(output));
+            return new Run(found.exitStatus(), output.toString() + found);
+        }
     }
 }

@@ -87,6 +87,11 @@ public final class BlockingConnection implements AutoCloseable {
         return endpoint.toString();
     }
 
+    /** Returns false once either end has closed the connection. */
+    public boolean isOpen() {
+        return endCause == null;
+    }
+
     /** Sends a command as UTF-8 and returns the next reply. */
     public Reply call(String... command) throws IOException {
         send(command);

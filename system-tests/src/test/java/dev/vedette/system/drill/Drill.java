@@ -184,7 +184,7 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
             written += fleet.send(master, "SET", "unwanted", "x").isError() ? 0 : 1;
         }
         assertEquals(1, written);
-        fleet.tool("restore", backup, "--yes", procedures.target());
+        fleet.tool("restore", backup, "--yes", "--backup-dir", fleet.directory, procedures.target());
         for (Node server : fleet.servers) {
             assertEquals(new Reply.Array(List.of()), fleet.send(server, "KEYS", "unwanted"));
         }

@@ -62,6 +62,7 @@ class ReleasedDeploymentsIT {
         CLUSTER.forEach(port -> TestClient.text(port, "FLUSHALL"));
 
         Program.bin("vedette", "cluster", "restore", "127.0.0.1:" + CLUSTER.getFirst(), home.resolve("cluster-backup"))
+                .in(home)
                 .output();
         assertHasTheKeys(CLUSTER.getFirst());
     }

@@ -71,7 +71,14 @@ class ClusterToolIT {
                 cluster.call(master, "FLUSHALL");
                 cluster.call(master, "FUNCTION", "FLUSH");
             }
-            cluster.expect(0, "Restored " + (KEYS + 1 + Counters.COUNT) + " keys to 2 shards", "restore", seed, backup);
+            cluster.expect(
+                    0,
+                    "Restored " + (KEYS + 1 + Counters.COUNT) + " keys to 2 shards",
+                    "restore",
+                    seed,
+                    backup,
+                    "--backup-dir",
+                    directory);
             try (RedisClusterClient client = cluster.client(seed)) {
                 assertFilled(client, KEYS);
                 assertEquals(4_000_000_000_000L, client.pexpireTime("hash"));
@@ -216,12 +223,9 @@ class ClusterToolIT {
                 finish(tool);
             }
             assertEquals(1, cluster.keys(nodes));
-            try (TestClient paused = first.connect()) {
-                paused.send("FLUSHALL");
-                first.awaitInfo("clients", "blocked_clients", "1");
-                cluster.call(first, "CLIENT", "UNPAUSE");
-                paused.read();
-            }
+            assertTrue(cluster.text(first, "FLUSHALL").startsWith("NOREPLICAS"));
+            cluster.call(first, "CONFIG", "SET", "min-replicas-to-write", "0");
+            assertEquals("OK", cluster.text(first, "FLUSHALL"));
 
             try (RedisClusterClient client = cluster.client(nodes.getFirst());
                     RunningProgram tool = cluster.tool(
@@ -244,7 +248,7 @@ class ClusterToolIT {
                 tool.signal("TERM");
                 assertEquals(1, tool.awaitExit(), tool.err());
             }
-            assertEquals("OK", cluster.text(nodes.getFirst(), "SET", "b", "the pause has ended"));
+            assertEquals("OK", cluster.text(nodes.getFirst(), "SET", "b", "the fence is undone"));
         }
     }
 

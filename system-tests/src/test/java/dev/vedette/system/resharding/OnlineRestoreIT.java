@@ -27,6 +27,7 @@ class OnlineRestoreIT {
 
     private void expect(int status, String text, String input, Object... arguments) throws IOException {
         Program.Result result = Program.bin("vedette", "restore", List.of(arguments))
+                .in(directory)
                 .input(input)
                 .run();
         assertEquals(status, result.status(), result.output());

@@ -232,8 +232,10 @@ class ReshardingFaults {
                     .start()) {
                 tool.awaitOutput("In sync");
                 cluster.call(single, "RENAME", "a", "b");
-                assertEquals(3, tool.awaitExit());
-                assertTrue(tool.err().contains("different slots"), tool.err());
+                tool.signal("TERM");
+                assertEquals(0, tool.awaitExit(), tool.err());
+                assertEquals("0", cluster.text(seed, "EXISTS", "a"));
+                assertEquals("1", cluster.text(seed, "GET", "b"));
             }
             cluster.call(single, "MOVE", "b", "1");
             cluster.expect(4, "only database 0", "import", "--merge", "--from", single, seed);

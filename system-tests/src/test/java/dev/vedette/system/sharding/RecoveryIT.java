@@ -152,6 +152,7 @@ class RecoveryIT {
             assertEquals(obstacle, keptFile(blocked));
 
             Program.bin("vedette", "restore", keptFile(master), "--yes", "-p", outdated.port())
+                    .in(home)
                     .output();
             assertEquals("value", send(outdated, "GET paid"));
         }

@@ -1,6 +1,7 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.socket.RawConnection;
+import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -51,11 +52,20 @@ public final class BackupCommand extends Tool {
                 Connector connector = new Connector(connection);
                 RawConnection server = connector.openForSync()) {
             Path partial = staging.file("partial");
-            long keys = SnapshotDownload.to(partial, server, false).keys();
+            SlotSet owned = ShardMark.slotsOf(server);
+            SnapshotDownload snapshot = SnapshotDownload.to(partial, server, false);
+            long keys = snapshot.keys();
+            SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;
+            boolean oneShard = ShardMark.write(snapshot, slots);
             DurableFiles.requireReplaceable(file, force);
             DurableFiles.publish(partial, file);
             out.println("Backed up " + keys + (keys == 1 ? " key (" : " keys (") + Files.size(file) + " bytes) from "
                     + server.address() + " to " + file);
+            if (oneShard) {
+                out.println("Warning: the backup holds " + ShardMark.describe(slots)
+                        + (owned == null ? ", judging by its keys, because CLUSTER NODES was refused" : "")
+                        + ". Use 'vedette cluster backup' for all shards.");
+            }
             return 0;
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);

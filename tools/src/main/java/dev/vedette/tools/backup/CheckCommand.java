@@ -112,10 +112,8 @@ public final class CheckCommand extends Tool {
             return ReplicaCheck.run(compared.getFirst(), access, out);
         }
         return DataComparison.deployments(
-                                compared.getFirst(), access, compared.getLast(), secondAccess.orElse(access), out)
-                        .isEqual()
-                ? 0
-                : ToolException.DAMAGED;
+                        compared.getFirst(), access, compared.getLast(), secondAccess.orElse(access), out)
+                .exitStatus();
     }
 
     private int checkOrFix(Path path, ServerDirectives config, PrintWriter out) throws IOException, ToolException {

@@ -1,58 +1,125 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.host.KeyState;
 import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Reads one server's keys for a comparison, with read-only commands. Keys and arguments have one byte per char. Blocks. */
 final class ComparedServer {
 
-    /** A key whose memory usage exceeds this is read in pages. It also limits the values in one pipeline. */
-    private static final long LARGE_BYTES = 1 << 20;
+    /** The replies to commands that have been sent. Collect them in the order of the requests. */
+    @FunctionalInterface
+    interface Pending<T> {
+        T collect() throws ToolException;
+    }
 
-    private final BlockingConnection connection;
+    /** Receives one page of a scan. */
+    @FunctionalInterface
+    interface PageReceiver {
+        /** Returns false to end the scan. */
+        boolean accept(List<String> keys) throws ToolException;
+    }
+
+    /** The number of keys in a database, and of those with a TTL. */
+    record KeyCount(long keys, long expiring) {
+        static final KeyCount NONE = new KeyCount(0, 0);
+    }
+
+    static final int BATCH_KEYS = 1000;
+
+    /** A key whose memory usage exceeds this is read in pages. It also limits the values in one pipeline. */
+    static final long LARGE_BYTES = 1 << 20;
+
+    /** The size of each key on a server that refuses MEMORY USAGE. */
+    private static final long ASSUMED_BYTES = 16 << 10;
+
+    private final Connector connector;
     private final Map<String, Boolean> knownCommands = new HashMap<>();
     private final ServerEngine.PayloadHasher payloads = ServerEngine.get().newPayloadHasher();
+    private BlockingConnection connection;
+    private String runId = "";
     private boolean clustered;
     private int database;
+    private int unreadReplies;
 
-    private ComparedServer(BlockingConnection connection) {
-        this.connection = connection;
+    private ComparedServer(Connector connector, Endpoint endpoint) throws ToolException {
+        this.connector = connector;
+        this.connection = connect(connector, endpoint);
     }
 
     /** Connects to HOST:PORT. The connection ends when the connector is closed. */
     static ComparedServer open(Connector connector, String address) throws ToolException {
         ConnectionOptions parsed = ConnectionOptions.of(address, new CredentialOptions());
         parsed.validate();
-        ComparedServer server;
+        return open(connector, parsed.endpoint());
+    }
+
+    static ComparedServer open(Connector connector, Endpoint endpoint) throws ToolException {
+        ComparedServer server = new ComparedServer(connector, endpoint);
+        server.handshake();
+        return server;
+    }
+
+    private static BlockingConnection connect(Connector connector, Endpoint endpoint) throws ToolException {
         try {
-            server = new ComparedServer(connector.open(parsed.endpoint()));
+            return connector.open(endpoint);
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect", failure);
         }
-        InfoFields info = server.info("default");
-        CredentialOptions.require(
-                !info.text("role").isEmpty(), address + " holds no data; for a sentinel, specify its master");
-        server.clustered = info.number("cluster_enabled", 0) != 0;
-        if (server.clustered) {
-            server.call("READONLY");
+    }
+
+    private void handshake() throws ToolException {
+        try {
+            InfoFields info = InfoFields.parse(text(require(connection.call("INFO"), "INFO")));
+            CredentialOptions.require(
+                    !info.text("role").isEmpty(), address() + " holds no data; for a sentinel, specify its master");
+            if (!runId.isEmpty() && !runId.equals(info.text("run_id"))) {
+                throw ToolException.failed(address() + " has restarted during the comparison");
+            }
+            runId = info.text("run_id");
+            clustered = info.number("cluster_enabled", 0) != 0;
+            if (clustered && !info.text("role").equals("master")) {
+                require(connection.call("READONLY"), "READONLY");
+            }
+            if (database != 0) {
+                require(connection.call("SELECT", Integer.toString(database)), "SELECT");
+            }
+            // Optional: it keeps the comparison from influencing eviction.
+            connection.call("CLIENT", "NO-TOUCH", "ON");
+        } catch (IOException failure) {
+            throw ToolException.failed(address(), failure);
         }
-        // Optional: it keeps the comparison from influencing eviction.
-        server.attempt("CLIENT", "NO-TOUCH", "ON");
-        return server;
+    }
+
+    /** Returns the connection for this many commands. The server's idle timeout may have closed the previous one. */
+    private BlockingConnection connectionFor(int commands) throws ToolException {
+        if (unreadReplies == 0 && !connection.isOpen()) {
+            connection = connect(connector, connection.endpoint());
+            handshake();
+        }
+        unreadReplies += commands;
+        return connection;
+    }
+
+    String runId() {
+        return runId;
     }
 
     String address() {
@@ -90,16 +157,45 @@ final class ComparedServer {
     }
 
     /** Returns the number of keys in each database that has some. */
-    Map<Integer, Long> keyCounts() throws ToolException {
-        Map<Integer, Long> counts = new TreeMap<>();
+    Map<Integer, KeyCount> keyCounts() throws ToolException {
+        Map<Integer, KeyCount> counts = new TreeMap<>();
         InfoFields.scan(text(call("INFO", "keyspace")), (name, value) -> {
             if (name.matches("db\\d+")) {
+                Map<String, String> parts = InfoFields.parts(value);
+                long keys = InfoFields.whole(parts.getOrDefault("keys", ""), 0);
                 counts.put(
                         Integer.valueOf(name.substring(2)),
-                        InfoFields.whole(InfoFields.parts(value).getOrDefault("keys", ""), 0));
+                        new KeyCount(keys, InfoFields.whole(parts.getOrDefault("expires", ""), keys)));
             }
         });
         return counts;
+    }
+
+    /** Returns whether any key of the database has a TTL. */
+    boolean hasExpiringKeys(int number) throws ToolException {
+        return keyCounts().getOrDefault(number, KeyCount.NONE).expiring() > 0;
+    }
+
+    /** Scans a database for the keys of these slots. The receiver may use this server, but not select another database. */
+    void scan(int number, BitSet slots, PageReceiver receiver) throws ToolException {
+        if (!select(number)) {
+            throw ToolException.failed(address() + " has keys in database " + number + ", but refuses to select it");
+        }
+        String cursor = "0";
+        List<String> keys;
+        do {
+            List<Reply> page =
+                    call("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS)).elements();
+            cursor = text(page.getFirst());
+            keys = page.getLast().elements().stream()
+                    .map(ComparedServer::text)
+                    .filter(key -> !clustered || slots.get(slotOf(key)))
+                    .toList();
+        } while (receiver.accept(keys) && !cursor.equals("0"));
+    }
+
+    static int slotOf(String key) {
+        return HashSlot.of(ByteText.bytes(key));
     }
 
     /** Returns the source of each function library, by name. */
@@ -128,66 +224,44 @@ final class ComparedServer {
 
     /** Returns the keys that do not exist. */
     List<String> lacking(List<String> keys) throws ToolException {
-        send(keys, "EXISTS");
-        List<String> lacking = new ArrayList<>();
-        for (String key : keys) {
-            if (number(require(reply(), "EXISTS")) == 0) {
-                lacking.add(key);
-            }
-        }
-        return lacking;
+        long[] exists = requestNumbers(keys, "EXISTS").collect();
+        return IntStream.range(0, exists.length)
+                .filter(i -> exists[i] == 0)
+                .mapToObj(keys::get)
+                .toList();
     }
 
-    /** Raises each key's size in the map to its memory usage here. A server that refuses MEMORY USAGE counts as 0. */
+    /** Raises each key's size in the map to its memory usage here. */
     void measure(List<String> keys, Map<String, Long> sizes) throws ToolException {
-        send(keys, "MEMORY", "USAGE");
+        send(forEach(keys, "MEMORY", "USAGE"));
         for (String key : keys) {
-            sizes.merge(key, number(reply()), Math::max);
+            Reply usage = reply();
+            sizes.merge(key, usage.isError() ? ASSUMED_BYTES : number(usage), Math::max);
         }
     }
 
-    /** Adds each key's state to the map. States are comparable only if they were read with the same sizes. */
-    void read(List<String> keys, Map<String, Long> sizes, Map<String, KeyState> states) throws ToolException {
-        List<String> batch = new ArrayList<>();
-        long batchBytes = 0;
-        for (String key : keys) {
-            long size = sizes.getOrDefault(key, 0L);
-            if (size <= LARGE_BYTES || !readInPages(key, states)) {
-                batch.add(key);
-                batchBytes += size;
+    /** Requests whole values. {@code expiring} is false if the keys are known to have no TTL. */
+    Pending<List<KeyState>> requestStates(List<String> keys, boolean expiring) throws ToolException {
+        Pending<long[]> expiries = requestExpiries(keys, expiring);
+        send(forEach(keys, "DUMP"));
+        return () -> {
+            long[] times = expiries.collect();
+            List<KeyState> states = new ArrayList<>(times.length);
+            for (int i = 0; i < times.length; i++) {
+                states.add(stateOf(keys.get(i), reply(), times[i]));
             }
-            if (batchBytes > LARGE_BYTES) {
-                dump(batch, states);
-                batch.clear();
-                batchBytes = 0;
-            }
-        }
-        dump(batch, states);
+            return states;
+        };
     }
 
-    private boolean readInPages(String key, Map<String, KeyState> states) throws ToolException {
-        String type = text(call("TYPE", key));
-        OptionalLong digest = PagedDigest.of(this, key, type);
-        if (digest.isPresent()) {
-            states.put(key, new KeyState(type, digest.getAsLong(), expiries(List.of(key))[0]));
-        }
-        return digest.isPresent();
-    }
-
-    private void dump(List<String> keys, Map<String, KeyState> states) throws ToolException {
-        long[] expiries = expiries(keys);
-        send(keys, "DUMP");
-        for (int i = 0; i < keys.size(); i++) {
-            try {
-                states.put(
-                        keys.get(i),
-                        require(reply(), "DUMP") instanceof Reply.Bulk(byte[] payload)
-                                ? payloads.of(payload, expiries[i])
-                                : KeyState.MISSING);
-            } catch (IOException unreadable) {
-                throw ToolException.failed(
-                        "cannot read the key " + Quoting.quote(keys.get(i)) + " of " + address(), unreadable);
-            }
+    /** Returns the state that a reply to DUMP represents. */
+    KeyState stateOf(String key, Reply dump, long expireAtMillis) throws ToolException {
+        try {
+            return require(dump, "DUMP") instanceof Reply.Bulk(byte[] payload)
+                    ? payloads.of(payload, expireAtMillis)
+                    : KeyState.MISSING;
+        } catch (IOException unreadable) {
+            throw ToolException.failed("cannot read the key " + Quoting.quote(key) + " of " + address(), unreadable);
         }
     }
 
@@ -196,27 +270,45 @@ final class ComparedServer {
         return has("PEXPIRETIME");
     }
 
-    private long[] expiries(List<String> keys) throws ToolException {
-        String command = hasExactExpiries() ? "PEXPIRETIME" : "PTTL";
-        long origin = hasExactExpiries() ? 0 : System.currentTimeMillis();
-        send(keys, command);
-        long[] times = new long[keys.size()];
-        for (int i = 0; i < times.length; i++) {
-            long time = number(require(reply(), command));
-            times[i] = time < 0 ? -1 : origin + time;
+    /** Requests each key's expiry as a Unix time in milliseconds, or -1. No other request may be pending. */
+    Pending<long[]> requestExpiries(List<String> keys, boolean expiring) throws ToolException {
+        if (!expiring) {
+            return () -> LongStream.generate(() -> -1).limit(keys.size()).toArray();
         }
-        return times;
+        long origin = hasExactExpiries() ? 0 : System.currentTimeMillis();
+        Pending<long[]> times = requestNumbers(keys, hasExactExpiries() ? "PEXPIRETIME" : "PTTL");
+        return () -> LongStream.of(times.collect())
+                .map(time -> time < 0 ? -1 : origin + time)
+                .toArray();
     }
 
-    /** Sends the command once for each key, which becomes its last argument. */
-    private void send(List<String> keys, String... start) {
+    private Pending<long[]> requestNumbers(List<String> keys, String command) throws ToolException {
+        send(forEach(keys, command));
+        return () -> {
+            long[] numbers = new long[keys.size()];
+            for (int i = 0; i < numbers.length; i++) {
+                numbers[i] = number(require(reply(), command));
+            }
+            return numbers;
+        };
+    }
+
+    /** Returns the command once for each key, which becomes its last argument. */
+    private static List<byte[][]> forEach(List<String> keys, String... start) {
         byte[][] command = Arrays.copyOf(ByteText.bytes(List.of(start)), start.length + 1);
-        List<byte[][]> pipeline = new ArrayList<>();
+        List<byte[][]> pipeline = new ArrayList<>(keys.size());
         for (String key : keys) {
             command[start.length] = ByteText.bytes(key);
             pipeline.add(command.clone());
         }
-        connection.send(pipeline);
+        return pipeline;
+    }
+
+    /** Sends commands whose replies fit in memory together. Call {@link #reply} once for each. */
+    void send(List<byte[][]> commands) throws ToolException {
+        if (!commands.isEmpty()) {
+            connectionFor(commands.size()).sendBatch(commands);
+        }
     }
 
     /** Runs a command, and throws if the reply is an error. */
@@ -226,11 +318,12 @@ final class ComparedServer {
 
     /** Runs a command whose reply may be an error. */
     Reply attempt(String... command) throws ToolException {
-        connection.send(List.<byte[][]>of(ByteText.bytes(List.of(command))));
+        send(List.<byte[][]>of(ByteText.bytes(List.of(command))));
         return reply();
     }
 
-    private Reply reply() throws ToolException {
+    Reply reply() throws ToolException {
+        unreadReplies--;
         try {
             return connection.reply();
         } catch (IOException failure) {

@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -75,7 +77,13 @@ public final class Connector implements AutoCloseable {
 
     /** Connects and authenticates. The exception's message starts with the address. Thread-safe. */
     public BlockingConnection open(Endpoint server) throws IOException, ToolException {
-        return BlockingConnection.open(client(), server, options.access.serverLogin(), timeoutMillis());
+        return open(server, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #open(Endpoint)}, with an upper bound on the configured timeout. */
+    public BlockingConnection open(Endpoint server, long timeoutMillisMax) throws IOException, ToolException {
+        return BlockingConnection.open(
+                client(), server, options.access.serverLogin(), Math.min(timeoutMillis(), timeoutMillisMax));
     }
 
     /** Like {@link #open(Endpoint)}, for PSYNC and SYNC, whose transfer and stream are not replies. */
@@ -107,9 +115,16 @@ public final class Connector implements AutoCloseable {
         }
     }
 
-    /** Waits between two polls. */
+    /** Waits between two polls. Throws {@link CancellationException} if the thread is interrupted, and keeps its flag. */
     public void pause(long millis) {
-        vertx().timer(millis).await();
+        CountDownLatch elapsed = new CountDownLatch(1);
+        vertx().timer(millis).onComplete(_ -> elapsed.countDown());
+        try {
+            elapsed.await();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted");
+        }
     }
 
     /** Connects to the selected server, or to the master that the sentinels report. */

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -88,6 +91,38 @@ public final class CredentialOptions {
         other.key = otherKey;
         other.timeoutSeconds = timeoutSeconds;
         return other;
+    }
+
+    /** Returns the user and the TLS settings as command-line arguments, with absolute paths. */
+    public List<String> arguments() {
+        List<String> arguments = new ArrayList<>();
+        if (user != null) {
+            arguments.addAll(List.of("--user", user));
+        }
+        if (tls) {
+            arguments.add("--tls");
+        }
+        absolute(caFile).ifPresent(file -> arguments.addAll(List.of("--cacert", file.toString())));
+        absolute(certificate).ifPresent(file -> arguments.addAll(List.of("--cert", file.toString())));
+        absolute(key).ifPresent(file -> arguments.addAll(List.of("--key", file.toString())));
+        return arguments;
+    }
+
+    public Optional<Path> passwordFile() {
+        return absolute(passwordFile);
+    }
+
+    public Optional<Path> keyPasswordFile() {
+        return absolute(keyPasswordFile);
+    }
+
+    /** Returns whether REDISCLI_AUTH is set but meant for another server. */
+    public boolean ignoresEnvironmentPassword() {
+        return !inheritsPassword && System.getenv().containsKey("REDISCLI_AUTH");
+    }
+
+    private static Optional<Path> absolute(@Nullable Path file) {
+        return Optional.ofNullable(file).map(Path::toAbsolutePath);
     }
 
     public boolean usesTls() {

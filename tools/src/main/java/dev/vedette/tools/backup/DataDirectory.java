@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +142,16 @@ final class DataDirectory {
         }
         deleteIfEmpty(aofDirectory);
         return kept;
+    }
+
+    /** Returns the file among the previous ones that a server would have loaded, or null. */
+    @Nullable
+    Path loadedFrom(Path kept, boolean prefersAof) {
+        return (prefersAof ? Stream.of(manifest, singleFileAof, dump) : Stream.of(dump, manifest, singleFileAof))
+                .map(file -> keptPath(kept, file))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(null);
     }
 
     private Path keptPath(Path kept, Path file) {

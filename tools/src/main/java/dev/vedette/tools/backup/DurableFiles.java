@@ -53,8 +53,25 @@ public final class DurableFiles {
         }
     }
 
+    /** Returns whether the directory is writable, or could be created. */
+    public static boolean canCreateFilesIn(Path directory) {
+        Path existing = nearestExisting(directory);
+        return Files.isDirectory(existing)
+                && Files.isWritable(existing)
+                && existing.toFile().getTotalSpace() > 0;
+    }
+
+    /** Returns the usable space in a directory, which need not exist yet. */
+    public static long freeBytes(Path directory) {
+        return nearestExisting(directory).toFile().getUsableSpace();
+    }
+
+    private static Path nearestExisting(Path path) {
+        return Files.exists(path) ? path.toAbsolutePath() : nearestExisting(parent(path));
+    }
+
     /** An unused path in the directory whose name contains the current UTC time. */
-    static Path timestamped(Path directory, String prefix, String suffix) {
+    public static Path timestamped(Path directory, String prefix, String suffix) {
         String stem = prefix + NAME_TIME.format(Instant.now());
         Path path = directory.resolve(stem + suffix);
         for (int number = 2; Files.exists(path, LinkOption.NOFOLLOW_LINKS); number++) {

@@ -2,12 +2,14 @@ package dev.vedette.tools.backup;
 
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.host.ServerDirectives;
+import dev.vedette.topology.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Restores into the directory of a stopped server. Builds the new RDB file aside, and only then replaces the data files. */
@@ -16,61 +18,137 @@ public final class OfflineRestore {
     private static final int DEFAULT_DATABASES = 16;
 
     private final RestoreSource source;
+    private final Timeline timeline;
+    private final ServerDirectives config;
+    private final Path target;
+    private final DataDirectory data;
+    private final PrintWriter out;
+    private List<FileReport> reports = List.of();
+    private @Nullable Closeable lock;
+    private @Nullable Staging staging;
+    private @Nullable VerifiedRdb rdb;
 
-    public OfflineRestore(RestoreSource source) {
+    /** Restores into this directory or, if it is null, into that of the configuration file. Call the methods in order. */
+    public OfflineRestore(RestoreSource source, @Nullable Path directory, PrintWriter out) throws ToolException {
         this.source = source;
+        this.out = out;
+        timeline = source.timeline();
+        config = source.settings.read();
+        CredentialOptions.require(
+                directory != null || config.isGiven("dir"),
+                "specify the data directory with --dir, or a --config file that sets 'dir'; or a running deployment with --host, --port or --sentinel");
+        target = directory == null ? config.directory() : directory;
+        CredentialOptions.require(Files.isDirectory(target) || !Files.exists(target), target + " is not a directory");
+        data = new DataDirectory(target, config);
     }
 
-    /** Restores into this directory or, if it is null, into that of the configuration file. */
-    public void run(@Nullable Path directory, PrintWriter out) throws ToolException {
-        Timeline timeline = source.timeline();
-        ServerDirectives config = source.settings.read();
-        if (directory == null && !config.isGiven("dir")) {
-            throw ToolException.usage(
-                    "specify the data directory with --dir, or a --config file that sets 'dir'; or a running deployment with --host, --port or --sentinel");
+    /** Locks the directory against servers, if it exists, and throws if a restore into it would have no lasting effect. */
+    public void checkDirectory() throws ToolException {
+        Path from = sourceFiles().path();
+        if (!DurableFiles.canCreateFilesIn(target)) {
+            throw ToolException.failed("cannot restore into " + target + ": it is not writable");
         }
-        Path target = directory == null ? config.directory() : directory;
-        DataFiles files;
         try {
-            files = RestoreSource.files(source.path(), config);
+            if (Files.isDirectory(target)) {
+                lock = ActiveServers.lockOut(target);
+                ActiveServers.requireNoWriter(data.aofFiles());
+                StoredMembership.requireNone(target, config);
+                data.requireExpectedNames(from, source.settings);
+            }
+        } catch (IOException failure) {
+            throw failed(failure);
+        }
+    }
+
+    /** Verifies the source completely. */
+    public void checkSource() throws ToolException {
+        try {
+            reports = source.verify(sourceFiles(), timeline, config, out);
         } catch (IOException failure) {
             throw ToolException.failed("cannot read " + source.path(), failure);
         }
-        try {
-            restore(files, timeline, config, target, out);
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot restore into " + target, failure);
+        if (reports.stream().mapToLong(FileReport::usableBytes).sum() > DurableFiles.freeBytes(target)) {
+            out.println("Warning: " + target + " has less free space than the size of the source.");
+        }
+        SlotSet slots = reports.getFirst().rdb() == null
+                ? null
+                : ShardMark.read(reports.getFirst().file());
+        if (slots != null && slots.size() < SlotSet.SLOTS) {
+            out.println("Warning: the source is the backup of one shard, with keys only in the slots " + slots + ".");
         }
     }
 
-    private void restore(DataFiles files, Timeline timeline, ServerDirectives config, Path target, PrintWriter out)
-            throws IOException, ToolException {
-        if (!Files.isDirectory(target)) {
-            if (Files.exists(target)) {
-                throw ToolException.usage(target + " is not a directory");
+    /** Writes the new RDB file beside the data files. */
+    public void stage() throws ToolException {
+        try {
+            if (lock == null) {
+                Files.createDirectories(target);
+                Fsync.parentOf(target);
+                checkDirectory();
             }
-            Files.createDirectories(target);
-            Fsync.parentOf(target);
-        }
-        DataDirectory data = new DataDirectory(target, config);
-        try (Closeable _ = ActiveServers.lockOut(target)) {
-            ActiveServers.requireNoWriter(data.aofFiles());
-            StoredMembership.requireNone(target, config);
-            data.requireExpectedNames(files.path(), source.settings);
-            List<FileReport> reports = source.verify(files, timeline, config, out);
             data.deleteLeftovers();
-            try (Staging staging = Staging.in(target, "restore")) {
-                VerifiedRdb rdb = RestoreSource.toRdb(reports, config, staging);
-                Path restored = staging.file("restored.rdb");
-                rdb.copyWithoutReplicationId(restored);
-                Path kept = data.install(restored);
-                out.println("Restored " + rdb.keys() + (rdb.keys() == 1 ? " key" : " keys") + " to " + data.dump());
-                if (kept != null) {
-                    out.println("The previous data files are in " + kept);
-                }
-                advise(rdb, config, out);
-            }
+            staging = Staging.in(target, "restore");
+            rdb = RestoreSource.toRdb(reports, config, staging);
+            rdb.copyWithoutReplicationId(stagedFile());
+        } catch (IOException failure) {
+            throw failed(failure);
         }
+    }
+
+    /** Reads the new file back. */
+    public void verifyStaged() throws ToolException {
+        try {
+            if (RdbScan.read(stagedFile()).keys() != Objects.requireNonNull(rdb).keys()) {
+                throw ToolException.damaged(source.path() + " changed while it was being read");
+            }
+        } catch (IOException failure) {
+            throw failed(failure);
+        }
+    }
+
+    /** Replaces the data files. Returns the source that restores the previous data, or null if there was none. */
+    public @Nullable Path install() throws ToolException {
+        VerifiedRdb restored = Objects.requireNonNull(rdb);
+        try {
+            Path kept = data.install(stagedFile());
+            out.println(
+                    "Restored " + restored.keys() + (restored.keys() == 1 ? " key" : " keys") + " to " + data.dump());
+            if (kept != null) {
+                out.println("The previous data files are in " + kept);
+            }
+            advise(restored, config, out);
+            boolean prefersAof = config.file() == null || config.getBool("appendonly");
+            return kept == null ? null : data.loadedFrom(kept, prefersAof);
+        } catch (IOException failure) {
+            throw failed(failure);
+        }
+    }
+
+    /** Deletes the staged files and unlocks the directory. */
+    public void close() {
+        try (Closeable _ = lock) {
+            if (staging != null) {
+                staging.close();
+            }
+        } catch (IOException stillLocked) {
+            // The lock ends with the process.
+        }
+    }
+
+    private DataFiles sourceFiles() throws ToolException {
+        try {
+            return RestoreSource.files(source.path(), config);
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read " + source.path(), failure);
+        }
+    }
+
+    private Path stagedFile() {
+        return Objects.requireNonNull(staging).file("restored.rdb");
+    }
+
+    private ToolException failed(IOException cause) {
+        return ToolException.failed("cannot restore into " + target, cause);
     }
 
     private static void advise(VerifiedRdb rdb, ServerDirectives config, PrintWriter out) {

@@ -5,16 +5,16 @@ import static dev.vedette.tools.backup.ComparedServer.text;
 
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.host.KeyState;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /**
  * Hashes one large value with many small commands, because DUMP would block its server. It covers the same content as {@code
- * PayloadDigest}, but the two results are not comparable. A set or hash needs 8 bytes of memory per element.
+ * PayloadDigest}, but the two results are not comparable.
  */
 final class PagedDigest {
 
@@ -26,15 +26,23 @@ final class PagedDigest {
     private final ComparedServer server;
     private final String key;
     private final HashStream64 hash = Hashing.komihash5_0().hashStream();
+    private final ElementDigest elements;
 
-    private PagedDigest(ComparedServer server, String key) {
+    private PagedDigest(ComparedServer server, String key, long horizonMillis) {
         this.server = server;
         this.key = key;
+        this.elements = new ElementDigest(horizonMillis);
     }
 
-    /** Returns nothing if the type cannot be read in pages. */
-    static OptionalLong of(ComparedServer server, String key, String type) throws ToolException {
-        PagedDigest digest = new PagedDigest(server, key);
+    /**
+     * Reads a key in pages, or with DUMP if its type has no commands for that.
+     *
+     * @param horizonMillis hash fields that expire before this Unix time are omitted
+     */
+    static KeyState of(ComparedServer server, String key, long horizonMillis) throws ToolException {
+        PagedDigest digest = new PagedDigest(server, key, horizonMillis);
+        long expiry = server.requestExpiries(List.of(key), true).collect()[0];
+        String type = text(server.call("TYPE", key));
         switch (type) {
             case "string" -> digest.string();
             case "list" -> digest.list();
@@ -43,10 +51,25 @@ final class PagedDigest {
             case "hash" -> digest.scan("HSCAN", 2);
             case "stream" -> digest.stream();
             default -> {
-                return OptionalLong.empty();
+                return server.requestStates(List.of(key), true).collect().getFirst();
             }
         }
-        return OptionalLong.of(digest.hash.getAsLong());
+        return type.equals("string") || type.equals("stream")
+                ? new KeyState(type, digest.hash.getAsLong(), expiry)
+                : digest.elements.finish(expiry);
+    }
+
+    /**
+     * Returns a horizon for comparing a hash whose fields keep expiring: a time at which the reading of both sides will have ended.
+     *
+     * @param lastReadingMillis the duration of the previous attempt, or 0
+     */
+    static long horizon(long lastReadingMillis) {
+        return System.currentTimeMillis() + 2 * lastReadingMillis + KeyState.CLOCK_SKEW_MILLIS;
+    }
+
+    private static byte[] bytes(Reply reply) {
+        return ByteText.bytes(text(reply));
     }
 
     /** Returns an empty reply if a client has deleted or replaced the key meanwhile. The comparison then reads it again. */
@@ -73,9 +96,11 @@ final class PagedDigest {
     }
 
     private void list() throws ToolException {
-        for (long at = 0; ; at += PAGE) {
+        // Clients may push faster than this reads.
+        long length = ComparedServer.number(read("LLEN", key));
+        for (long at = 0; at < length; at += PAGE) {
             Reply page = read("LRANGE", key, Long.toString(at), Long.toString(at + PAGE - 1));
-            put(page);
+            page.elements().forEach(element -> elements.element(bytes(element)));
             if (page.elements().size() < PAGE) {
                 return;
             }
@@ -87,9 +112,9 @@ final class PagedDigest {
             List<Reply> page = read("ZRANGE", key, Long.toString(at), Long.toString(at + PAGE - 1), "WITHSCORES")
                     .elements();
             for (int i = 0; i < page.size(); i += 2) {
-                put(page.get(i));
-                // Versions differ in the digits that they print, and in the sign of zero.
-                hash.putDouble(Double.parseDouble(text(page.get(i + 1)).replace("inf", "Infinity")) + 0.0);
+                elements.member(
+                        bytes(page.get(i)),
+                        Double.parseDouble(text(page.get(i + 1)).replace("inf", "Infinity")));
             }
             if (page.size() < 2 * PAGE) {
                 return;
@@ -99,7 +124,6 @@ final class PagedDigest {
 
     /** @param width the replies per element: 1 for a set, 2 for a hash */
     private void scan(String command, int width) throws ToolException {
-        LongStream.Builder elements = LongStream.builder();
         String cursor = "0";
         do {
             List<Reply> reply = read(command, key, cursor, "COUNT", COUNT).elements();
@@ -110,14 +134,14 @@ final class PagedDigest {
             List<Reply> page = reply.getLast().elements();
             List<Reply> expiries = width == 2 && !page.isEmpty() ? fieldExpiries(page) : List.of();
             for (int i = 0; i < page.size(); i += width) {
-                page.subList(i, i + width).forEach(this::put);
-                elements.add(hash.putString(expiries.isEmpty() ? "-1" : text(expiries.get(i / width)))
-                        .getAsLong());
-                hash.reset();
+                if (width == 1) {
+                    elements.member(bytes(page.get(i)));
+                } else {
+                    long expiry = expiries.isEmpty() ? -1 : ComparedServer.number(expiries.get(i / 2));
+                    elements.field(bytes(page.get(i)), bytes(page.get(i + 1)), expiry);
+                }
             }
         } while (!cursor.equals("0"));
-        // A scan may return an element twice.
-        elements.build().sorted().distinct().forEachOrdered(hash::putLong);
     }
 
     private List<Reply> fieldExpiries(List<Reply> pairs) throws ToolException {

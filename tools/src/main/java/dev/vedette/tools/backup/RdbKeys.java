@@ -27,10 +27,16 @@ public final class RdbKeys extends RdbScan {
          */
         void key(int database, byte[][] command) throws ToolException;
 
+        /** Offers a list, set, hash or sorted set of over 512 KiB. If this returns false, {@link #key} receives it. */
+        default boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
+            return false;
+        }
+
         /** Receives the source of a function library. */
         void library(byte[] code) throws ToolException;
     }
 
+    private static final int LARGE_BYTES = 512 * 1024;
     private static final int VALUE_BYTES_MAX = Integer.MAX_VALUE - 1024;
 
     private int database;
@@ -39,6 +45,7 @@ public final class RdbKeys extends RdbScan {
     private byte @Nullable [] string;
     private byte @Nullable [] library;
     private long expireAtMillis;
+    private boolean divisible;
 
     private RdbKeys() {}
 
@@ -66,7 +73,16 @@ public final class RdbKeys extends RdbScan {
             } else if (key != null && string != null) {
                 receiver.key(database, set(key, string));
             } else if (key != null) {
-                receiver.key(database, restore(key, payload(channel, reader, from)));
+                long bytes = reader.position() - from;
+                boolean taken = divisible
+                        && bytes > LARGE_BYTES
+                        && receiver.collection(
+                                database,
+                                key,
+                                new LargeCollection(channel, reader.version(), from, bytes, key, expireAtMillis));
+                if (!taken) {
+                    receiver.key(database, restore(key, payload(channel, reader, from)));
+                }
             }
             key = null;
             string = null;
@@ -114,6 +130,7 @@ public final class RdbKeys extends RdbScan {
 
     private void found(byte[] name, RdbMeta meta) {
         key = name;
+        divisible = true;
         expireAtMillis = meta.expireAtMillis();
     }
 
@@ -164,11 +181,13 @@ public final class RdbKeys extends RdbScan {
     @Override
     public void beginStream(byte[] name, RdbMeta meta) {
         found(name, meta);
+        divisible = false;
     }
 
     @Override
     public void opaque(byte[] name, RdbMeta meta, int type, byte[] payload) {
         found(name, meta);
+        divisible = false;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies the encoding and checksum of an RDB file and summarizes it. Holds one element in memory at a time. */
 class RdbScan implements RdbVisitor {
@@ -23,6 +25,7 @@ class RdbScan implements RdbVisitor {
     private long createdSeconds = Timeline.UNKNOWN;
     private long keys;
     private int databases;
+    private @Nullable SlotSet shardSlots;
 
     RdbScan() {}
 
@@ -61,6 +64,7 @@ class RdbScan implements RdbVisitor {
                     scan.databases,
                     scan.replicationFields,
                     scan.libraries,
+                    scan.shardSlots,
                     List.of());
         }
     }
@@ -71,6 +75,8 @@ class RdbScan implements RdbVisitor {
         inReplicationField = field.startsWith("repl-");
         if (field.equals("ctime")) {
             createdSeconds = Timeline.seconds(ByteText.of(value));
+        } else if (field.equals(ShardMark.FIELD)) {
+            shardSlots = ShardMark.parse(ByteText.of(value));
         }
     }
 

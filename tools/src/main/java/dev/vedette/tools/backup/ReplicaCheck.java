@@ -66,15 +66,9 @@ final class ReplicaCheck {
             if (!replica.info("replication").text("master_link_status").equals("up")) {
                 throw ToolException.failed("it is disconnected from its master, or in a full sync");
             }
-            if (!DataComparison.run(
-                            masterAddress + " and " + address,
-                            Map.of(master, slots),
-                            Map.of(replica, slots),
-                            connector,
-                            out)
-                    .isEqual()) {
-                status = Math.max(status, ToolException.DAMAGED);
-            }
+            Differences found = DataComparison.check(
+                    masterAddress + " and " + address, Map.of(master, slots), Map.of(replica, slots), connector, out);
+            status = Math.max(status, found.exitStatus());
             connectedReplicas(replica).forEach(next -> compare(masterAddress, next, slots));
         } catch (ToolException failure) {
             out.println("NOT COMPARED: " + address + ": " + failure.getMessage());

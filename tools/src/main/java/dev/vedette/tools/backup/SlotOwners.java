@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.util.BitSet;
@@ -40,6 +41,17 @@ final class SlotOwners {
         Map<ComparedServer, BitSet> owners = new LinkedHashMap<>();
         for (Map.Entry<String, BitSet> owner : byAddress.entrySet()) {
             owners.put(ComparedServer.open(connector, owner.getKey()), owner.getValue());
+        }
+        return owners;
+    }
+
+    /** Connects to masters whose slots are known. */
+    static Map<ComparedServer, BitSet> of(Connector connector, Map<Endpoint, SlotSet> masters) throws ToolException {
+        Map<ComparedServer, BitSet> owners = new LinkedHashMap<>();
+        for (Map.Entry<Endpoint, SlotSet> master : masters.entrySet()) {
+            owners.put(
+                    ComparedServer.open(connector, master.getKey()),
+                    master.getValue().bits());
         }
         return owners;
     }

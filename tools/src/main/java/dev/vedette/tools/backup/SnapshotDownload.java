@@ -15,7 +15,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Receives a point-in-time snapshot from a server through the replication protocol, and verifies it. */
 public final class SnapshotDownload implements TransferDecoder.Sink {
@@ -26,7 +28,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     private long offset = -1;
 
     private Buffer rest = Buffer.buffer();
-    private long keys;
+    private @Nullable VerifiedRdb verified;
     private String replicationId = "";
 
     private SnapshotDownload() {}
@@ -40,6 +42,19 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
      */
     public static SnapshotDownload to(Path file, RawConnection server, boolean follow)
             throws IOException, ToolException {
+        SnapshotDownload download = toNewFile(file, server, follow);
+        download.verified = verify(file, server);
+        download.verified().addChecksum();
+        return download;
+    }
+
+    /** Like {@link #to} with {@code follow}, for a caller that verifies the file itself. */
+    public static SnapshotDownload unverified(Path file, RawConnection server) throws IOException, ToolException {
+        return toNewFile(file, server, true);
+    }
+
+    private static SnapshotDownload toNewFile(Path file, RawConnection server, boolean follow)
+            throws IOException, ToolException {
         SnapshotDownload download = new SnapshotDownload();
         try (FileChannel channel = FileChannel.open(
                         file,
@@ -48,9 +63,6 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
                 StatusLine _ = StatusLine.ofTransfer(server, channel)) {
             download.receive(server, channel, follow);
         }
-        VerifiedRdb rdb = verify(file, server);
-        rdb.addChecksum();
-        download.keys = rdb.keys();
         return download;
     }
 
@@ -62,7 +74,11 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     }
 
     public long keys() {
-        return keys;
+        return verified().keys();
+    }
+
+    VerifiedRdb verified() {
+        return Objects.requireNonNull(verified, "the snapshot is unverified");
     }
 
     /** Returns the replication offset at the snapshot point, or -1 if the server only allowed SYNC. */
@@ -136,9 +152,13 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             server.send(List.of("SYNC"));
             return Buffer.buffer(server.read());
         } catch (IOException failure) {
-            throw ToolException.failed(server.address() + " sent no snapshot: " + failure.getMessage()
-                    + " (check the port and the TLS options)");
+            throw noReply(server, failure);
         }
+    }
+
+    static ToolException noReply(RawConnection server, IOException failure) {
+        return ToolException.failed(server.address() + " sent no snapshot: " + failure.getMessage()
+                + " (check the port and the TLS options)");
     }
 
     private static Buffer read(RawConnection server, TransferDecoder decoder) throws ToolException {

@@ -35,7 +35,7 @@ public final class Staging implements AutoCloseable {
     }
 
     /** Creates the directory in TMPDIR, for files that have no destination. */
-    static Staging temporary(String command) throws IOException {
+    public static Staging temporary(String command) throws IOException {
         return in(Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"))), command);
     }
 

@@ -1,9 +1,12 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.tools.host.ToolProcess;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -27,6 +30,8 @@ public abstract class Tool implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
+    private @Nullable Consumer<Consumer<String>> signalSource;
+
     protected Tool() {}
 
     /** Runs the command and returns its exit status. */
@@ -40,7 +45,7 @@ public abstract class Tool implements Callable<Integer> {
         } catch (ToolException failure) {
             return report(failure);
         } catch (OutOfMemoryError full) {
-            return report(ToolException.failed("out of memory; raise the limit with VEDETTE_JAVA_OPTS=-Xmx<size>"));
+            return report(ToolException.outOfMemory());
         }
     }
 
@@ -51,8 +56,27 @@ public abstract class Tool implements Callable<Integer> {
     }
 
     /** Returns the command's name as typed after {@code vedette}. */
-    protected String commandName() {
+    public String commandName() {
         return spec().name();
+    }
+
+    /** Returns the options and parameters as they were given. */
+    public final CommandLine.ParseResult arguments() {
+        return spec().commandLine().getParseResult();
+    }
+
+    /** Lets a program that runs this command signal it. {@code source} receives the handler of {@link #onStopSignal}. */
+    public final void useSignals(Consumer<Consumer<String>> source) {
+        signalSource = source;
+    }
+
+    /** Passes INT, TERM and HUP to the handler. Inside a program other than {@code vedette}, the process keeps its own handlers. */
+    public final void onStopSignal(Consumer<String> handler) {
+        if (signalSource != null) {
+            signalSource.accept(handler);
+        } else if (spec().root().name().equals("vedette")) {
+            ToolProcess.get().onStopSignal(handler);
+        }
     }
 
     private CommandSpec spec() {

@@ -8,7 +8,7 @@ import java.nio.file.FileSystemException;
 public final class ToolException extends Exception {
 
     public static final int DAMAGED = 1;
-    static final int USAGE = 2;
+    public static final int USAGE = 2;
     static final int FAILED = 3;
     static final int REFUSED = 4;
 
@@ -41,12 +41,21 @@ public final class ToolException extends Exception {
         return failed(message + ": " + where + ConfigurationFile.reason(cause));
     }
 
+    public static ToolException outOfMemory() {
+        return failed("out of memory; raise the limit with VEDETTE_JAVA_OPTS=-Xmx<size>");
+    }
+
     /** The request is unsafe or cannot be honored. */
     public static ToolException refused(String message) {
         return new ToolException(REFUSED, message);
     }
 
-    int status() {
+    /** Returns a failure with the same exit status. */
+    public ToolException withMessage(String message) {
+        return new ToolException(status, message);
+    }
+
+    public int status() {
         return status;
     }
 }

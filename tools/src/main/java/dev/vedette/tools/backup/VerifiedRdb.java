@@ -3,8 +3,11 @@ package dev.vedette.tools.backup;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.Crc64;
 import dev.vedette.wire.rdb.RdbSink;
+import dev.vedette.wire.rdb.RdbWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -15,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An RDB file that {@link RdbScan} has verified.
@@ -25,6 +29,7 @@ import java.util.stream.Stream;
  * @param databases the highest database number plus one
  * @param replicationFields the auxiliary fields that hold the replication ID and offset, in file order
  * @param libraries the source of each function library, one byte per char
+ * @param shardSlots the value of the {@link ShardMark}, or null
  * @param remarks oddities that do not prevent loading
  */
 record VerifiedRdb(
@@ -37,9 +42,11 @@ record VerifiedRdb(
         int databases,
         List<Range> replicationFields,
         List<String> libraries,
+        @Nullable SlotSet shardSlots,
         List<String> remarks) {
 
     static final int CHECKSUM_SINCE_VERSION = 5;
+    private static final int OPCODE_EOF = 0xFF;
     private static final int BUFFER_BYTES = 256 * 1024;
 
     /** File offsets; {@code to} is exclusive. */
@@ -49,6 +56,7 @@ record VerifiedRdb(
         return "RDB version " + version + ", " + keys + (keys == 1 ? " key" : " keys")
                 + (createdSeconds == Timeline.UNKNOWN ? "" : ", created " + Timeline.format(createdSeconds))
                 + (checksum == 0 ? ", no checksum" : ", checksum verified")
+                + (shardSlots == null ? "" : "; " + ShardMark.describe(shardSlots))
                 + remarks.stream().map(remark -> "; " + remark).collect(Collectors.joining());
     }
 
@@ -63,6 +71,7 @@ record VerifiedRdb(
                 databases,
                 replicationFields,
                 libraries,
+                shardSlots,
                 Stream.concat(remarks.stream(), Stream.of(remark)).toList());
     }
 
@@ -75,6 +84,22 @@ record VerifiedRdb(
                 FileChannel out = FileChannel.open(path, WRITE)) {
             source.readTo(contentBytes(), (array, offset, length) -> {});
             writeChecksum(out.position(contentBytes()), source.crc);
+        }
+    }
+
+    /** Inserts an auxiliary field before the EOF opcode, and updates the checksum. This record is outdated afterwards. */
+    void appendAux(String name, String value) throws IOException {
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        RdbWriter writer = new RdbWriter(encoded::write, false, false);
+        writer.aux(name, value);
+        writer.flush();
+        encoded.write(OPCODE_EOF);
+        byte[] tail = encoded.toByteArray();
+        try (Source source = new Source(path);
+                FileChannel out = FileChannel.open(path, WRITE)) {
+            source.readTo(contentBytes() - 1, (array, offset, length) -> {});
+            DurableFiles.write(out.position(contentBytes() - 1), ByteBuffer.wrap(tail));
+            writeChecksum(out, Crc64.update(source.crc, tail, 0, tail.length));
         }
     }
 

@@ -12,6 +12,9 @@ public record KeyState(String type, long digest, long expireAtMillis) {
 
     public static final KeyState MISSING = new KeyState("none", 0, -1);
 
+    /** Allows for clock skew, and for copies that were made with relative TTLs. */
+    public static final long CLOCK_SKEW_MILLIS = 1000;
+
     public boolean exists() {
         return !type.equals(MISSING.type);
     }
@@ -21,6 +24,15 @@ public record KeyState(String type, long digest, long expireAtMillis) {
                 && digest == other.digest
                 && (expireAtMillis < 0) == (other.expireAtMillis < 0)
                 && Math.abs(expireAtMillis - other.expireAtMillis) <= toleranceMillis;
+    }
+
+    /** Like {@link #matches}, but a key whose expiry time has come also matches a missing one. */
+    public boolean matchesOrExpired(KeyState other, long toleranceMillis) {
+        if (exists() == other.exists()) {
+            return matches(other, toleranceMillis);
+        }
+        long expiry = Math.max(expireAtMillis, other.expireAtMillis);
+        return expiry >= 0 && expiry < System.currentTimeMillis() + CLOCK_SKEW_MILLIS;
     }
 
     /** Describes how an existing key's copy differs from this state. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The process that runs a tool. */
@@ -28,8 +29,8 @@ public interface ToolProcess {
     /** Returns the options for a Vert.x instance with one event loop. */
     VertxOptions vertxOptions();
 
-    /** Runs the action on SIGINT and SIGTERM, instead of exiting. */
-    void onStopSignal(Runnable action);
+    /** Passes the names INT, TERM and HUP to the handler on those signals, instead of exiting. */
+    void onStopSignal(Consumer<String> handler);
 
     /** Locks a data directory against servers. Returns null if a server holds it. */
     @Nullable

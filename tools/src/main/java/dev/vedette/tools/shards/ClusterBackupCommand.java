@@ -3,9 +3,17 @@ package dev.vedette.tools.shards;
 import dev.vedette.file.Fsync;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.DurableFiles;
+import dev.vedette.tools.backup.ShardMark;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.SourceMasters;
+import dev.vedette.tools.nodes.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -62,7 +70,7 @@ final class ClusterBackupCommand extends ClusterTool {
             Path file = directory.resolve("shard-" + (downloads.size() + 1) + ".rdb");
             downloads.add(new Background<>(() -> {
                 try (RawConnection server = nodes.openForSync(master.address())) {
-                    SnapshotDownload.to(file, server, false);
+                    ShardMark.write(SnapshotDownload.to(file, server, false), master.slots());
                 }
                 Fsync.path(file);
                 return new BackupManifest.Part(file, master.slots(), Files.size(file));

@@ -1,5 +1,7 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.backup.Tool;
+import dev.vedette.tools.nodes.NodeConnections;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,10 +46,16 @@ public final class ClusterCommand {
 
     /** Runs {@code vedette cluster} in this process and returns its exit status. Errors go to {@code out} too. */
     public static int execute(List<String> arguments, PrintWriter out) {
-        return new CommandLine(new ClusterCommand(false))
-                .setOut(out)
-                .setErr(out)
-                .execute(arguments.toArray(String[]::new));
+        return execute(arguments, out, handler -> {});
+    }
+
+    /** Like {@link #execute(List, PrintWriter)}, with a source of signals for {@link Tool#useSignals}. */
+    public static int execute(List<String> arguments, PrintWriter out, Consumer<Consumer<String>> signals) {
+        CommandLine cluster = new CommandLine(new ClusterCommand(false));
+        cluster.getSubcommands()
+                .values()
+                .forEach(command -> command.<Tool>getCommand().useSignals(signals));
+        return cluster.setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
     }
 
     /**

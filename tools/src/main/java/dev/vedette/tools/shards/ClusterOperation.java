@@ -2,6 +2,11 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.SourceMasters;
+import dev.vedette.tools.nodes.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

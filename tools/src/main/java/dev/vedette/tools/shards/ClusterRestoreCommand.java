@@ -1,10 +1,18 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.Pipeline;
+import dev.vedette.tools.transfer.RestoreRequest;
+import dev.vedette.tools.transfer.TransferOptions;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.WriteMode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -15,8 +23,6 @@ import picocli.CommandLine.Parameters;
                 "Loads a cluster backup, or one server's RDB file, into a running cluster with any number of shards.")
 final class ClusterRestoreCommand extends ClusterTool {
 
-    private static final int KEYS_PER_UPDATE = 4096;
-
     @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
     private String seed = "";
 
@@ -26,51 +32,21 @@ final class ClusterRestoreCommand extends ClusterTool {
     @Option(names = "--merge", description = "Allow a cluster that has keys. Keys of the same name are replaced.")
     private boolean merge;
 
-    @Option(names = "--dry-run", description = "Verify the source and the cluster, and change nothing.")
-    private boolean dryRun;
+    @Option(names = "--replace", description = "Allow a cluster that has keys. They are backed up, then deleted.")
+    private boolean replace;
 
-    private long keysSent;
+    @Option(names = "--allow-partial", description = RestoreRequest.ALLOW_PARTIAL)
+    private boolean allowPartial;
+
+    @Mixin
+    private final TransferOptions options = new TransferOptions();
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        List<Member> masters = StableCluster.require(nodes, nodes.layout(NodeAddress.parse(seed)));
-        if (!merge) {
-            ClusterWriter.requireEmpty(nodes, masters);
-        }
-        List<BackupManifest.Part> parts = BackupManifest.read(source).parts();
-        long keys = verify(parts);
-        out.println("Verified " + Table.count(keys, "key") + " in " + Table.count(parts.size(), "file") + ".");
-        if (dryRun) {
-            out.println("Dry run: nothing was changed.");
-            return 0;
-        }
-        ConnectedReplicas replicas = ConnectedReplicas.of(nodes, masters);
-        ProgressBar bar = new ProgressBar(out);
-        try (ClusterWriter writer = new ClusterWriter(nodes, masters)) {
-            for (BackupManifest.Part part : parts) {
-                SnapshotLoad.copy(part.file(), part.slots(), writer, () -> {
-                    if (++keysSent % KEYS_PER_UPDATE == 0 || keysSent == keys) {
-                        bar.show(keysSent, keys, keysSent + "/" + keys + " keys");
-                    }
-                });
-            }
-        } catch (ToolException failure) {
-            throw ToolException.failed(failure.getMessage() + System.lineSeparator()
-                    + "The cluster has only some of the keys. Run the command again with --merge.");
-        } finally {
-            bar.end();
-        }
-        replicas.awaitWrites();
-        out.println("Restored " + Table.count(keys, "key") + " to " + Table.count(masters.size(), "shard") + ".");
+        Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
+        RestoreRequest request = new RestoreRequest(
+                () -> BackupManifest.read(source).parts(), WriteMode.of(merge, replace), true, allowPartial);
+        new Pipeline(this, options, out).requiringClusterMode(cluster).restore(request, cluster);
         return 0;
-    }
-
-    private static long verify(List<BackupManifest.Part> parts) throws ToolException {
-        long keys = 0;
-        for (BackupManifest.Part part : parts) {
-            keys += SnapshotLoad.count(part.file(), part.file().toString(), part.slots());
-            part.requireRecordedSize();
-        }
-        return keys;
     }
 }

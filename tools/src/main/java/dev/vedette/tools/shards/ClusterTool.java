@@ -4,6 +4,7 @@ import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeConnections;
 import java.io.PrintWriter;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ abstract class ClusterTool extends Tool {
     }
 
     @Override
-    protected final String commandName() {
+    public final String commandName() {
         return "cluster " + super.commandName();
     }
 }

@@ -2,6 +2,10 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.FunctionLibraries;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Table;
 import dev.vedette.topology.ClusterMap;
 import java.io.PrintWriter;
 import java.util.HashMap;

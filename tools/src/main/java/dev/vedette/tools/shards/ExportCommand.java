@@ -2,6 +2,12 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.LiveOptions;
+import dev.vedette.tools.transfer.Pipeline;
+import dev.vedette.tools.transfer.TransferOptions;
+import dev.vedette.tools.transfer.deployment.Side;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Copies a running cluster into a Redis, Valkey or Vedette cluster or server.",
-            "The cluster keeps serving and is not changed."
+            "The cluster keeps serving until --fence makes it refuse writes."
         })
 final class ExportCommand extends ClusterTool {
 
@@ -30,7 +36,10 @@ final class ExportCommand extends ClusterTool {
     private String to = "";
 
     @Mixin
-    private final Transfer.Options options = new Transfer.Options();
+    private final LiveOptions live = new LiveOptions();
+
+    @Mixin
+    private final TransferOptions options = new TransferOptions();
 
     @Option(names = "--to-user", paramLabel = "USER", description = "ACL user on the target.")
     private @Nullable String toUser;
@@ -52,14 +61,17 @@ final class ExportCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Transfer.Side cluster = new Transfer.Side(
-                nodes, nodes.layout(NodeAddress.parse(seed)).self().address(), access);
+        Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
         CredentialOptions otherAccess = access.with(toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
         try (NodeConnections others = new NodeConnections(otherAccess, out)) {
-            Transfer.Side other = new Transfer.Side(others, NodeAddress.parse(to), otherAccess);
-            Transfer.Result result = new Transfer(cluster, other, options, out).run();
-            out.println("Exported from " + Table.count(result.sources(), "master") + ". The target has "
-                    + Table.count(result.keys(), "key") + ".");
+            Side other = new Side(others, NodeAddress.parse(to), otherAccess);
+            new Pipeline(this, options, out)
+                    .requiringClusterMode(cluster)
+                    .move(
+                            cluster,
+                            other,
+                            live,
+                            (masters, keys) -> "Exported from " + masters + ". The target has " + keys + ".");
             return 0;
         }
     }

@@ -2,6 +2,12 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.LiveOptions;
+import dev.vedette.tools.transfer.Pipeline;
+import dev.vedette.tools.transfer.TransferOptions;
+import dev.vedette.tools.transfer.deployment.Side;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Copies a running Redis, Valkey or Vedette server or cluster into a cluster, by replicating from it.",
-            "The source keeps serving and is not changed."
+            "The source keeps serving until --fence makes it refuse writes."
         })
 final class ImportCommand extends ClusterTool {
 
@@ -30,7 +36,10 @@ final class ImportCommand extends ClusterTool {
     private String from = "";
 
     @Mixin
-    private final Transfer.Options options = new Transfer.Options();
+    private final LiveOptions live = new LiveOptions();
+
+    @Mixin
+    private final TransferOptions options = new TransferOptions();
 
     @Option(names = "--from-user", paramLabel = "USER", description = "ACL user on the source.")
     private @Nullable String fromUser;
@@ -52,15 +61,18 @@ final class ImportCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Transfer.Side cluster = new Transfer.Side(
-                nodes, nodes.layout(NodeAddress.parse(seed)).self().address(), access);
+        Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
         CredentialOptions otherAccess =
                 access.with(fromUser, fromPasswordFile, fromTls, fromCaFile, fromCertificate, fromKey);
         try (NodeConnections others = new NodeConnections(otherAccess, out)) {
-            Transfer.Side other = new Transfer.Side(others, NodeAddress.parse(from), otherAccess);
-            Transfer.Result result = new Transfer(other, cluster, options, out).run();
-            out.println("Imported from " + Table.count(result.sources(), "master") + ". The cluster has "
-                    + Table.count(result.keys(), "key") + ".");
+            Side other = new Side(others, NodeAddress.parse(from), otherAccess);
+            new Pipeline(this, options, out)
+                    .requiringClusterMode(cluster)
+                    .move(
+                            other,
+                            cluster,
+                            live,
+                            (masters, keys) -> "Imported from " + masters + ". The cluster has " + keys + ".");
             return 0;
         }
     }

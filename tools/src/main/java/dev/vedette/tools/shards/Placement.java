@@ -1,5 +1,6 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.Table;
 import dev.vedette.topology.WriteQuorum;
 
 /** Compares the size of a shard with its write quorum. */

@@ -2,6 +2,9 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Layout;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

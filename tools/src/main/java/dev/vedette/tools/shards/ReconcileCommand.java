@@ -2,6 +2,13 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.ConnectedReplicas;
+import dev.vedette.tools.nodes.FunctionLibraries;
+import dev.vedette.tools.nodes.Layout;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Table;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,11 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.ConnectedReplicas;
+import dev.vedette.tools.nodes.Layout;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,10 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Layout;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,11 +10,17 @@ import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
-import java.io.BufferedReader;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.Pipeline;
+import dev.vedette.tools.transfer.RestoreRequest;
+import dev.vedette.tools.transfer.TransferOptions;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.WriteMode;
+import dev.vedette.tools.transfer.keep.SafetyBackup;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +38,7 @@ import picocli.CommandLine.Option;
         name = "restore",
         preprocessor = RestoreCommand.ShortHelp.class,
         description = {
-            "Replaces the data of a running server, replication group or cluster (--host, --port, --socket or --sentinel), and waits for its replicas.",
+            "Replaces the data of a running server, replication group or cluster (--host, --port, --socket or --sentinel), after backing it up.",
             "With --dir or --config, restores into the directory of a stopped server, and keeps the previous files in a subdirectory."
         })
 public final class RestoreCommand extends Tool {
@@ -54,8 +60,11 @@ public final class RestoreCommand extends Tool {
             description = "Replace a running deployment's data without confirmation.")
     private boolean confirmed;
 
-    @Option(names = "--dry-run", description = "Verify the source and the running deployment, and change nothing.")
-    private boolean dryRun;
+    @Mixin
+    private final TransferOptions options = new TransferOptions();
+
+    @Option(names = "--allow-partial", description = RestoreRequest.ALLOW_PARTIAL)
+    private boolean allowPartial;
 
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
@@ -73,28 +82,20 @@ public final class RestoreCommand extends Tool {
     protected int run(PrintWriter out) throws ToolException {
         // There is no default address, because a restore deletes data.
         if (!target.isGiven()) {
-            CredentialOptions.require(!dryRun, "--dry-run needs a running deployment; 'vedette check' verifies a file");
-            new OfflineRestore(source).run(directory, out);
+            new Pipeline(this, options, out).restore(new OfflineRestore(source, directory, out));
             return 0;
         }
         CredentialOptions.require(directory == null, "specify either --dir or a running deployment");
         Connector connector = new Connector(target);
         try (NodeConnections nodes = new NodeConnections(connector, out);
                 Staging staging = Staging.in(Path.of(System.getProperty("java.io.tmpdir")), "restore")) {
-            List<BackupManifest.Part> parts = verify(staging, out);
-            OnlineRestore restore = new OnlineRestore(nodes, address(connector), parts, out);
-            boolean replacesData = restore.plan();
-            if (dryRun) {
-                out.println("Dry run: nothing was changed.");
-                return 0;
-            }
-            if (replacesData && !confirmed) {
-                confirm(out);
-            }
-            restore.perform();
+            RestoreRequest request =
+                    new RestoreRequest(() -> verify(staging, out), WriteMode.REPLACE_ALL, confirmed, allowPartial);
+            Pipeline pipeline = new Pipeline(this, options, out);
+            pipeline.restore(request, new Side(nodes, pipeline.lookUp(() -> address(connector)), connector.access()));
             return 0;
         } catch (IOException failure) {
-            throw ToolException.failed("cannot read " + source.path(), failure);
+            throw ToolException.failed("cannot create a temporary directory", failure);
         }
     }
 
@@ -106,26 +107,23 @@ public final class RestoreCommand extends Tool {
         }
     }
 
-    private List<BackupManifest.Part> verify(Staging staging, PrintWriter out) throws IOException, ToolException {
-        if (!Files.exists(source.path().resolve(BackupManifest.FILE_NAME))) {
-            return BackupManifest.read(source.verifiedRdb(source.path(), staging, out))
-                    .parts();
-        }
-        List<BackupManifest.Part> parts = BackupManifest.read(source.path()).parts();
-        for (BackupManifest.Part part : parts) {
-            source.verifiedRdb(part.file(), staging, out);
-            part.requireRecordedSize();
-        }
-        return parts;
-    }
-
-    private static void confirm(PrintWriter out) throws IOException, ToolException {
-        out.print("Type 'yes' to replace this data: ");
-        out.flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-        out.println();
-        if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
-            throw ToolException.refused("not confirmed, so nothing was changed. In a script, pass --yes.");
+    private List<BackupManifest.Part> verify(Staging staging, PrintWriter out) throws ToolException {
+        try {
+            if (!Files.exists(source.path().resolve(BackupManifest.FILE_NAME))) {
+                return BackupManifest.read(source.verifiedRdb(source.path(), staging, out))
+                        .parts();
+            }
+            BackupManifest manifest = BackupManifest.read(source.path());
+            // A Vedette server need not be able to load a target's own data, in which SCAN may also have repeated a
+            // key.
+            if (!Files.exists(source.path().resolve(SafetyBackup.NOTE_FILE))) {
+                for (BackupManifest.Part part : manifest.parts()) {
+                    source.verifiedRdb(part.file(), staging, out);
+                }
+            }
+            return manifest.parts();
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read " + source.path(), failure);
         }
     }
 

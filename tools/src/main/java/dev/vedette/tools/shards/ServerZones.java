@@ -1,6 +1,8 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.ZoneRisks;
 import java.io.PrintWriter;

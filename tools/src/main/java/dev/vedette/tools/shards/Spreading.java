@@ -1,5 +1,6 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.nodes.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,6 +2,12 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Layout;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.StableCluster;
+import dev.vedette.tools.nodes.Table;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.ZoneRisks;
 import java.io.PrintWriter;

@@ -1,5 +1,7 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.nodes.ProgressBar;
+import dev.vedette.tools.nodes.Table;
 import java.io.PrintWriter;
 import java.util.List;
 

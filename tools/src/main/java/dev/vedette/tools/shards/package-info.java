@@ -1,5 +1,5 @@
 /**
- * {@code vedette cluster}: creates, reshards, inspects, backs up and fills a cluster. Also {@code vedette restore}, which writes to any running deployment in the same way.
+ * {@code vedette cluster}: creates, reshards, inspects, backs up and fills a cluster. Also {@code vedette restore}, which shares the pipeline in {@code transfer} with the commands that fill a cluster.
  *
  * <p>In: the command line and the nodes' replies. Out: CLUSTER commands, keys, backup files, a report, an exit status. The
  * tool keeps no state, so an interrupted command can be run again. {@code Placement} and {@code Rebalancing} are pure.

@@ -3,6 +3,8 @@ package dev.vedette.tools.shards;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

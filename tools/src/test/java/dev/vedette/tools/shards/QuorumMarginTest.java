@@ -2,6 +2,7 @@ package dev.vedette.tools.shards;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.tools.nodes.NodeAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Layout;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;

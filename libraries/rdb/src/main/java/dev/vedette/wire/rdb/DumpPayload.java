@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -126,6 +127,24 @@ public final class DumpPayload {
         return payload;
     }
 
+    /** Writes an RDB file that holds the payload as its only key. A negative time means no expiry. */
+    @ApiStatus.Internal
+    public static void writeAsFile(byte[] key, byte[] payload, long expireAtMillis, RdbSink sink) throws IOException {
+        int valueEnd = verified(payload, true);
+        int version = version(payload, valueEnd);
+        RdbWriter writer = new RdbWriter(sink, false, true);
+        writer.header(Arrays.stream(RdbVersion.values())
+                .filter(format -> format.number() == version)
+                .findAny()
+                .orElse(RdbVersion.BASELINE));
+        writer.selectDb(0);
+        if (expireAtMillis >= 0) {
+            writer.expireAtMillis(expireAtMillis);
+        }
+        writer.opaque(key, 0, key.length, Byte.toUnsignedInt(payload[0]), payload, 1, valueEnd - 1);
+        writer.end();
+    }
+
     /**
      * Verifies a payload and passes its value to the visitor, with an empty key and {@link RdbMeta#NONE}.
      *
@@ -197,6 +216,14 @@ public final class DumpPayload {
             }
         }
         return found;
+    }
+
+    /** Returns the nine-character name of a valid payload's module type, if it has one. */
+    @ApiStatus.Internal
+    public static Optional<String> moduleType(byte[] payload) {
+        return payload[0] == RdbFormat.TYPE_MODULE_2
+                ? Optional.of(OpaqueData.moduleName(ByteBuffer.wrap(payload).getLong(2)))
+                : Optional.empty();
     }
 
     private static RdbReader reader(byte[] payload, int end) {

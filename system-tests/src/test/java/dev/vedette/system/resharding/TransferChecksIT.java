@@ -1,0 +1,208 @@
+package dev.vedette.system.resharding;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.shards.RestoreCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** The Check and Keep steps of a transfer, and its durability, on targets that are old, restricted or nearly full. */
+class TransferChecksIT {
+
+    private static final String PUT_BACK = "To put the previous data back, run: vedette ";
+    private static final String LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)";
+
+    private final Path directory;
+    private final Servers servers;
+
+    TransferChecksIT(@TempDir Path directory) {
+        this.directory = directory;
+        this.servers = new Servers(directory);
+    }
+
+    @AfterEach
+    void stopServers() throws IOException {
+        servers.close();
+    }
+
+    @Test
+    void aDryRunReportsAllProblemsAtOnce() throws IOException {
+        Node source = servers.start(Maker.VEDETTE);
+        send(source, "SETRANGE large 3000000 x", "HSET h f v", "HEXPIRE h 9999 FIELDS 1 f", "JSON.SET j $ 1");
+        send(source, "SELECT 9", "SET k v");
+        Node target = servers.start(Maker.REDIS, "databases 2", "maxmemory 2mb", "proto-max-bulk-len 1mb");
+        send(target, "SET old 1", "CONFIG SET min-replicas-to-write 1");
+
+        String output = restore(4, dump(source), "-p", target.port(), "--dry-run");
+
+        assertContains(output, "field TTL", "ReJSON-RL", "database 9", "maxmemory", "proto-max-bulk-len", "NOREPLICAS");
+        assertContains(output, "no persistence", "Target: unchanged.");
+        assertEquals("1", send(target, "GET old"));
+    }
+
+    @Test
+    void aRestrictedUserGetsABackupThatThePrintedCommandPutsBack() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "DEBUG POPULATE 500 app", "SET other 1");
+        Node target = servers.start(Maker.REDIS, "user app on >s3cret ~app:* +@all -@admin");
+        send(target, "HSET app:h f v", "PEXPIREAT app:h 4000000000000", "SELECT 2", "XADD app:s * f v", "SET app:n 7");
+        TestClient.text(target.port(), "FUNCTION", "LOAD", LIBRARY);
+        String before = send(target, "DEBUG DIGEST");
+        Object[] arguments = {dump(source), "-p", target.port(), "--yes", "--user", "app", "-a", "s3cret"};
+
+        String refused = restore(4, arguments);
+        assertContains(refused, "other", "NOPERM");
+        send(source, "DEL other", "SAVE");
+        String output = restore(0, arguments);
+
+        assertContains(output, "SCAN and DUMP", "Staging in database 15", "not saved to disk");
+        assertFalse((refused + output).contains("s3cret"), refused + output);
+        assertEquals(send(source, "DEBUG DIGEST"), send(target, "DEBUG DIGEST"));
+        putBack(output).env("REDISCLI_AUTH", "s3cret").output();
+        assertEquals(before, send(target, "DEBUG DIGEST"));
+        assertEquals("1", send(target, "FCALL one 0"));
+    }
+
+    @Test
+    void theResultSurvivesACrashOfATargetWithoutConfig() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "DEBUG POPULATE 500");
+        for (Maker maker : Maker.values()) {
+            for (String persistence : new String[] {"save 3600 1", "appendonly yes"}) {
+                Node target = servers.start(maker, persistence, "rename-command CONFIG \"\"");
+                send(target, "SET old 1");
+
+                assertContains(restore(0, dump(source), "-p", target.port(), "--yes"), "data, saved to disk");
+
+                target.signal("KILL");
+                target.start();
+                Eventually.equal("the keys after the crash", "500", () -> send(target, "DBSIZE"));
+            }
+        }
+    }
+
+    @Test
+    void anUnmarkedDumpOfOneShardReplacesAClusterOnlyOnRequest() throws IOException {
+        Node target = oneShard();
+        Node source = servers.start(Maker.REDIS);
+        for (int i = 0; i < 200; i++) {
+            send(Integer.parseInt(send(target, "CLUSTER KEYSLOT k" + i)) < 8192 ? source : target, "SET k" + i + " v");
+        }
+        Path file = dump(source);
+        String before = send(target, "DEBUG DIGEST");
+
+        assertContains(restore(4, file, "-p", target.port(), "--yes"), "looks like the backup of one shard");
+        String merged = run(0, new ClusterCommand(), "restore", address(target), file, "--merge");
+        assertEquals("200", send(target, "DBSIZE"));
+        restore(0, file, "-p", target.port(), "--yes", "--allow-partial");
+        assertEquals(send(source, "DBSIZE"), send(target, "DBSIZE"));
+        putBack(merged).output();
+        assertEquals(before, send(target, "DEBUG DIGEST"));
+    }
+
+    @Test
+    void theDryRunOfAnExportFindsDataThatTheTargetCannotHold() throws IOException {
+        Node source = oneShard();
+        send(source, "HSET h f v", "HEXPIRE h 9999 FIELDS 1 f", "SETRANGE large 3000000 x");
+        Node target = servers.start(Maker.REDIS, "maxmemory 2mb", "maxmemory-policy allkeys-lru");
+
+        String output = run(
+                4,
+                new ClusterCommand(),
+                "export",
+                address(source),
+                "--to",
+                address(target),
+                "--dry-run",
+                "--spool-dir",
+                directory);
+
+        assertContains(output, "2 problems", "field TTL", "allkeys-lru");
+        assertEquals("0", send(target, "DBSIZE"));
+    }
+
+    @Test
+    void aStoppedServerHasADryRunAndAPutBackCommand() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "SET new 1");
+        Path missing = directory.resolve("missing");
+        restore(0, dump(source), "--dir", missing, "--dry-run");
+        assertFalse(Files.exists(missing));
+
+        Node target = servers.start(Maker.VEDETTE, "appendonly yes");
+        send(target, "SET old saved", "SAVE", "SET old appended");
+        target.signal("KILL");
+        putBack(restore(0, dump(source), "--dir", target.file(""))).output();
+        target.start();
+        Eventually.equal("the previous value", "appended", () -> send(target, "GET old"));
+    }
+
+    private Node oneShard() throws IOException {
+        Node node = servers.start(Maker.VEDETTE, "cluster-enabled yes");
+        Eventually.equal("the slots", "OK", () -> send(node, "CLUSTER ADDSLOTSRANGE 0 16383"));
+        Eventually.equal("a write", "0", () -> send(node, "DEL k"));
+        return node;
+    }
+
+    private String restore(int status, Object... arguments) {
+        return run(status, new RestoreCommand(), arguments);
+    }
+
+    private String run(int status, Object command, Object... arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output, true);
+        String[] all = Stream.concat(Stream.of(arguments), Stream.of("--backup-dir", directory.resolve("it's kept")))
+                .map(String::valueOf)
+                .toArray(String[]::new);
+        assertEquals(status, new CommandLine(command).setOut(out).setErr(out).execute(all), output::toString);
+        return output.toString();
+    }
+
+    private static Program putBack(String output) {
+        String last = output.lines().toList().getLast();
+        assertTrue(last.startsWith(PUT_BACK), output);
+        return Program.of("sh", "-c", "\"$0\" " + last.substring(PUT_BACK.length()), Checkout.bin("vedette"));
+    }
+
+    private static Path dump(Node node) throws IOException {
+        send(node, "SAVE");
+        return node.file("dump.rdb");
+    }
+
+    private static String address(Node node) {
+        return "127.0.0.1:" + node.port();
+    }
+
+    /** Sends the commands on one connection, and returns the last reply. */
+    private static String send(Node node, String... commands) throws IOException {
+        try (TestClient client = node.connect()) {
+            String reply = "";
+            for (String command : commands) {
+                reply = client.text(command.split(" ", -1));
+            }
+            return reply;
+        }
+    }
+
+    private static void assertContains(String output, String... texts) {
+        Stream.of(texts).forEach(text -> assertTrue(output.contains(text), () -> "no '" + text + "' in:\n" + output));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.host.KeyState;
+import java.io.PrintWriter;
+
+/** Counts the findings of a comparison, and prints the first ones. Function libraries count like keys. */
+public final class Differences {
+
+    private static final int NAMED_MAX = 1000;
+    private static final int UNCOMPARED_NAMED_MAX = 10;
+
+    /** Allows for commands such as MSET. */
+    private static final int KEYS_PER_WRITE_MAX = 16;
+
+    private final PrintWriter out;
+    private long keys;
+    private long missing;
+    private long extra;
+    private long different;
+    private long uncompared;
+
+    Differences(PrintWriter out) {
+        this.out = out;
+    }
+
+    /** Returns the number of keys that were read from the source. */
+    public long keys() {
+        return keys;
+    }
+
+    /** Returns the number of missing, extra and different keys. */
+    public long total() {
+        return missing + extra + different;
+    }
+
+    public long missing() {
+        return missing;
+    }
+
+    /** Returns the number of keys that both sides have, with another value or expiry time. */
+    public long different() {
+        return different;
+    }
+
+    /** Returns the number of keys that were written too often to be compared. */
+    public long uncompared() {
+        return uncompared;
+    }
+
+    /** Returns whether this many concurrent write commands could plausibly have caused all differences. */
+    public boolean couldResultFrom(long writes) {
+        return total() <= writes * KEYS_PER_WRITE_MAX;
+    }
+
+    /** Returns 0 only if every key was compared and is equal. */
+    int exitStatus() {
+        if (total() > 0) {
+            return ToolException.DAMAGED;
+        }
+        return uncompared > 0 ? ToolException.FAILED : 0;
+    }
+
+    void countKeys(int count) {
+        keys += count;
+    }
+
+    void addKey(String key, int database, KeyState original, KeyState copy, ComparedServer target) {
+        add(describe(key, database), original.exists(), copy.exists(), original.describeDifference(copy), target);
+    }
+
+    void addExtraKey(String key, int database, ComparedServer target) {
+        add(describe(key, database), false, true, "", target);
+    }
+
+    void addLibrary(String name, boolean onSource, boolean onTarget, ComparedServer target) {
+        add("function library " + Quoting.quote(name), onSource, onTarget, "has other code", target);
+    }
+
+    void addUncompared(String key, int database) {
+        if (++uncompared <= UNCOMPARED_NAMED_MAX) {
+            StatusLine.println(out, describe(key, database) + " changes too often to be compared");
+        }
+    }
+
+    private static String describe(String key, int database) {
+        return "key " + Quoting.quote(key) + " in database " + database;
+    }
+
+    private void add(String subject, boolean onSource, boolean onTarget, String difference, ComparedServer target) {
+        String finding = difference;
+        if (!onTarget) {
+            missing++;
+            finding = "is missing";
+        } else if (!onSource) {
+            extra++;
+            finding = "exists only";
+        } else {
+            different++;
+        }
+        if (total() <= NAMED_MAX) {
+            StatusLine.println(out, subject + " " + finding + " on " + target.address());
+        }
+    }
+
+    /** Returns the last line of {@code vedette check}. */
+    String verdict(String subject) {
+        String word = switch (exitStatus()) {
+            case 0 -> "OK";
+            case ToolException.DAMAGED -> "DIFFERENT";
+            default -> "NOT COMPARED";
+        };
+        return word + ": " + subject + ": " + this;
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder().append(keys).append(keys == 1 ? " key" : " keys");
+        if (total() > 0) {
+            text.append(", " + missing + " missing, " + extra + " extra, " + different + " different");
+            text.append(total() > NAMED_MAX ? " (the first " + NAMED_MAX + " are listed)" : "");
+        }
+        if (uncompared > 0) {
+            text.append("; " + uncompared + " changed too often to be compared, so stop their writers and try again");
+        }
+        return exitStatus() == 0 ? text + ", no difference" : text.toString();
+    }
+}

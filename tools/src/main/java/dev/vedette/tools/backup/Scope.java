@@ -1,0 +1,26 @@
+package dev.vedette.tools.backup;
+
+/** The part of a target that must equal its source in a comparison. */
+public enum Scope {
+    /** All keys and function libraries. */
+    EVERYTHING,
+    /** Database 0, and the source's libraries. */
+    FIRST_DATABASE,
+    /** The source's keys and libraries. */
+    MERGED,
+    /** The databases in which the source has keys. */
+    DATABASES;
+
+    boolean hasLibraries() {
+        return this != DATABASES;
+    }
+
+    boolean forbidsExtraKeys(int database, boolean sourceHasKeysThere) {
+        return switch (this) {
+            case EVERYTHING -> true;
+            case FIRST_DATABASE -> database == 0;
+            case MERGED -> false;
+            case DATABASES -> sourceHasKeysThere;
+        };
+    }
+}

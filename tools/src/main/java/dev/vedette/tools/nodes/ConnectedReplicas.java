@@ -1,0 +1,86 @@
+package dev.vedette.tools.nodes;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ToolException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The replicas that were connected to some masters before a bulk write. */
+public record ConnectedReplicas(NodeConnections nodes, Map<NodeAddress, InfoFields> before) {
+
+    public static ConnectedReplicas of(NodeConnections nodes, List<Member> masters) throws ToolException {
+        Map<NodeAddress, InfoFields> before = new LinkedHashMap<>();
+        for (Member master : masters) {
+            before.put(master.address(), nodes.info(master.address()));
+        }
+        return new ConnectedReplicas(nodes, before);
+    }
+
+    /** Returns the acknowledged offset of each replica, or -1 during its full sync. Backups and imports have no port and are left out. */
+    public static Map<NodeAddress, Long> offsets(InfoFields info) {
+        Map<NodeAddress, Long> offsets = new LinkedHashMap<>();
+        for (int i = 0; i < info.number("connected_slaves", 0); i++) {
+            Map<String, String> replica = InfoFields.parts(info.text("slave" + i));
+            int port = (int) InfoFields.whole(replica.getOrDefault("port", ""), 0);
+            if (port > 0) {
+                offsets.put(
+                        new NodeAddress(replica.getOrDefault("ip", ""), port),
+                        "online".equals(replica.get("state"))
+                                ? InfoFields.whole(replica.getOrDefault("offset", ""), -1)
+                                : -1);
+            }
+        }
+        return offsets;
+    }
+
+    /** Describes how far a node has got with a full sync or with loading, so that a wait can detect progress. */
+    public static String syncProgress(InfoFields info) {
+        long loaded = info.number("loading_loaded_bytes", 0);
+        long received = info.number("master_sync_read_bytes", 0);
+        return loaded > 0 ? " (" + loaded + " bytes loaded)" : received > 0 ? " (" + received + " bytes received)" : "";
+    }
+
+    public int count() {
+        return before.values().stream().mapToInt(info -> offsets(info).size()).sum();
+    }
+
+    /** Waits until these replicas, and any new ones, have all writes so far. Throws if a master was replaced meanwhile. */
+    public void awaitWrites() throws ToolException {
+        Map<NodeAddress, Long> goals = new HashMap<>();
+        for (NodeAddress master : before.keySet()) {
+            goals.put(master, nodes.info(master).number("master_repl_offset", 0));
+        }
+        for (Map.Entry<NodeAddress, InfoFields> entry : before.entrySet()) {
+            NodeAddress master = entry.getKey();
+            nodes.await(() -> isReplaced(master, entry.getValue())
+                    ? null
+                    : lagging(master, offsets(entry.getValue()).keySet(), goals.getOrDefault(master, 0L)));
+            if (isReplaced(master, entry.getValue())) {
+                throw ToolException.failed(master + " has restarted or failed over");
+            }
+        }
+    }
+
+    private boolean isReplaced(NodeAddress master, InfoFields earlier) throws ToolException {
+        InfoFields now = nodes.info(master);
+        return !now.text("role").equals("master") || !now.text("run_id").equals(earlier.text("run_id"));
+    }
+
+    private @Nullable String lagging(NodeAddress master, Set<NodeAddress> expected, long goal) throws ToolException {
+        Map<NodeAddress, Long> offsets = offsets(nodes.info(master));
+        expected.forEach(replica -> offsets.putIfAbsent(replica, -1L));
+        for (Map.Entry<NodeAddress, Long> replica : offsets.entrySet()) {
+            if (replica.getValue() < goal) {
+                return "the replica " + replica.getKey()
+                        + (replica.getValue() < 0
+                                ? " is not synchronized" + syncProgress(nodes.info(replica.getKey()))
+                                : " lacks " + (goal - replica.getValue()) + " bytes");
+            }
+        }
+        return null;
+    }
+}

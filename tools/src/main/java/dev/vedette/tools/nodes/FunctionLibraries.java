@@ -1,0 +1,68 @@
+package dev.vedette.tools.nodes;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.wire.resp.Reply;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A node's function libraries. They belong to no slot, so no migration carries them.
+ *
+ * @param code the source by library name, with one byte per char
+ */
+public record FunctionLibraries(Map<String, String> code) {
+
+    public static FunctionLibraries of(NodeConnections nodes, NodeAddress node) throws ToolException {
+        return parse(nodes.call(node, "FUNCTION", "LIST", "WITHCODE"));
+    }
+
+    /** Returns the libraries of servers that may not serve yet. One that refuses the query could not have loaded any. */
+    public static FunctionLibraries ofNewcomers(NodeConnections nodes, List<NodeAddress> servers) throws ToolException {
+        Map<String, String> code = new TreeMap<>();
+        for (NodeAddress server : servers) {
+            parse(nodes.send(server, "FUNCTION", "LIST", "WITHCODE")).code.forEach(code::putIfAbsent);
+        }
+        return new FunctionLibraries(code);
+    }
+
+    private static FunctionLibraries parse(Reply list) {
+        Map<String, String> code = new TreeMap<>();
+        for (Reply library : list.elements()) {
+            List<Reply> fields = library.elements();
+            if (fields.get(fields.lastIndexOf(Reply.Bulk.of("library_code")) + 1)
+                    instanceof Reply.Bulk(byte[] source)) {
+                code.put(library.fields().getOrDefault("library_name", ""), ByteText.of(source));
+            }
+        }
+        return new FunctionLibraries(code);
+    }
+
+    /**
+     * Loads the libraries that the master lacks.
+     *
+     * @param replace whether to replace other versions too. A master that already serves keys keeps its own, with a warning.
+     */
+    public void copyTo(NodeConnections nodes, NodeAddress master, boolean replace, PrintWriter out)
+            throws ToolException {
+        Map<String, String> present = code.isEmpty() ? Map.of() : of(nodes, master).code;
+        for (Map.Entry<String, String> library : code.entrySet()) {
+            String own = present.get(library.getKey());
+            if (library.getValue().equals(own)) {
+                continue;
+            }
+            if (own == null || replace) {
+                byte[][] load = ByteText.bytes(List.of("FUNCTION", "LOAD", "REPLACE", library.getValue()));
+                NodeConnections.checked(
+                        master,
+                        "the function library " + library.getKey(),
+                        nodes.pipeline(master, List.<byte[][]>of(load)).getFirst());
+            } else {
+                out.println("Warning: " + master + " keeps its own version of the function library " + library.getKey()
+                        + ".");
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.vedette.tools.nodes;
+
+import dev.vedette.topology.SlotRange;
+import dev.vedette.topology.SlotSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One line of CLUSTER NODES.
+ *
+ * @param masterId the master's id for a replica; the node's own id for a master
+ * @param openSlots the slots that the node is moving key by key
+ */
+public record Member(
+        String id,
+        NodeAddress address,
+        int clusterPort,
+        Set<String> flags,
+        String masterId,
+        long epoch,
+        SlotSet slots,
+        SlotSet openSlots) {
+
+    private static final int FIRST_SLOT_FIELD = 8;
+    private static final int SHORT_ID_LENGTH = 8;
+
+    /**
+     * Parses a line.
+     *
+     * @param asked the address of the node that sent the line. It replaces the node's own, which may be empty or unreachable.
+     * @throws IllegalArgumentException if the line is malformed
+     */
+    public static Member parse(String line, NodeAddress asked) {
+        String[] fields = line.trim().split(" ", -1);
+        int at = fields.length < FIRST_SLOT_FIELD ? -1 : fields[1].indexOf('@');
+        int colon = at < 0 ? -1 : fields[1].lastIndexOf(':', at);
+        if (colon < 0 || fields[0].length() < SHORT_ID_LENGTH) {
+            throw new IllegalArgumentException("invalid line '" + line + "'");
+        }
+        Set<String> flags = Set.copyOf(Arrays.asList(fields[2].split(",", -1)));
+        NodeAddress address = flags.contains("myself")
+                ? asked
+                : new NodeAddress(fields[1].substring(0, colon), Integer.parseInt(fields[1].substring(colon + 1, at)));
+        List<SlotRange> slots = new ArrayList<>();
+        List<SlotRange> open = new ArrayList<>();
+        for (int i = FIRST_SLOT_FIELD; i < fields.length; i++) {
+            if (fields[i].startsWith("[")) {
+                open.add(range(fields[i].substring(1).split("-", -1)[0]));
+            } else {
+                slots.add(range(fields[i]));
+            }
+        }
+        return new Member(
+                fields[0],
+                address,
+                Integer.parseInt(fields[1].substring(at + 1).split(",", -1)[0]),
+                flags,
+                fields[3].equals("-") ? fields[0] : fields[3],
+                Long.parseLong(fields[6]),
+                new SlotSet(slots),
+                new SlotSet(open));
+    }
+
+    /** Describes a master outside cluster mode, which holds the keys of all slots. */
+    public static Member standalone(NodeAddress address) {
+        return new Member("", address, 0, Set.of("master"), "", 0, SlotSet.of(0, SlotSet.SLOTS - 1), SlotSet.EMPTY);
+    }
+
+    /** Parses {@code 7} or {@code 7-9}. */
+    public static SlotRange range(String text) {
+        int dash = text.indexOf('-');
+        return new SlotRange(
+                Integer.parseInt(dash < 0 ? text : text.substring(0, dash)),
+                Integer.parseInt(text.substring(dash + 1)));
+    }
+
+    public boolean isMaster() {
+        return flags.contains("master");
+    }
+
+    public boolean isFailed() {
+        return flags.contains("fail");
+    }
+
+    public String shortId() {
+        return id.substring(0, SHORT_ID_LENGTH);
+    }
+
+    @Override
+    public String toString() {
+        return address.toString();
+    }
+}

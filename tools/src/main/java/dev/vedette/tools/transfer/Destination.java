@@ -1,0 +1,283 @@
+package dev.vedette.tools.transfer;
+
+import dev.vedette.tools.backup.DurableFiles;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.ConnectedReplicas;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.transfer.check.MasterCheck;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.Continuity;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.ImportMode;
+import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.destination.WriteMode;
+import dev.vedette.tools.transfer.fence.Fence;
+import dev.vedette.tools.transfer.keep.SafetyBackup;
+import dev.vedette.tools.transfer.report.ClosingReport;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.tools.transfer.report.Invocation;
+import dev.vedette.tools.transfer.report.ShellCommand;
+import dev.vedette.tools.transfer.verify.Durability;
+import dev.vedette.tools.transfer.verify.TargetReplicas;
+import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.resp.Reply;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The target's part in each step, which is the same for files and for a running source. */
+final class Destination {
+
+    static final String PUT_BACK = "put the previous data back";
+
+    private static final String PUT_COPY_BACK = "return to the copy with the writes that the source lost";
+
+    private enum State {
+        UNCHANGED,
+        INCOMPLETE,
+        VERIFIED,
+        DURABLE
+    }
+
+    private final Side side;
+    private final NodeConnections nodes;
+    private final WriteMode mode;
+    private final Invocation invocation;
+    private final PrintWriter out;
+    private final ImportMode importMode = new ImportMode();
+    private final TransferTarget target;
+    private final SafetyBackup backup;
+    private final Continuity continuity;
+    private final TargetReplicas replicas;
+    private final Durability durability;
+    private final List<Path> copies = new ArrayList<>();
+    private List<MasterContents> contents = List.of();
+    private volatile State state = State.UNCHANGED;
+
+    Destination(Side side, WriteMode mode, TransferOptions options, Invocation invocation, PrintWriter out) {
+        this.side = side;
+        this.nodes = side.nodes();
+        this.mode = mode;
+        this.invocation = invocation;
+        this.out = out;
+        target = new TransferTarget(side, importMode, out);
+        backup = new SafetyBackup(target, options.backupDirectory, options.noBackup, out);
+        continuity = new Continuity(target);
+        replicas = new TargetReplicas(target);
+        durability = new Durability(target, out);
+    }
+
+    TransferTarget target() {
+        return target;
+    }
+
+    ImportMode importMode() {
+        return importMode;
+    }
+
+    Continuity continuity() {
+        return continuity;
+    }
+
+    List<MasterContents> contents() {
+        return contents;
+    }
+
+    boolean hadData() {
+        return contents.stream().anyMatch(MasterContents::hasData);
+    }
+
+    /** Returns whether keys or libraries that the source lacks may remain. */
+    boolean retainsData() {
+        return switch (mode) {
+            case MERGE -> true;
+            case REPLACE_ALL -> false;
+            case FILL, REPLACE_KEYS ->
+                contents.stream()
+                        .anyMatch(master -> master.libraries() > 0 || !Set.of(0).containsAll(master.databases()));
+        };
+    }
+
+    /** Returns whether the previous data has a backup, or the operator has waived it. */
+    boolean mayDeleteFirst() {
+        return backup.isWaived() || backup.path() != null;
+    }
+
+    boolean hasWritten() {
+        return state != State.UNCHANGED;
+    }
+
+    /** Finds and lists the masters. */
+    void inspect() throws ToolException {
+        refresh();
+        Table table = new Table("TARGET", "KEYS", "LIBRARIES", "REPLICAS");
+        for (MasterContents master : contents) {
+            table.add(
+                    master.address(),
+                    master.keys(),
+                    master.libraries(),
+                    ConnectedReplicas.offsets(master.info()).size());
+        }
+        table.print(out);
+    }
+
+    void refresh() throws ToolException {
+        target.locate();
+        contents = MasterContents.of(nodes, target.masters());
+    }
+
+    void check(Demands demands, Findings findings) {
+        findings.attempt(() -> Fence.requireUnfenced(side, target.masters()));
+        for (MasterContents master : contents) {
+            findings.attempt(() -> new MasterCheck(target, master, mode, demands, findings).run(deletions()));
+        }
+        findings.attempt(() -> replicas.check(findings));
+        findings.attempt(() -> durability.check(findings));
+    }
+
+    /** A backup must be possible unless staging protects the previous data. */
+    void checkBackup(boolean staged, Findings findings) {
+        findings.attempt(() -> backup.check(contents, hadData() && !staged, findings));
+    }
+
+    void keep() throws ToolException {
+        refresh();
+        continuity.record();
+        backup.take(contents);
+        // Printed now, because SIGKILL allows no closing report.
+        putBack().ifPresent(command -> out.println(ClosingReport.line(PUT_BACK, command)));
+    }
+
+    /** Backs up the copy before the source's changed history replaces part of it. */
+    void keepCopy() throws ToolException {
+        if (backup.isWaived()) {
+            out.println("Warning: with --no-backup, the copied writes that the source has lost are not kept.");
+            return;
+        }
+        copies.add(backup.takeAnother());
+        out.println(ClosingReport.line(PUT_COPY_BACK, restoreCommand(copies.getLast())));
+        out.flush();
+    }
+
+    /** Returns the commands that delete the replaced data on a master. */
+    List<byte[][]> deletions() {
+        List<byte[][]> commands = new ArrayList<>();
+        if (mode.deletes()) {
+            String flush = mode == WriteMode.REPLACE_ALL ? "FLUSHALL" : "FLUSHDB";
+            boolean beforeRedis7 = RdbVersion.of(target.version()) == RdbVersion.REDIS_5;
+            commands.add(beforeRedis7 ? NodeConnections.utf8(flush) : NodeConnections.utf8(flush, "SYNC"));
+            if (mode == WriteMode.REPLACE_ALL && !beforeRedis7) {
+                commands.add(NodeConnections.utf8("FUNCTION", "FLUSH"));
+            }
+        }
+        return commands;
+    }
+
+    void deleteReplacedData() throws ToolException {
+        if (mode.deletes()) {
+            for (Member master : target.masters()) {
+                for (Reply reply : nodes.pipeline(master.address(), deletions())) {
+                    NodeConnections.checked(master.address(), "the flush", reply);
+                }
+            }
+        }
+    }
+
+    void beginWrites() throws ToolException {
+        target.locate();
+        continuity.beginWrites();
+        replicas.record();
+        state = State.INCOMPLETE;
+    }
+
+    /** Fixes the servers that Verify applies to. The copy has dealt with any earlier restart or failover. */
+    void endWrites() throws ToolException {
+        target.locate();
+        if (continuity.record()) {
+            replicas.record();
+        }
+        if (continuity.hasRestarted() && hadData() && retainsData()) {
+            throw ToolException.failed("the target has restarted, and may have lost keys of its own");
+        }
+        continuity.require();
+    }
+
+    /** Waits until the verified data is on the replicas and on disk. */
+    void makeDurable() throws ToolException {
+        continuity.require();
+        state = State.VERIFIED;
+        replicas.await(mode == WriteMode.REPLACE_ALL);
+        durability.persist();
+        continuity.require();
+        state = State.DURABLE;
+    }
+
+    void requireAllReplicas() throws ToolException {
+        replicas.requireNoneUnreachable();
+    }
+
+    long keys() throws ToolException {
+        long keys = 0;
+        for (Member master : target.masters()) {
+            keys += nodes.number(master.address(), "DBSIZE");
+        }
+        return keys;
+    }
+
+    /** Ends import mode and describes the target. {@code caveat} follows the statement of success. */
+    void finish(boolean succeeded, String caveat, ClosingReport report) {
+        if (!hasWritten()) {
+            backup.deleteIfEmpty();
+            return;
+        }
+        if (succeeded) {
+            backup.deleteIfEmpty();
+            report.target("has the source's data" + durability.describe() + "." + caveat);
+        } else if (state == State.INCOMPLETE) {
+            report.target("incomplete; do not use it."
+                    + (hadData() && backup.path() == null ? " Its previous data has no backup." : ""));
+        } else {
+            report.target("has received the data, but it is not confirmed as final"
+                    + (state == State.DURABLE ? "." : ", replicated or saved."));
+        }
+        importMode.finish(side, report);
+        copies.forEach(copy -> report.command(PUT_COPY_BACK, restoreCommand(copy)));
+        putBack().ifPresent(command -> report.command(PUT_BACK, command));
+    }
+
+    private Optional<String> putBack() {
+        return Optional.ofNullable(backup.path()).map(this::restoreCommand);
+    }
+
+    private String restoreCommand(Path from) {
+        // After a success, clients write to the target, so its data deserves a backup in turn.
+        List<String> arguments = state == State.DURABLE
+                ? List.of(
+                        from.toString(),
+                        "--yes",
+                        "--backup-dir",
+                        DurableFiles.parent(from).toString())
+                : List.of(from.toString(), "--yes", "--no-backup");
+        return ShellCommand.of("restore", address(), side.access(), arguments);
+    }
+
+    /** Prefers the sentinels, which also find the master after a later failover. */
+    private String address() {
+        return invocation.has("--sentinel") && !invocation.has("--sentinel-password")
+                ? invocation.select("--sentinel", "--master-name", "--sentinel-user", "--sentinel-password-file")
+                : ShellCommand.address(target.masters().getFirst().address());
+    }
+
+    Invocation retry() {
+        // The partial copy may be the only one left, so the added flag never deletes it without a backup.
+        return mode == WriteMode.FILL && hasWritten()
+                ? invocation.with("--replace").without("--no-backup")
+                : invocation;
+    }
+}

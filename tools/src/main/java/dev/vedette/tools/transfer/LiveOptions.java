@@ -1,0 +1,58 @@
+package dev.vedette.tools.transfer;
+
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.transfer.destination.WriteMode;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that import and export share. */
+public final class LiveOptions {
+
+    @Option(
+            names = "--follow",
+            description = "Keep copying new writes. SIGINT or SIGTERM copies the remaining ones and finishes.")
+    boolean follow;
+
+    @Option(
+            names = "--fence",
+            description = "To finish, make the source refuse writes, copy the rest and compare both sides. The source"
+                    + " stays fenced until you run the printed command.")
+    private boolean fence;
+
+    @Option(names = "--pause-source", paramLabel = "SECONDS", description = "Like --fence. The fence outlasts SECONDS.")
+    @Nullable
+    Integer pauseSeconds;
+
+    @Option(names = "--compare", description = "No effect: both sides are always compared at the end.")
+    boolean compare;
+
+    @Option(names = "--merge", description = "Allow a target that has keys. Keys of the same name are replaced.")
+    private boolean merge;
+
+    @Option(names = "--replace", description = "Allow a target that has keys. Database 0 is backed up, then emptied.")
+    private boolean replace;
+
+    @Option(
+            names = "--spool-dir",
+            paramLabel = "DIR",
+            description =
+                    "The directory that holds the source's snapshots until they are loaded. Default: the current one")
+    Path spoolDirectory = Path.of(".");
+
+    /** Creates the options for picocli to fill. */
+    public LiveOptions() {}
+
+    void validate() throws ToolException {
+        CredentialOptions.require(pauseSeconds == null || pauseSeconds > 0, "--pause-source must be positive");
+    }
+
+    boolean fences() {
+        return fence || pauseSeconds != null;
+    }
+
+    WriteMode mode() throws ToolException {
+        return WriteMode.of(merge, replace);
+    }
+}

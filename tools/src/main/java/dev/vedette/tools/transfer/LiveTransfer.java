@@ -1,0 +1,197 @@
+package dev.vedette.tools.transfer;
+
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.transfer.check.SourceSurvey;
+import dev.vedette.tools.transfer.copy.LiveCopy;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.destination.WriteMode;
+import dev.vedette.tools.transfer.fence.Fence;
+import dev.vedette.tools.transfer.report.ClosingReport;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.tools.transfer.report.Invocation;
+import dev.vedette.tools.transfer.verify.LiveVerification;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Copies a running deployment into another one, for import and export. */
+final class LiveTransfer implements Transfer {
+
+    private final Side source;
+    private final Destination destination;
+    private final TransferTarget target;
+    private final LiveOptions options;
+    private final StopSignals signals;
+    private final BinaryOperator<String> summary;
+    private final PrintWriter out;
+    private final LiveCopy copy;
+    private final Fence fence;
+    private final LiveVerification verification;
+    private @Nullable Staging spool;
+
+    LiveTransfer(
+            Side source,
+            Destination destination,
+            LiveOptions options,
+            StopSignals signals,
+            BinaryOperator<String> summary,
+            PrintWriter out)
+            throws ToolException {
+        this.source = source;
+        this.destination = destination;
+        this.target = destination.target();
+        this.options = options;
+        this.signals = signals;
+        this.summary = summary;
+        this.out = out;
+        boolean merge = options.mode() == WriteMode.MERGE;
+        copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
+        fence = new Fence(source, copy, out);
+        verification = new LiveVerification(source, copy, target, merge, out);
+    }
+
+    @Override
+    public void check(Findings findings) throws ToolException {
+        boolean hasTarget = findings.attempt(destination::inspect);
+        boolean hasSource = findings.attempt(copy::locate);
+        findings.attempt(this::createSpool);
+        if (hasTarget) {
+            Demands demands = hasSource ? checkSource(findings) : new Demands();
+            destination.check(demands, findings);
+            if (spool != null) {
+                // Frees the space of the surveyed snapshots.
+                spool.close();
+            }
+            destination.checkBackup(false, findings);
+            destination.importMode().check(target, findings);
+        }
+    }
+
+    private Staging createSpool() throws ToolException {
+        try {
+            spool = Staging.in(options.spoolDirectory, "import");
+            return spool;
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot write to " + options.spoolDirectory + " (--spool-dir)", failure);
+        }
+    }
+
+    private Demands checkSource(Findings findings) throws ToolException {
+        SourceSurvey survey = new SourceSurvey(source, copy.shards(), target, out);
+        survey.requireDistinct();
+        findings.attempt(() -> copy.check(findings));
+        if (options.fences()) {
+            findings.attempt(() -> fence.check(findings));
+        }
+        findings.attempt(() -> verification.check(findings));
+        findings.attempt(() -> survey.checkWriteCommands(findings));
+        return spool == null ? new Demands() : survey.demands(spool, findings);
+    }
+
+    @Override
+    public void keep() throws ToolException {
+        destination.keep();
+    }
+
+    @Override
+    public void copy() throws ToolException {
+        Staging snapshots = createSpool();
+        destination.beginWrites();
+        destination.importMode().announce(target, out);
+        destination.deleteReplacedData();
+        copy.start(snapshots);
+        if (options.follow) {
+            follow();
+        }
+        copy.catchUp();
+    }
+
+    private void follow() throws ToolException {
+        destination.continuity().watchEviction();
+        signals.expectCutOver();
+        out.println(
+                options.fences()
+                        ? "In sync. Press Ctrl-C to fence the source and finish."
+                        : "In sync. Stop the clients of the source, then press Ctrl-C to finish.");
+        out.flush();
+        while (signals.awaitsCutOver()) {
+            copy.poll();
+            destination.continuity().watchEviction();
+        }
+    }
+
+    @Override
+    public void fence() throws ToolException {
+        if (options.fences()) {
+            destination.continuity().watchEviction();
+            fence.engage();
+            copy.catchUp();
+        } else {
+            out.println("Skipped without --fence.");
+        }
+    }
+
+    @Override
+    public void verify() throws ToolException {
+        destination.endWrites();
+        long reloads = copy.reloads();
+        verification.run(options.fences());
+        if (options.fences()) {
+            // The fence is confirmed last, which needs the source's streams.
+            copy.whilePolling(() -> {
+                destination.makeDurable();
+                return true;
+            });
+            fence.confirm();
+            finishCopy(reloads);
+        } else {
+            finishCopy(reloads);
+            destination.makeDurable();
+        }
+        destination.importMode().requireOff(target);
+        long keys = destination.keys();
+        destination.continuity().require();
+        signals.commit();
+        out.println(summary.apply(Table.count(copy.shards().size(), "master"), Table.count(keys, "key")));
+    }
+
+    private void finishCopy(long reloadsBeforeComparison) throws ToolException {
+        copy.finish();
+        if (copy.reloads() != reloadsBeforeComparison) {
+            throw ToolException.failed(
+                    "the data had to be copied again during the verification, so it is not verified");
+        }
+    }
+
+    @Override
+    public void finish(boolean succeeded, ClosingReport report) {
+        copy.close();
+        if (!succeeded) {
+            fence.lift();
+        }
+        if (options.fences()) {
+            fence.describe(report);
+        } else if (succeeded) {
+            report.source("unchanged. It still accepts writes, and later ones are not copied.");
+        }
+        destination.finish(succeeded, "", report);
+        if (spool != null) {
+            spool.close();
+        }
+    }
+
+    @Override
+    public boolean hasWritten() {
+        return destination.hasWritten();
+    }
+
+    @Override
+    public Invocation retry() {
+        return destination.retry();
+    }
+}

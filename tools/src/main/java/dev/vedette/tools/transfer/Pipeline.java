@@ -1,0 +1,145 @@
+package dev.vedette.tools.transfer;
+
+import dev.vedette.tools.backup.OfflineRestore;
+import dev.vedette.tools.backup.Tool;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.report.ClosingReport;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.tools.transfer.report.Invocation;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the five steps of a transfer, and ends every outcome with a {@link ClosingReport}. */
+public final class Pipeline {
+
+    @FunctionalInterface
+    private interface Action {
+        void run() throws ToolException;
+    }
+
+    private final Invocation invocation;
+    private final TransferOptions options;
+    private final PrintWriter out;
+    private final StopSignals signals = new StopSignals();
+    private @Nullable Side cluster;
+
+    /** Takes over the command's signals. The transfer must run on the calling thread. */
+    public Pipeline(Tool command, TransferOptions options, PrintWriter out) {
+        this.invocation = Invocation.of(command);
+        this.options = options;
+        this.out = out;
+        command.onStopSignal(signals::receive);
+    }
+
+    /** Makes the Check step refuse this side unless it is in cluster mode. */
+    public Pipeline requiringClusterMode(Side side) {
+        cluster = side;
+        return this;
+    }
+
+    /** Finds the target's address before the first step. A failure ends with a closing report too. */
+    public NodeAddress lookUp(Background.Task<NodeAddress> lookup) throws ToolException, IOException {
+        try {
+            return lookup.run();
+        } catch (ToolException failure) {
+            signals.stopInterrupting();
+            throw withReport(failure, new ClosingReport(), invocation);
+        }
+    }
+
+    /** Restores files into a running deployment. */
+    public void restore(RestoreRequest request, Side target) throws ToolException {
+        run(new FileTransfer(request, new Destination(target, request.mode(), options, invocation, out), out));
+    }
+
+    /** Restores into the directory of a stopped server. */
+    public void restore(OfflineRestore restore) throws ToolException {
+        run(new DirectoryTransfer(restore, invocation, signals, out));
+    }
+
+    /**
+     * Copies one running deployment into another.
+     *
+     * @param summary formats the line that reports success, from the counts of source masters and of target keys
+     */
+    public void move(Side source, Side target, LiveOptions live, BinaryOperator<String> summary) throws ToolException {
+        live.validate();
+        Destination destination = new Destination(target, live.mode(), options, invocation, out);
+        run(new LiveTransfer(source, destination, live, signals, summary, out));
+    }
+
+    private void run(Transfer transfer) throws ToolException {
+        ToolException failure = attempt(transfer);
+        String signal = signals.stopInterrupting();
+        ClosingReport report = new ClosingReport();
+        transfer.finish(failure == null && !options.dryRun, report);
+        if (failure == null) {
+            out.println(options.dryRun ? "Dry run: nothing was changed." : report.toString());
+            out.flush();
+            return;
+        }
+        if (signal != null) {
+            failure = ToolException.failed("interrupted by SIG" + signal);
+        } else if (transfer.hasWritten() && failure.status() != ToolException.DAMAGED) {
+            // The other statuses promise that nothing was changed.
+            failure = ToolException.failed(String.valueOf(failure.getMessage()));
+        }
+        throw withReport(failure, report, transfer.retry());
+    }
+
+    private ToolException withReport(ToolException failure, ClosingReport report, Invocation retry) {
+        if (failure.status() != ToolException.USAGE) {
+            report.command("try again", retry.toString());
+        }
+        out.flush();
+        return failure.withMessage(failure.getMessage() + "\n" + report);
+    }
+
+    private @Nullable ToolException attempt(Transfer transfer) {
+        try {
+            step("[1/5] Check", () -> check(transfer));
+            if (!options.dryRun) {
+                step("[2/5] Keep", transfer::keep);
+                step("[3/5] Copy", transfer::copy);
+                step("[4/5] Fence", transfer::fence);
+                step("[5/5] Verify", transfer::verify);
+            }
+            signals.requireNone();
+            return null;
+        } catch (ToolException failure) {
+            return failure;
+        } catch (OutOfMemoryError full) {
+            return ToolException.outOfMemory();
+        } catch (Exception unexpected) {
+            // An interrupt can surface as any exception. After a bug, too, the operator needs the closing report.
+            StringWriter trace = new StringWriter();
+            unexpected.printStackTrace(new PrintWriter(trace));
+            return ToolException.failed("internal error: " + trace.toString().strip());
+        }
+    }
+
+    private void step(String title, Action action) throws ToolException {
+        out.println(title);
+        out.flush();
+        signals.requireNone();
+        action.run();
+    }
+
+    private void check(Transfer transfer) throws ToolException {
+        Findings findings = new Findings(out);
+        if (invocation.has("--password")) {
+            findings.warning("printed commands omit the password; set REDISCLI_AUTH before you run one.");
+        }
+        if (cluster != null) {
+            cluster.nodes().layout(cluster.seed());
+        }
+        findings.attempt(() -> transfer.check(findings));
+        findings.requireNoProblems();
+    }
+}

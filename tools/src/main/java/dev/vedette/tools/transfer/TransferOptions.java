@@ -1,0 +1,28 @@
+package dev.vedette.tools.transfer;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of every transfer. */
+public final class TransferOptions {
+
+    @Option(names = "--dry-run", description = "Run only the checks, report all findings, and change nothing.")
+    boolean dryRun;
+
+    @Option(
+            names = "--backup-dir",
+            paramLabel = "DIR",
+            description = "The directory for the backup of a running target's previous data. Default: the current one,"
+                    + " if it is writable")
+    @Nullable
+    Path backupDirectory;
+
+    @Option(
+            names = "--no-backup",
+            description = "Do not back up a running target first. A failure can then lose its data.")
+    boolean noBackup;
+
+    /** Creates the options for picocli to fill. */
+    public TransferOptions() {}
+}

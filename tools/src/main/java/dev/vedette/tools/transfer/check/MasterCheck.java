@@ -1,0 +1,141 @@
+package dev.vedette.tools.transfer.check;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.destination.WriteMode;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.rdb.DataFeature;
+import dev.vedette.wire.rdb.ServerVersion;
+import dev.vedette.wire.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Checks that one target master can take its share of the source's data. */
+public record MasterCheck(
+        TransferTarget target, MasterContents master, WriteMode mode, Demands demands, Findings findings) {
+
+    static final List<String> ARGUMENT_LIMITS = List.of("proto-max-bulk-len", "client-query-buffer-limit");
+
+    /** A command that every server with the module type has. */
+    private static final Map<String, String> COMMAND_BY_MODULE_TYPE = Map.of(
+            "ReJSON-RL", "JSON.TYPE",
+            "MBbloom--", "BF.SCANDUMP",
+            "MBbloomCF", "CF.INFO",
+            "CMSk-TYPE", "CMS.INFO",
+            "TopK-TYPE", "TOPK.INFO",
+            "TDIS-TYPE", "TDIGEST.INFO",
+            "TSDB-TYPE", "TS.INFO",
+            "vectorset", "VCARD");
+
+    /** Runs all checks. {@code deletions} are the commands that will delete the replaced data. */
+    public void run(List<byte[][]> deletions) throws ToolException {
+        if (mode == WriteMode.FILL && master.databases().contains(0)) {
+            problem("has keys; use --replace to delete them, or --merge to replace only keys of the same name");
+        }
+        if (mode.deletes() && master.hasSearchIndexes()) {
+            findings.warning(master.address()
+                    + " has search indexes. They are deleted and not backed up; create them again afterwards.");
+        }
+        checkDatabases();
+        checkMemory();
+        checkArgumentLimits();
+        checkCommands(deletions);
+        if (!target.version().equals(ServerVersion.VEDETTE)) {
+            checkModules();
+            checkLibraries();
+        }
+    }
+
+    private void checkDatabases() throws ToolException {
+        for (int database : demands.databases()) {
+            String refusal = database == 0 ? null : CommandProbe.selectRefusal(nodes(), master.address(), database);
+            if (refusal != null) {
+                findings.problem("the source has keys in database " + database + ", which " + master.address()
+                        + " refuses: " + refusal);
+                return;
+            }
+        }
+    }
+
+    private void checkMemory() {
+        long limit = master.info().number("maxmemory", 0);
+        if (limit == 0) {
+            return;
+        }
+        String policy = master.info().text("maxmemory_policy");
+        String setting = "has maxmemory " + limit + " with the policy " + policy;
+        long bytes = demands.bytesIn(master.master().slots());
+        long retained = mode.deletes() ? 0 : master.usedBytes();
+        // A merge may overwrite the keys that take the memory now.
+        long needed = mode == WriteMode.MERGE && master.keys() > 0 ? Math.max(bytes, retained) : bytes + retained;
+        if (needed > limit) {
+            problem(setting + ", but needs more than " + needed + " bytes for the source's data; raise it first");
+        } else if (bytes * Demands.MEMORY_FACTOR + retained > limit) {
+            findings.warning(master.address() + " " + setting
+                    + ", which may be too little. The transfer fails if it runs out of memory or evicts a key.");
+        } else if (!policy.equals("noeviction")) {
+            findings.warning(master.address() + " " + setting + ". The transfer fails if it evicts a key.");
+        }
+    }
+
+    private void checkArgumentLimits() throws ToolException {
+        for (String directive : ARGUMENT_LIMITS) {
+            long limit = InfoFields.whole(nodes().setting(master.address(), directive), Long.MAX_VALUE);
+            if (demands.longestArgumentBytes() > limit) {
+                problem("has " + directive + " " + limit + ", but the source has a value of "
+                        + demands.longestArgumentBytes() + " bytes; raise it first");
+            }
+        }
+    }
+
+    private void checkCommands(List<byte[][]> deletions) throws ToolException {
+        List<byte[][]> commands = new ArrayList<>(deletions);
+        if (!demands.libraries().isEmpty()) {
+            commands.add(NodeConnections.utf8("FUNCTION", "LOAD", "REPLACE", ""));
+        }
+        List<String> refusals = new ArrayList<>(
+                CommandProbe.refusals(nodes(), master.address(), commands).values());
+        refusals.addAll(KeyPermissions.refusals(nodes(), master.master(), demands.parts()));
+        refusals.forEach(refusal -> problem("would refuse the data: " + refusal));
+    }
+
+    private void checkModules() throws ToolException {
+        for (String type : demands.moduleTypes()) {
+            String command = COMMAND_BY_MODULE_TYPE.get(type);
+            Reply reply = command == null
+                    ? nodes().send(master.address(), "MODULE", "LIST")
+                    : nodes().send(master.address(), command);
+            boolean missing = reply instanceof Reply.Error(String error)
+                    ? command != null && error.contains("unknown command")
+                    : reply.elements().isEmpty();
+            if (missing) {
+                problem("lacks the module for the source's keys of type " + type + "; load it first");
+            } else if (command == null) {
+                findings.warning(
+                        "cannot check that the target has the module for the source's keys of type " + type + ".");
+            }
+        }
+    }
+
+    private void checkLibraries() {
+        demands.libraries().stream()
+                .flatMap(code -> DataFeature.ofLibrary(ByteText.bytes(code)).stream())
+                .filter(feature -> !target.version().meets(feature.requirement()))
+                .forEach(feature -> problem("cannot load a function library that has " + feature.requirement()));
+    }
+
+    private void problem(String text) {
+        findings.problem(master.address() + " " + text);
+    }
+
+    private NodeConnections nodes() {
+        return target.side().nodes();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.vedette.tools.transfer.check;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.deployment.SourceShard;
+import dev.vedette.tools.transfer.destination.Conversion;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.rdb.ServerVersion;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds out which demands a running source makes on the target. */
+public record SourceSurvey(Side source, List<SourceShard> shards, TransferTarget target, PrintWriter out) {
+
+    private static final long DEFAULT_ARGUMENT_BYTES_MAX = 512L << 20;
+
+    public void requireDistinct() throws ToolException {
+        Set<String> runIds = new HashSet<>();
+        for (SourceShard shard : shards) {
+            runIds.add(source.nodes().info(shard.master()).text("run_id"));
+        }
+        for (Member master : target.masters()) {
+            CredentialOptions.require(
+                    !runIds.contains(
+                            target.side().nodes().info(master.address()).text("run_id")),
+                    "the source and the target are the same cluster");
+        }
+    }
+
+    /** Checks the commands with which the copy can reproduce any later write. */
+    public void checkWriteCommands(Findings findings) throws ToolException {
+        for (Member master : target.masters()) {
+            String key = CommandProbe.unusedKey(master);
+            List<byte[][]> probes =
+                    List.of(NodeConnections.utf8("UNLINK", key), NodeConnections.utf8("RESTORE", key, "0", ""));
+            CommandProbe.refusals(target.side().nodes(), master.address(), probes).values().stream()
+                    .filter(CommandProbe::isUnavailable)
+                    .forEach(error -> findings.warning(
+                            master + " may refuse the source's later writes, which fails the transfer: " + error));
+        }
+    }
+
+    /** Returns the demands of a snapshot in the spool directory, or none if the target clearly takes any data of this size. */
+    public Demands demands(Staging spool, Findings findings) throws ToolException {
+        List<BackupManifest.Part> parts = new ArrayList<>();
+        if (isInDoubt(spool)) {
+            out.println("Reading a snapshot of the source, to check it against the target.");
+            for (SourceShard shard : shards) {
+                Path file = spool.file("survey-" + shard.slots().first() + ".rdb");
+                if (findings.attempt(() -> download(shard.master(), file))) {
+                    parts.add(new BackupManifest.Part(file, shard.slots(), -1));
+                }
+            }
+        }
+        if (!target.version().equals(ServerVersion.VEDETTE)) {
+            parts.forEach(
+                    part -> findings.attempt(() -> Conversion.rewrite(part.file(), part.file(), target.version())));
+        }
+        return Demands.of(parts);
+    }
+
+    private boolean isInDoubt(Staging spool) throws ToolException {
+        long bytes = 0;
+        for (SourceShard shard : shards) {
+            bytes += source.nodes().info(shard.master()).number("used_memory", 0);
+        }
+        boolean doubt = !target.version().equals(ServerVersion.VEDETTE)
+                || spool.file(".").toFile().getUsableSpace() < bytes;
+        for (Member master : target.masters()) {
+            doubt = doubt || isRestrictive(master, bytes);
+        }
+        return doubt;
+    }
+
+    private boolean isRestrictive(Member master, long sourceBytes) throws ToolException {
+        NodeConnections nodes = target.side().nodes();
+        for (String directive : MasterCheck.ARGUMENT_LIMITS) {
+            if (InfoFields.whole(nodes.setting(master.address(), directive), Long.MAX_VALUE)
+                    < DEFAULT_ARGUMENT_BYTES_MAX) {
+                return true;
+            }
+        }
+        InfoFields info = nodes.info(master.address());
+        long limit = info.number("maxmemory", 0);
+        return (limit > 0 && info.number("used_memory", 0) + sourceBytes > limit)
+                || KeyPermissions.refusals(nodes, master).stream().anyMatch(CommandProbe::isUnavailable)
+                || CommandProbe.refusal(nodes, master.address(), "FUNCTION", "LOAD", "") != null;
+    }
+
+    private void download(NodeAddress master, Path file) throws ToolException {
+        try (RawConnection server = source.nodes().openForSync(master)) {
+            SnapshotDownload.to(file, server, false);
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot spool the snapshot of " + master + " (--spool-dir)", failure);
+        }
+    }
+}

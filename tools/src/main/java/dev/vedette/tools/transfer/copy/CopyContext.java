@@ -1,0 +1,40 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.Findings;
+import java.io.PrintWriter;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The state that the feeds of a {@link LiveCopy} share. Thread-safe.
+ *
+ * @param targetHadKeys true if the target has keys of its own, which cannot be distinguished from copied ones
+ * @param keepCopy backs up the target
+ * @param reloads counts the snapshots that have started to replace an earlier copy
+ */
+record CopyContext(
+        Side source,
+        MasterWatch sourceMasters,
+        TransferTarget target,
+        boolean targetHadKeys,
+        CopiedLibraries libraries,
+        Findings.Check keepCopy,
+        AtomicLong reloads,
+        PrintWriter out) {
+
+    void report(String line) {
+        out.println(line);
+        out.flush();
+    }
+
+    /** Throws if deleting the copied keys, which the cause requires, would delete the target's own. */
+    void requireOnlyCopiedKeys(String cause) throws ToolException {
+        if (targetHadKeys) {
+            throw ToolException.failed(
+                    cause + ", and with --merge the copied keys cannot be distinguished from the target's own");
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.tools.backup.OffsetComparison;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Patience;
+import java.util.List;
+
+/** Stops and advances the feeds for a comparison. The source's writes queue in the spool meanwhile. Thread-safe. */
+public record HeldFeeds(List<SourceFeed> feeds, NodeConnections nodes) implements OffsetComparison.Streams {
+
+    @Override
+    public void hold() {
+        feeds.forEach(feed -> feed.gate().limit(0));
+    }
+
+    @Override
+    public void advance(int slot, long offset) throws ToolException {
+        SourceFeed feed = feeds.stream()
+                .filter(one -> one.slots().contains(slot))
+                .findAny()
+                .orElseThrow();
+        feed.gate().limit(offset);
+        Patience patience = nodes.patience();
+        for (long applied = feed.appliedOffset(); applied != offset; applied = feed.appliedOffset()) {
+            patience.observe(Long.toString(applied));
+            if (applied > offset || patience.isExhausted()) {
+                throw ToolException.failed("cannot compare: the copy is at the source's offset " + applied
+                        + " instead of " + offset + "; try again when both sides are stable");
+            }
+            nodes.pause(1);
+        }
+    }
+
+    @Override
+    public void resume() {
+        feeds.forEach(feed -> feed.gate().limit(Long.MAX_VALUE));
+    }
+}

@@ -1,0 +1,297 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Patience;
+import dev.vedette.tools.nodes.ProgressBar;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.deployment.Retries;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.deployment.SourceShard;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.Findings;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Copy step for a running source, with one {@link SourceFeed} for each of its masters. The command's thread supervises
+ * the feeds by calling {@link #poll}. Only {@link #shards} and the counters are thread-safe.
+ */
+public final class LiveCopy implements AutoCloseable {
+
+    private static final long POLL_MILLIS = 50;
+    private static final Duration STOP_WAIT = Duration.ofSeconds(3);
+
+    /** Resharding has ended once no slot has moved for this long. */
+    private static final Duration RESHARDING_PAUSE = Duration.ofSeconds(2);
+
+    private final Side source;
+    private final TransferTarget target;
+    private final boolean merge;
+    private final Findings.Check keepCopy;
+    private final PrintWriter out;
+    private final MasterWatch watch;
+    private final AtomicLong reloads = new AtomicLong();
+    private final Map<SourceFeed, Background<Boolean>> feeds = new LinkedHashMap<>();
+
+    /** The feeds' threads that wait for a backup of the target. */
+    private final Queue<Thread> awaitingBackup = new ConcurrentLinkedQueue<>();
+
+    private @Nullable CopyContext context;
+    private Path spoolPrefix = Path.of("");
+    private int feedsStarted;
+
+    /** Non-null while the source's shards differ from the feeds. */
+    private @Nullable Patience resharding;
+
+    /** Non-null while a snapshot is being loaded. */
+    private @Nullable ProgressBar bar;
+
+    /** Creates a copy that runs {@code keepCopy}, on the command's thread, before it removes writes that the source has lost. */
+    public LiveCopy(Side source, TransferTarget target, boolean merge, Findings.Check keepCopy, PrintWriter out) {
+        this.source = source;
+        this.target = target;
+        this.merge = merge;
+        this.keepCopy = keepCopy;
+        this.out = out;
+        watch = new MasterWatch(source, "the source");
+    }
+
+    /** Discovers the source's shards. Refuses a replica and an unstable cluster. */
+    public void locate() throws ToolException {
+        watch.discover();
+    }
+
+    public void check(Findings findings) {
+        watch.view().masters().forEach(master -> new SourceChecks(source.nodes(), master, findings).run());
+    }
+
+    public List<SourceFeed> feeds() {
+        return List.copyOf(feeds.keySet());
+    }
+
+    public List<SourceShard> shards() {
+        return watch.view().masters().stream()
+                .map(master -> new SourceShard(master.address(), master.slots()))
+                .toList();
+    }
+
+    /** Returns how often a snapshot has started to replace a shard's copy, which outdates any earlier comparison. */
+    public long reloads() {
+        return reloads.get();
+    }
+
+    /** Returns when the snapshots are loaded and the streams have caught up. */
+    public void start(Staging spool) throws ToolException {
+        boolean targetHadKeys = merge
+                && target.watch().refresh().masters().stream()
+                        .anyMatch(master ->
+                                !NodeConnections.keysByDatabase(master.info()).isEmpty());
+        context = new CopyContext(
+                source, watch, target, targetHadKeys, new CopiedLibraries(), this::awaitBackup, reloads, out);
+        spoolPrefix = spool.file("shard");
+        bar = new ProgressBar(out);
+        // The view from the Check step also reveals a restart before the first snapshot.
+        watch.view().masters().forEach(master -> startFeed(master, false));
+        catchUp();
+        // The first goal was set before the snapshots were loaded.
+        catchUp();
+    }
+
+    private void startFeed(MasterWatch.Master master, boolean replaces) {
+        feedsStarted++;
+        SourceFeed feed = new SourceFeed(
+                Objects.requireNonNull(context), master, replaces, Path.of(spoolPrefix + "-" + feedsStarted + ".rdb"));
+        feeds.put(feed, new Background<>(() -> {
+            feed.run();
+            return true;
+        }));
+    }
+
+    /** Waits until the target has every write that the source has accepted so far. */
+    public void catchUp() throws ToolException {
+        target.watch().refresh();
+        MasterWatch.View goal = watch.refresh();
+        Retries settling = new Retries(source, out);
+        Patience reports = source.nodes().patience();
+        int changes = 0;
+        while (true) {
+            poll();
+            MasterWatch.View now = watch.view();
+            // An offset is valid for one master only.
+            if (now.generation() != goal.generation() || goal.unsettled() != null) {
+                goal = now;
+            }
+            MasterWatch.View ofTarget = target.watch().view();
+            String unsettled = now.unsettled() != null ? now.unsettled() : ofTarget.unsettled();
+            if (unsettled == null || changes != now.generation() + ofTarget.generation()) {
+                changes = now.generation() + ofTarget.generation();
+                settling.progressed();
+            }
+            long behind = bytesBehind(goal);
+            if (unsettled != null) {
+                goal = now;
+                settling.failed(unsettled);
+            } else if (behind == 0) {
+                break;
+            } else if (behind > 0 && reports.shouldReport()) {
+                out.println(NodeConnections.WAITING + "the target is " + behind + " bytes behind the source");
+                out.flush();
+            }
+        }
+        showProgress();
+        for (MasterWatch.Master master : goal.masters()) {
+            SourceChecks.requireOneDatabase(master);
+        }
+    }
+
+    /** Returns -1 if that is not known for every feed. */
+    private long bytesBehind(MasterWatch.View goal) {
+        return feeds.keySet().stream()
+                .mapToLong(feed -> feed.bytesBehind(goal))
+                .reduce(0, (sum, bytes) -> sum < 0 || bytes < 0 ? -1 : sum + bytes);
+    }
+
+    /** Runs the task on another thread, and supervises the feeds meanwhile. */
+    public <T> T whilePolling(Background.Task<T> task) throws ToolException {
+        Background<T> running = new Background<>(task);
+        try {
+            while (!running.isDone()) {
+                poll();
+            }
+            return running.result();
+        } finally {
+            running.cancel();
+        }
+    }
+
+    /** Pauses briefly, follows failovers and resharding, and throws if a feed has failed. Uses connections of its own. */
+    public void poll() throws ToolException {
+        source.nodes().pause(POLL_MILLIS);
+        for (Background<Boolean> thread : feeds.values()) {
+            thread.isDone();
+        }
+        target.watch().poll();
+        followResharding(watch.poll());
+        feeds.keySet().forEach(SourceFeed::supervise);
+        List<Thread> waiting = List.copyOf(awaitingBackup);
+        if (!waiting.isEmpty()) {
+            keepCopy.run();
+            awaitingBackup.removeAll(waiting);
+        }
+        showProgress();
+    }
+
+    private void awaitBackup() {
+        awaitingBackup.add(Thread.currentThread());
+        while (awaitingBackup.contains(Thread.currentThread())) {
+            source.nodes().pause(POLL_MILLIS);
+        }
+    }
+
+    /** The streams of two shards have no common order, so the shards that have exchanged slots are copied again. */
+    private void followResharding(MasterWatch.View view) throws ToolException {
+        List<SourceFeed> outdated = feeds.keySet().stream()
+                .filter(feed -> view.ownerOf(feed.slots()) == null)
+                .toList();
+        if (outdated.isEmpty()) {
+            resharding = null;
+            return;
+        }
+        CopyContext shared = Objects.requireNonNull(context);
+        shared.requireOnlyCopiedKeys("the source was resharded");
+        if (resharding == null) {
+            shared.report("The source is being resharded. Its changed shards will be copied again afterwards.");
+            resharding = new Patience(RESHARDING_PAUSE, System::nanoTime);
+        }
+        resharding.observe(Integer.toString(view.generation()));
+        if (view.unsettled() != null || !resharding.isExhausted()) {
+            return;
+        }
+        stop(outdated);
+        if (!outdated.stream().allMatch(feed -> feed.isContinuedBy(view))) {
+            shared.report(
+                    "Warning: a master has left the source. Any keys that it has not handed over will be removed from the target.");
+            keepCopy.run();
+        }
+        for (MasterWatch.Master master : view.masters()) {
+            if (feeds.keySet().stream().noneMatch(feed -> feed.slots().equals(master.slots()))) {
+                startFeed(master, true);
+            }
+        }
+    }
+
+    private void showProgress() {
+        boolean loaded = feeds.keySet().stream().allMatch(SourceFeed::isStreaming);
+        if ((loaded && bar == null) || feeds.keySet().stream().anyMatch(feed -> feed.keysTotal() < 0)) {
+            return;
+        }
+        if (bar == null) {
+            bar = new ProgressBar(out);
+        }
+        long total = feeds.keySet().stream().mapToLong(SourceFeed::keysTotal).sum();
+        long copied = feeds.keySet().stream().mapToLong(SourceFeed::keysCopied).sum();
+        bar.show(copied, total, copied + "/" + total + " keys");
+        if (loaded) {
+            endProgress();
+        }
+    }
+
+    private void endProgress() {
+        if (bar != null) {
+            bar.end();
+            bar = null;
+        }
+    }
+
+    private void stop(List<SourceFeed> stopped) {
+        stopped.forEach(SourceFeed::stop);
+        long deadline = System.nanoTime() + STOP_WAIT.toNanos();
+        for (SourceFeed feed : stopped) {
+            Background<Boolean> thread = Objects.requireNonNull(feeds.remove(feed));
+            if (feed.isStreaming()) {
+                thread.join(Duration.ofNanos(deadline - System.nanoTime()));
+            }
+            thread.cancel();
+        }
+    }
+
+    /** Catches up, then lets each feed end at a point where its copy is complete. */
+    public void finish() throws ToolException {
+        catchUp();
+        for (boolean done = false; !done; ) {
+            feeds.keySet().forEach(SourceFeed::stop);
+            poll();
+            done = true;
+            for (Background<Boolean> thread : feeds.values()) {
+                done &= thread.isDone();
+            }
+        }
+        // A master deletes the keys that it hands over, and those deletions have been copied.
+        MasterWatch.View last = watch.refresh();
+        for (SourceFeed feed : feeds.keySet()) {
+            MasterWatch.Master owner = last.ownerOf(feed.slots());
+            if (owner == null || !owner.member().openSlots().isEmpty()) {
+                throw ToolException.failed("the source was resharded just as the copy ended");
+            }
+        }
+    }
+
+    /** Stops the feeds, even if that leaves the copy incomplete. Idempotent. */
+    @Override
+    public void close() {
+        stop(List.copyOf(feeds.keySet()));
+        endProgress();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.RdbKeys;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.Write;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntUnaryOperator;
+
+/** Copies the keys of some slots from RDB files to the target. */
+record SnapshotLoad(
+        ClusterWriter writer, SlotSet slots, IntUnaryOperator databases, LibrarySink libraries, Runnable onKey)
+        implements RdbKeys.Receiver {
+
+    /** Receives the source of each function library. */
+    @FunctionalInterface
+    interface LibrarySink {
+        void load(byte[] code) throws ToolException;
+    }
+
+    /**
+     * Verifies a file that may only use database 0, and returns its number of keys in these slots.
+     *
+     * @param origin the name of the data in messages
+     */
+    static long count(Path file, String origin, SlotSet slots) throws ToolException {
+        AtomicLong keys = new AtomicLong();
+        RdbKeys.read(file, new RdbKeys.Receiver() {
+            @Override
+            public void key(int database, byte[][] command) throws ToolException {
+                add(database, command[1]);
+            }
+
+            @Override
+            public boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
+                add(database, key);
+                return true;
+            }
+
+            @Override
+            public void library(byte[] code) {}
+
+            private void add(int database, byte[] key) throws ToolException {
+                if (database != 0) {
+                    throw ToolException.failed(
+                            origin + " has keys in database " + database + ", but a cluster has only database 0");
+                }
+                keys.addAndGet(slots.contains(HashSlot.of(key)) ? 1 : 0);
+            }
+        });
+        return keys.get();
+    }
+
+    /** Returns once the target has acknowledged everything. */
+    void copy(Path file) throws ToolException {
+        RdbKeys.read(file, this);
+        writer.flush();
+    }
+
+    @Override
+    public void key(int database, byte[][] command) throws ToolException {
+        int slot = HashSlot.of(command[1]);
+        if (slots.contains(slot)) {
+            writer.select(databases.applyAsInt(database));
+            writer.send(new Write(slot, command));
+            onKey.run();
+        }
+    }
+
+    @Override
+    public boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
+        int slot = HashSlot.of(key);
+        if (slots.contains(slot)) {
+            if (value.bytes() <= writer.payloadBytesMax()) {
+                return false;
+            }
+            writer.select(databases.applyAsInt(database));
+            writer.sendPieces(slot, value);
+            onKey.run();
+        }
+        return true;
+    }
+
+    @Override
+    public void library(byte[] code) throws ToolException {
+        libraries.load(code);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.report.Findings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/** Checks that a master of the source can be replicated. Changes nothing. */
+record SourceChecks(NodeConnections nodes, MasterWatch.Master master, Findings findings) {
+
+    void run() {
+        findings.attempt(() -> requireOneDatabase(master));
+        findings.attempt(this::checkReplication);
+        findings.attempt(this::checkMinReplicas);
+        findings.attempt(this::checkCommands);
+    }
+
+    static void requireOneDatabase(MasterWatch.Master master) throws ToolException {
+        List<String> others = NodeConnections.keysByDatabase(master.info()).keySet().stream()
+                .filter(name -> !name.equals("db0"))
+                .toList();
+        if (!others.isEmpty()) {
+            throw ToolException.refused(master.address() + " has keys in " + String.join(", ", others)
+                    + ", but a cluster has only database 0");
+        }
+    }
+
+    /** PSYNC cannot be queued in a transaction. With an invalid offset, it passes the ACL but starts no sync. */
+    private void checkReplication() throws ToolException {
+        try (RawConnection connection = nodes.openForSync(master.address())) {
+            for (List<String> command : List.of(List.of("REPLCONF", "capa", "eof"), List.of("PSYNC", "?", "check"))) {
+                connection.send(command);
+                String reply = connection.reply().text();
+                if (reply.startsWith("NOPERM") || reply.startsWith("ERR unknown command")) {
+                    findings.problem(master.address() + " refuses " + command.getFirst() + ": " + reply.strip()
+                            + "; the source's user needs +psync and +replconf");
+                }
+            }
+        } catch (IOException failure) {
+            throw ToolException.failed(master.address() + ": " + failure.getMessage());
+        }
+    }
+
+    private void checkMinReplicas() {
+        if (!master.info().text("min_slaves_good_slaves").isEmpty()) {
+            findings.warning(master.address()
+                    + " counts this tool as a replica for min-replicas-to-write. To keep its guarantee,"
+                    + " raise that setting by one while the copy is in sync.");
+        }
+    }
+
+    /** Finds commands that the source has run, and that the copy would weaken or fail on. */
+    private void checkCommands() throws ToolException {
+        InfoFields statistics = InfoFields.parse(nodes.text(master.address(), "INFO", "commandstats"));
+        if (!statistics.text("cmdstat_wait").isEmpty() && SourceLink.awaitsAllReplicas(master.info())) {
+            findings.warning(
+                    "the source's clients use WAIT, which counts this tool as a replica. To keep their guarantee,"
+                            + " they must wait for one more replica during the copy.");
+        }
+        List<String> unknown = statistics.sections().values().stream()
+                .flatMap(section -> section.keySet().stream())
+                .map(field -> ByteText.lower(field).replaceAll("^cmdstat_|\\|.*", ""))
+                .filter(name -> !ServerEngine.get().hasCommand(name))
+                .toList();
+        for (String name : unknown) {
+            // The third field of an entry lists its flags.
+            boolean writes = nodes.send(master.address(), "COMMAND", "INFO", name).elements().stream()
+                    .flatMap(entry -> entry.elements().stream().skip(2).limit(1))
+                    .flatMap(flags -> flags.elements().stream())
+                    .anyMatch(flag -> "write".equals(flag.text()));
+            if (writes) {
+                findings.warning("the source has run " + name.toUpperCase(Locale.ROOT)
+                        + ", which Vedette lacks. The copy fails if it runs again.");
+            }
+        }
+    }
+}

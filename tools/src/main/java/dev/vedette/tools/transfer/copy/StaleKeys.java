@@ -1,0 +1,254 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.History;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.deployment.Retries;
+import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.Conversion;
+import dev.vedette.tools.transfer.destination.Write;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.ServerVersion;
+import dev.vedette.wire.resp.HashSlot;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repairs the keys whose state on the target is unknown, by reading them from the source.
+ *
+ * <p>One transaction returns the values and the source's replication offset. A repaired key is ahead of the stream until
+ * that offset, so its commands up to there are skipped. Invariant: every key that is neither stale nor ahead has the value
+ * that it had at the stream's current position. One thread.
+ */
+final class StaleKeys implements AutoCloseable {
+
+    private static final int KEYS_PER_READ = 32;
+
+    /** Bounds the memory. Beyond this number of keys, a full sync is the better repair. */
+    private static final int KEYS_MAX = 200_000;
+
+    private static final long READ_TIMEOUT_MILLIS = 15_000;
+
+    /** A key that keeps becoming stale is read at most this often, which limits the load on the source. */
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final CopyContext context;
+    private final SlotSet slots;
+    private final ClusterWriter writer;
+    private final Path scratchFile;
+    private final NodeConnections nodes;
+    private final Retries retries;
+    private final Set<String> stale = new LinkedHashSet<>();
+
+    /** The offset at which each repaired key was read. */
+    private final Map<String, Long> ahead = new HashMap<>();
+
+    private @Nullable Boolean sourceIsReadable;
+    private NodeAddress master;
+    private String replicationId = "";
+    private long dueNanos = System.nanoTime();
+
+    StaleKeys(CopyContext context, SlotSet slots, ClusterWriter writer, Path scratchFile) {
+        this.context = context;
+        this.slots = slots;
+        this.writer = writer;
+        this.scratchFile = scratchFile;
+        nodes = context.source().nodes().fork(READ_TIMEOUT_MILLIS);
+        retries = new Retries(context.source(), context.out());
+        master = context.source().seed();
+    }
+
+    /** Sets the origin of the next commands. Offsets from an earlier history are not valid in a new one. */
+    void follow(NodeAddress newMaster, String newReplicationId) {
+        if (!newReplicationId.equals(replicationId)) {
+            discardReads();
+        }
+        master = newMaster;
+        replicationId = newReplicationId;
+    }
+
+    /** Makes the keys that are ahead stale again. */
+    void discardReads() {
+        stale.addAll(ahead.keySet());
+        ahead.clear();
+    }
+
+    void add(List<byte[]> keys) {
+        keys.stream()
+                .filter(key -> slots.contains(HashSlot.of(key)))
+                .map(ByteText::of)
+                .forEach(stale::add);
+    }
+
+    /** Returns whether another stale key, such as this one, can be repaired without a full sync. */
+    boolean canRepair(byte[] key) {
+        if (sourceIsReadable == null) {
+            try {
+                sourceIsReadable = read(List.of(ByteText.of(key))).stream().noneMatch(Reply::isError);
+            } catch (ToolException unreachable) {
+                sourceIsReadable = false;
+            }
+        }
+        return sourceIsReadable && stale.size() + ahead.size() < KEYS_MAX / 2;
+    }
+
+    boolean containsAny(List<byte[]> keys) {
+        return keys.stream().map(ByteText::of).anyMatch(stale::contains);
+    }
+
+    /** Returns true if the command that ends at this offset must be skipped, because repairs cover its effect. */
+    boolean absorbs(List<byte[]> keys, long offset) {
+        if (stale.isEmpty() && ahead.isEmpty()) {
+            return false;
+        }
+        long covered = keys.stream()
+                .map(ByteText::of)
+                .filter(key -> stale.contains(key) || ahead.getOrDefault(key, -1L) >= offset)
+                .count();
+        if (covered > 0 && covered < keys.size()) {
+            // Reading all of them together gives them one offset. Otherwise two keys could make each other stale
+            // forever.
+            add(keys);
+        }
+        return covered > 0;
+    }
+
+    /**
+     * Repairs the stale keys if that is due. Returns whether none is left.
+     *
+     * @param offset the position up to which the stream has been applied
+     */
+    boolean repair(long offset, boolean immediately) throws ToolException, IOException, FullSyncNeeded {
+        if (stale.size() + ahead.size() > KEYS_MAX) {
+            throw new FullSyncNeeded("more than " + KEYS_MAX + " keys would have to be read from the source");
+        }
+        if (immediately || System.nanoTime() - dueNanos >= 0) {
+            ahead.values().removeIf(readAt -> readAt <= offset);
+            for (List<String> keys : groups()) {
+                String failure = copy(keys);
+                if (failure != null) {
+                    awaitSource(failure);
+                    break;
+                }
+                retries.progressed();
+            }
+            dueNanos = System.nanoTime() + INTERVAL_NANOS;
+        }
+        return stale.isEmpty();
+    }
+
+    /** A feed whose slots have moved is replaced when the resharding has ended, however long that takes. */
+    private void awaitSource(String failure) throws ToolException {
+        if (context.sourceMasters().view().ownerOf(slots) != null) {
+            retries.failed("cannot read keys from " + master + ": " + failure);
+        }
+    }
+
+    /** Divides the stale keys into transactions, which in cluster mode must not span slots. */
+    private List<List<String>> groups() {
+        boolean clustered = context.sourceMasters().isClustered();
+        return stale.stream()
+                .collect(Collectors.groupingBy(key -> clustered ? HashSlot.of(ByteText.bytes(key)) : 0))
+                .values()
+                .stream()
+                .flatMap(keys -> keys.stream().gather(Gatherers.windowFixed(KEYS_PER_READ)))
+                .toList();
+    }
+
+    private List<Reply> read(List<String> keys) throws ToolException {
+        List<byte[][]> transaction = new ArrayList<>();
+        transaction.add(Write.command("MULTI"));
+        for (String key : keys) {
+            transaction.add(Write.command("PEXPIRETIME", ByteText.bytes(key)));
+            transaction.add(Write.command("DUMP", ByteText.bytes(key)));
+        }
+        transaction.add(NodeConnections.utf8("INFO", "replication"));
+        transaction.add(Write.command("EXEC"));
+        return nodes.pipeline(master, transaction);
+    }
+
+    /** Returns null, or the reason why the source cannot be read now. */
+    private @Nullable String copy(List<String> keys) throws ToolException, IOException, FullSyncNeeded {
+        List<Reply> replies;
+        try {
+            replies = read(keys);
+        } catch (ToolException unreachable) {
+            return String.valueOf(unreachable.getMessage());
+        }
+        List<Reply> values = replies.getLast().elements();
+        Reply refusal = Stream.concat(replies.stream(), values.stream())
+                .filter(Reply::isError)
+                .findFirst()
+                .orElse(null);
+        if (refusal instanceof Reply.Error(String error)) {
+            if (Retries.isTransient(error.replaceFirst("^EXECABORT .*?: -?", ""))) {
+                return error;
+            }
+            throw new FullSyncNeeded(master + " refused to send single keys: " + error);
+        }
+        InfoFields info = InfoFields.parse(String.valueOf(values.getLast().text()));
+        History readAt = History.of(info);
+        if (!MasterWatch.isMaster(info) || !readAt.replicationId().equals(replicationId)) {
+            return "it has restarted or failed over";
+        }
+        store(keys, values);
+        for (String key : keys) {
+            stale.remove(key);
+            ahead.put(key, readAt.offset());
+        }
+        return null;
+    }
+
+    /** Writes the keys, given the replies to PEXPIRETIME and DUMP for each. */
+    private void store(List<String> keys, List<Reply> values) throws ToolException, IOException {
+        ServerVersion target = context.target().version();
+        long bytesMax = writer.payloadBytesMax();
+        for (int i = 0; i < keys.size(); i++) {
+            byte[] key = ByteText.bytes(keys.get(i));
+            long expireAtMillis = values.get(2 * i) instanceof Reply.Int(long time) ? time : -1;
+            if (!(values.get(2 * i + 1) instanceof Reply.Bulk(byte[] payload))) {
+                writer.send(Write.of("UNLINK", key));
+            } else if (Conversion.reads(target, DumpPayload.version(payload)) && payload.length <= bytesMax) {
+                writer.send(Write.restore(key, payload, expireAtMillis));
+            } else {
+                storeAsSnapshot(key, payload, expireAtMillis);
+            }
+        }
+        writer.flush();
+    }
+
+    /** Takes the path of a snapshot, which converts a value and divides a large one. */
+    private void storeAsSnapshot(byte[] key, byte[] payload, long expireAtMillis) throws ToolException, IOException {
+        try (OutputStream file = Files.newOutputStream(scratchFile)) {
+            DumpPayload.writeAsFile(key, payload, expireAtMillis, file::write);
+        }
+        context.target().convert(scratchFile);
+        new SnapshotLoad(writer, slots, IntUnaryOperator.identity(), _ -> {}, () -> {}).copy(scratchFile);
+        Files.delete(scratchFile);
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

@@ -1,0 +1,160 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.transfer.destination.Write;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A command from a replication stream, and the positions of its keys. COMMAND GETKEYS cannot replace the table here: it
+ * returns no positions, and the target may lack the command. A command that is not listed has one key, its first argument.
+ */
+final class StreamCommand {
+
+    /** The name and the arguments. */
+    final byte[][] arguments;
+
+    /** The name in lower case. */
+    final String name;
+
+    StreamCommand(byte[][] arguments) {
+        this.arguments = arguments;
+        name = ByteText.lower(ByteText.of(arguments[0]));
+    }
+
+    static StreamCommand of(String name, byte[]... arguments) {
+        return new StreamCommand(Write.command(name, arguments));
+    }
+
+    /** Returns an argument in lower case, or an empty string if there are fewer. */
+    String option(int index) {
+        return index < arguments.length ? ByteText.lower(ByteText.of(arguments[index])) : "";
+    }
+
+    /** Returns the positions of the keys, with the destination first. Valid for the results of {@link #split}. */
+    int[] keyPositions() {
+        return switch (name) {
+            case "rename", "renamenx", "copy", "lmove", "blmove", "rpoplpush", "brpoplpush" -> new int[] {2, 1};
+            case "zrangestore", "geosearchstore" -> new int[] {1, 2};
+            case "sunionstore", "sinterstore", "sdiffstore", "pfmerge", "pfcount" ->
+                IntStream.range(1, arguments.length).toArray();
+            case "bitop" -> IntStream.range(2, arguments.length).toArray();
+            case "zunionstore", "zinterstore", "zdiffstore", "cms.merge", "tdigest.merge" ->
+                IntStream.concat(IntStream.of(1), countedAt(2)).toArray();
+            case "eval", "evalsha" -> countedAt(2).toArray();
+            case "sort" -> withDestination(2);
+            case "georadius" -> withDestination(6);
+            case "georadiusbymember" -> withDestination(5);
+            case "xgroup", "pfdebug" -> new int[] {2};
+            default -> arguments.length > 1 ? new int[] {1} : new int[0];
+        };
+    }
+
+    /** Returns the keys in the order of {@link #keyPositions}. */
+    List<byte[]> keys() {
+        int[] positions = keyPositions();
+        List<byte[]> keys = new ArrayList<>(positions.length);
+        for (int position : positions) {
+            keys.add(arguments[position]);
+        }
+        return keys;
+    }
+
+    /** Returns whether this is a SORT that reads keys that it does not name. */
+    boolean readsPatterns() {
+        return name.equals("sort") && valueOf(2, Set.of("by", "get")) > 0;
+    }
+
+    /** Returns the database that the command writes to, given the selected one. */
+    long destinationDatabase(long selected) {
+        int position = switch (name) {
+            case "move" -> 2;
+            case "copy" -> valueOf(3, Set.of("db"));
+            default -> 0;
+        };
+        return position > 0 ? number(position) : selected;
+    }
+
+    long number(int index) {
+        return InfoFields.whole(option(index), -1);
+    }
+
+    /**
+     * Returns one command per key if the arguments determine the effect on each, or else this command. Conditions are
+     * dropped, because a master propagates only the commands that met them.
+     */
+    List<StreamCommand> split() {
+        return switch (name) {
+            case "del", "unlink" ->
+                Stream.of(arguments).skip(1).map(key -> of(name, key)).toList();
+            case "mset", "msetnx" -> sets(1, arguments.length);
+            case "msetex" -> sets(2, Math.clamp(2 + 2 * number(1), 0, arguments.length));
+            case "smove" -> List.of(of("SREM", arguments[1], arguments[3]), of("SADD", arguments[2], arguments[3]));
+            case "json.mset" -> documents();
+            default -> List.of(this);
+        };
+    }
+
+    /** Returns a SET for each pair in the range, with the options that follow the range. */
+    private List<StreamCommand> sets(int from, int to) {
+        List<byte[]> options = IntStream.range(to, arguments.length)
+                .filter(i -> !option(i).equals("nx") && !option(i).equals("xx"))
+                .mapToObj(i -> arguments[i])
+                .toList();
+        List<StreamCommand> sets = new ArrayList<>();
+        for (int i = from; i + 1 < to; i += 2) {
+            sets.add(of(
+                    "SET",
+                    Stream.concat(Stream.of(arguments[i], arguments[i + 1]), options.stream())
+                            .toArray(byte[][]::new)));
+        }
+        return sets;
+    }
+
+    /** Keeps the changes of one document together, because their paths may depend on each other. */
+    private List<StreamCommand> documents() {
+        Map<String, List<byte[]>> byKey = new LinkedHashMap<>();
+        for (int i = 1; i + 2 < arguments.length; i += 3) {
+            byKey.computeIfAbsent(ByteText.of(arguments[i]), _ -> new ArrayList<>())
+                    .addAll(Arrays.asList(arguments).subList(i, i + 3));
+        }
+        return byKey.values().stream()
+                .map(changes -> of(name, changes.toArray(byte[][]::new)))
+                .toList();
+    }
+
+    private IntStream countedAt(int index) {
+        return IntStream.range(index + 1, arguments.length).limit(Math.max(0, number(index)));
+    }
+
+    private int[] withDestination(int firstOption) {
+        int destination = valueOf(firstOption, Set.of("store", "storedist"));
+        return destination > 0 ? new int[] {destination, 1} : new int[] {1};
+    }
+
+    /** Returns the position of the value of the last of these options, or 0. A value may look like an option. */
+    private int valueOf(int firstOption, Set<String> names) {
+        int found = 0;
+        for (int i = firstOption; i + 1 < arguments.length; i++) {
+            if (names.contains(option(i))) {
+                found = i + 1;
+            }
+            if (option(i).matches("store|storedist|by|get")) {
+                i++;
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public String toString() {
+        return Write.describe(arguments);
+    }
+}

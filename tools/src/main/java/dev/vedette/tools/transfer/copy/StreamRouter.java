@@ -1,0 +1,236 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.commands.Args;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.transfer.deployment.Retries;
+import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.Write;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.CommandDecoder;
+import dev.vedette.wire.resp.HashSlot;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespFormatException;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Applies one shard's replication stream to the target. Each command is sent at most once. If that fails, or its outcome is
+ * unknown, its keys become {@link StaleKeys}. One thread.
+ */
+final class StreamRouter {
+
+    /** Commands that change no data. */
+    private static final Set<String> SKIPPED = Set.of("ping", "replconf", "multi", "exec", "publish", "spublish");
+
+    /** Cross-slot commands are not pipelined. After this many without catching up, repairing their keys is faster. */
+    private static final int CROSS_SLOT_BURST = 2000;
+
+    private final CopyContext context;
+    private final SlotSet slots;
+    private final ClusterWriter writer;
+    private final StaleKeys stale;
+    private final CrossSlotCommands crossSlot;
+    private final CommandDecoder decoder = new CommandDecoder(Long.MAX_VALUE);
+
+    /** The commands of a transaction whose EXEC has not arrived. */
+    private final List<StreamCommand> held = new ArrayList<>();
+
+    private final List<StreamCommand> batch = new ArrayList<>();
+    private final Set<String> reported = new HashSet<>();
+    private long crossSlotCommands;
+    private long database;
+    private long offset;
+    private long lastWriteOffset;
+
+    StreamRouter(CopyContext context, SlotSet slots, ClusterWriter writer, StaleKeys stale, long startOffset) {
+        this.context = context;
+        this.slots = slots;
+        this.writer = writer;
+        this.stale = stale;
+        crossSlot = new CrossSlotCommands(writer);
+        offset = startOffset;
+        lastWriteOffset = startOffset;
+    }
+
+    /** Returns the offset up to which the stream has been applied. */
+    long offset() {
+        return offset;
+    }
+
+    /** Like {@link #offset}, without the trailing commands that changed nothing. */
+    long lastWriteOffset() {
+        return lastWriteOffset;
+    }
+
+    /** Applies the commands and transactions that these bytes complete, and waits for the replies. */
+    void apply(byte[] bytes) throws ToolException, FullSyncNeeded, RespFormatException {
+        decoder.feed(Buffer.buffer(bytes));
+        for (byte[][] arguments = decoder.next(); arguments != null; arguments = decoder.next()) {
+            held.add(new StreamCommand(arguments));
+            if (!held.getFirst().name.equals("multi") || held.getLast().name.equals("exec")) {
+                for (StreamCommand command : held) {
+                    route(command);
+                }
+                held.clear();
+            }
+        }
+        sendBatch();
+        if (bytes.length < StreamSpool.READ_BYTES) {
+            crossSlotCommands = 0;
+        }
+    }
+
+    private void route(StreamCommand command) throws ToolException, FullSyncNeeded {
+        offset += Args.of(command.arguments).encodedLength();
+        if (command.name.equals("select")) {
+            database = command.number(1);
+            return;
+        }
+        // Valkey propagates the steps of a slot migration as CLUSTER commands.
+        if (SKIPPED.contains(command.name)
+                || (command.name.equals("cluster") && !command.option(1).equals("flushslot"))) {
+            return;
+        }
+        lastWriteOffset = offset;
+        switch (command.name) {
+            case "function" -> context.libraries().apply(slots, command, writer);
+            case "script" -> {
+                sendBatch();
+                writer.sendToAll(command.arguments);
+            }
+            case "flushall", "flushdb" -> {
+                if (command.name.equals("flushall") || database == 0) {
+                    flushShard(command);
+                }
+            }
+            case "swapdb" -> {
+                if ((command.number(1) == 0) != (command.number(2) == 0)) {
+                    throw fullSyncFor(command);
+                }
+            }
+            case "cluster", "sflush", "trimslots" -> throw fullSyncFor(command);
+            default -> routeByDatabase(command);
+        }
+    }
+
+    private FullSyncNeeded fullSyncFor(StreamCommand command) throws ToolException {
+        sendBatch();
+        return new FullSyncNeeded("the source ran " + command);
+    }
+
+    private void flushShard(StreamCommand command) throws ToolException {
+        sendBatch();
+        context.requireOnlyCopiedKeys("the source ran " + command);
+        context.report(
+                "The source ran " + command + ". Deleting the copied keys of the slots " + Table.slots(slots) + ".");
+        writer.clear(slots);
+        stale.discardReads();
+    }
+
+    private void routeByDatabase(StreamCommand command) throws ToolException {
+        long destination = command.destinationDatabase(database);
+        if (destination != 0) {
+            reportOnce(
+                    "db" + destination,
+                    "Warning: the source ran " + command + " for database " + destination
+                            + ", but a cluster has only database 0. The copy fails if that database has keys at the end.");
+            if (database == 0 && command.name.equals("move")) {
+                write(StreamCommand.of("UNLINK", command.arguments[1]));
+            }
+        } else if (database != 0 || command.readsPatterns()) {
+            stale.add(command.keys().subList(0, 1));
+        } else {
+            for (StreamCommand part : command.split()) {
+                write(part);
+            }
+        }
+    }
+
+    private void write(StreamCommand command) throws ToolException {
+        List<byte[]> keys = command.keys();
+        if (keys.isEmpty()) {
+            throw ToolException.failed("cannot copy " + command + ": it names no key");
+        }
+        int slot = HashSlot.of(keys.getFirst());
+        // A master also writes the keys of slots that it is importing, and deletes those of slots that it has given up.
+        if (!slots.contains(slot)) {
+            return;
+        }
+        if (keys.size() > 1
+                && context.target().watch().isClustered()
+                && keys.stream().anyMatch(key -> HashSlot.of(key) != slot)) {
+            writeAcrossSlots(command, keys);
+        } else if (!stale.absorbs(keys, offset)) {
+            batch.add(command);
+            if (batch.size() >= ClusterWriter.BATCH_COMMANDS) {
+                sendBatch();
+            }
+        }
+    }
+
+    private void writeAcrossSlots(StreamCommand command, List<byte[]> keys) throws ToolException {
+        crossSlotCommands++;
+        if (stale.absorbs(keys, offset)) {
+            return;
+        }
+        if (crossSlotCommands > CROSS_SLOT_BURST && stale.canRepair(keys.getFirst())) {
+            stale.add(keys);
+            return;
+        }
+        sendBatch();
+        if (stale.containsAny(keys) || !crossSlot.apply(command)) {
+            stale.add(keys);
+        }
+    }
+
+    private void sendBatch() throws ToolException {
+        if (batch.isEmpty()) {
+            return;
+        }
+        List<Write> writes = batch.stream()
+                .map(command -> new Write(HashSlot.of(command.keys().getFirst()), command.arguments))
+                .toList();
+        List<Reply> replies = writer.once(writes);
+        boolean failures = false;
+        for (int i = 0; i < batch.size(); i++) {
+            StreamCommand command = batch.get(i);
+            // A command that has succeeded may have read the key of an earlier one that has not.
+            if (hasFailed(command, writes.get(i), replies.get(i)) || (failures && stale.containsAny(command.keys()))) {
+                failures = true;
+                stale.add(command.keys());
+            }
+        }
+        batch.clear();
+    }
+
+    /** Throws if reading the keys from the source would not help: the target is full, or the command's keys are unknown. */
+    private boolean hasFailed(StreamCommand command, Write write, Reply reply) throws ToolException {
+        if (!(reply instanceof Reply.Error(String error))) {
+            // A target without import mode may have expired the key just before the source extended its TTL.
+            return reply instanceof Reply.Int(long changed)
+                    && changed == 0
+                    && (command.name.equals("pexpireat") || command.name.equals("persist"));
+        }
+        if (error.startsWith("OOM") || !ServerEngine.get().hasCommand(command.name)) {
+            throw writer.refusal(write, error);
+        }
+        if (!Retries.isTransient(error)) {
+            reportOnce(
+                    command.name,
+                    "The target refused " + command + ": " + error.replaceFirst("(?s), with args beginning with.*", "")
+                            + ". The keys of such commands are read from the source instead.");
+        }
+        return true;
+    }
+
+    private void reportOnce(String subject, String line) {
+        if (reported.add(subject)) {
+            context.report(line);
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.deployment.Retries;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
+import dev.vedette.wire.resp.Reply;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pipelines commands to the masters that own their keys, and repeats idempotent ones through outages and slot moves. Every
+ * method that writes throws once the target {@link #hasLostWrites}. Only {@link #supervise} is thread-safe.
+ */
+public final class ClusterWriter implements AutoCloseable {
+
+    public static final int BATCH_COMMANDS = 2000;
+    private static final int BATCH_BYTES = 512 * 1024;
+
+    private final TargetLinks links;
+    private final Supplier<Retries> newRetries;
+    private final AtomicLong keyedWrites;
+
+    // One batch is filled while the previous one is in flight.
+    private List<Write> unsent = new ArrayList<>();
+    private List<Write> inFlight = List.of();
+    private long unsentBytes;
+    private int database;
+
+    ClusterWriter(TargetLinks links, Supplier<Retries> newRetries, AtomicLong keyedWrites) {
+        this.links = links;
+        this.newRetries = newRetries;
+        this.keyedWrites = keyedWrites;
+    }
+
+    /** Queues an idempotent command. A later call throws if the target refuses it. */
+    public void send(Write write) throws ToolException {
+        for (byte[] argument : write.command) {
+            unsentBytes += argument.length;
+        }
+        unsent.add(write);
+        if (unsent.size() >= BATCH_COMMANDS || unsentBytes >= BATCH_BYTES) {
+            sendQueued();
+        }
+    }
+
+    /** Waits for the queued commands. Returns the masters, which have every write so far. */
+    public MasterWatch.View flush() throws ToolException {
+        sendQueued();
+        awaitInFlight();
+        return connect();
+    }
+
+    /** Sends commands at most once, after the queued ones. Returns their replies, which may be errors. */
+    public List<Reply> once(List<Write> batch) throws ToolException {
+        flush();
+        links.send(batch);
+        return links.receive(batch);
+    }
+
+    /** Runs an idempotent command on every master, and waits for the replies. */
+    public void sendToAll(byte[][] command) throws ToolException {
+        sendToAll(command, _ -> false);
+    }
+
+    /** Like {@link #sendToAll(byte[][])}, but ignores the errors that match. */
+    public void sendToAll(byte[][] command, Predicate<String> harmless) throws ToolException {
+        Retries retries = newRetries.get();
+        while (true) {
+            List<Write> batch = flush().masters().stream()
+                    .map(master -> new Write(master.slots().first(), command))
+                    .toList();
+            links.send(batch);
+            String failure = transientFailure(batch, links.receive(batch), harmless);
+            if (failure == null) {
+                return;
+            }
+            retries.failed(failure);
+        }
+    }
+
+    public void loadLibrary(byte[] code) throws ToolException {
+        sendToAll(Write.command("FUNCTION", ByteText.bytes("LOAD"), ByteText.bytes("REPLACE"), code));
+    }
+
+    /** Selects the database for the following commands. */
+    public void select(int number) throws ToolException {
+        if (number != database) {
+            flush();
+            database = -1; // unknown if the next step fails halfway
+            links.selectOnConnect(number);
+            sendToAll(NodeConnections.utf8("SELECT", Integer.toString(number)));
+            database = number;
+        }
+    }
+
+    /** Returns the size of the largest payload that may be sent in one RESTORE. */
+    public long payloadBytesMax() throws ToolException {
+        flush();
+        return links.payloadBytesMax();
+    }
+
+    /** Writes a collection in pieces. They are not idempotent, so any failure restarts the key. */
+    public void sendPieces(int slot, LargeCollection value) throws ToolException {
+        Retries retries = newRetries.get();
+        while (true) {
+            AtomicReference<String> failure = new AtomicReference<>();
+            value.writeTo(commands -> {
+                if (failure.get() == null) {
+                    List<Write> batch = commands.stream()
+                            .map(command -> new Write(slot, command))
+                            .toList();
+                    keyedWrites.addAndGet(batch.size());
+                    failure.set(transientFailure(batch, once(batch), _ -> false));
+                }
+            });
+            String reason = failure.get();
+            if (reason == null) {
+                return;
+            }
+            retries.failed(reason);
+        }
+    }
+
+    /** Deletes the keys of these slots. */
+    public void clear(SlotSet slots) throws ToolException {
+        Retries retries = newRetries.get();
+        for (String failure = tryToClear(slots); failure != null; failure = tryToClear(slots)) {
+            retries.failed(failure);
+        }
+    }
+
+    /** Returns why the scan may have missed keys, or null. A cursor is valid for one process, and misses keys that move. */
+    private @Nullable String tryToClear(SlotSet slots) throws ToolException {
+        MasterWatch.View before = flush();
+        for (MasterWatch.Master master : before.masters()) {
+            SlotSet shared = master.slots().intersection(slots);
+            String cursor = "0";
+            for (boolean done = shared.isEmpty(); !done; done = cursor.equals("0")) {
+                List<Write> scan =
+                        List.of(new Write(shared.first(), NodeConnections.utf8("SCAN", cursor, "COUNT", "1000")));
+                List<Reply> replies = once(scan);
+                String failure = transientFailure(scan, replies, _ -> false);
+                if (failure != null) {
+                    return failure;
+                }
+                List<Reply> page = replies.getFirst().elements();
+                cursor = String.valueOf(page.getFirst().text());
+                for (Reply found : page.getLast().elements()) {
+                    if (found instanceof Reply.Bulk(byte[] key) && slots.contains(HashSlot.of(key))) {
+                        send(Write.of("UNLINK", key));
+                    }
+                }
+            }
+        }
+        links.requery();
+        return flush().generation() == before.generation() ? null : "the target's masters or slots keep changing";
+    }
+
+    /** Returns whether a master has restarted or has been replaced, and may lack writes that it acknowledged. */
+    public boolean hasLostWrites() {
+        return links.hasLostWrites();
+    }
+
+    /** Drops the queued commands and forgets any lost writes, because the caller writes everything again. */
+    public void startOver() throws ToolException {
+        links.receive(inFlight);
+        inFlight = List.of();
+        unsent.clear();
+        links.connect();
+        links.startOver();
+    }
+
+    /** Ends the wait for an unresponsive node that is no longer a master. */
+    public void supervise() {
+        links.leaveReplacedMasters();
+    }
+
+    public ToolException refusal(Write write, String error) {
+        return NodeConnections.refusal(links.ownerOf(write.slot), Write.describe(write.command), error);
+    }
+
+    private MasterWatch.View connect() throws ToolException {
+        MasterWatch.View masters = links.connect();
+        if (links.hasLostWrites()) {
+            throw ToolException.failed(
+                    "a master of the target has restarted or has been replaced, and may lack copied writes");
+        }
+        return masters;
+    }
+
+    private void sendQueued() throws ToolException {
+        if (!unsent.isEmpty()) {
+            awaitInFlight();
+            connect();
+            keyedWrites.addAndGet(unsent.size());
+            links.send(unsent);
+            inFlight = unsent;
+            unsent = new ArrayList<>();
+            unsentBytes = 0;
+        }
+    }
+
+    /** Repeats the failed commands, and the later ones of their slots, which keeps each key's commands in order. */
+    private void awaitInFlight() throws ToolException {
+        List<Write> batch = inFlight;
+        inFlight = List.of();
+        Retries retries = newRetries.get();
+        while (true) {
+            List<Reply> replies = links.receive(batch);
+            String failure = transientFailure(batch, replies, _ -> false);
+            if (failure == null) {
+                return;
+            }
+            BitSet failedSlots = new BitSet();
+            List<Write> again = new ArrayList<>();
+            for (int i = 0; i < batch.size(); i++) {
+                Write write = batch.get(i);
+                if (replies.get(i).isError() || failedSlots.get(write.slot)) {
+                    failedSlots.set(write.slot);
+                    again.add(write);
+                }
+            }
+            retries.failed(failure);
+            batch = again;
+            keyedWrites.addAndGet(batch.size());
+            connect();
+            links.send(batch);
+        }
+    }
+
+    /** Describes the first transient error, or returns null if there is none. Throws for any other error. */
+    private @Nullable String transientFailure(List<Write> batch, List<Reply> replies, Predicate<String> harmless)
+            throws ToolException {
+        for (int i = 0; i < batch.size(); i++) {
+            if (replies.get(i) instanceof Reply.Error(String error) && !harmless.test(error)) {
+                Write write = batch.get(i);
+                if (!Retries.isTransient(error)) {
+                    throw refusal(write, error);
+                }
+                return links.ownerOf(write.slot) + " has not confirmed " + Write.describe(write.command) + ": "
+                        + error.replace(Retries.IN_DOUBT + " ", "");
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void close() {
+        links.close();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.RdbKeys;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.resp.HashSlot;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** A summary of the source's RDB files, against which the target is checked. Its size does not depend on the number of keys. */
+public final class Demands implements RdbKeys.Receiver {
+
+    private static final int KEY_OVERHEAD_BYTES_MIN = 16;
+
+    /** Small keys and compressed values take several times their serialized size in memory. */
+    public static final int MEMORY_FACTOR = 3;
+
+    private final List<BackupManifest.Part> parts = new ArrayList<>();
+    private final long[] bytesBySlot = new long[SlotSet.SLOTS];
+    private final Set<Integer> databases = new TreeSet<>();
+    private final Set<Integer> payloadVersions = new TreeSet<>();
+    private final Set<String> moduleTypes = new TreeSet<>();
+    private final Set<String> libraries = new LinkedHashSet<>();
+    private final long nowMillis = System.currentTimeMillis();
+    private int longestArgumentBytes;
+    private long keys;
+
+    /** Reads and verifies the files. */
+    public static Demands of(List<BackupManifest.Part> parts) throws ToolException {
+        Demands demands = new Demands();
+        for (BackupManifest.Part part : parts) {
+            demands.parts.add(part);
+            RdbKeys.read(part.file(), demands);
+            part.requireRecordedSize();
+        }
+        return demands;
+    }
+
+    @Override
+    public void key(int database, byte[][] command) {
+        int slot = HashSlot.of(command[1]);
+        if (!parts.getLast().slots().contains(slot)) {
+            return;
+        }
+        boolean isString = ByteText.of(command[0]).equals("SET");
+        byte[] value = command[isString ? 2 : 3];
+        long expireAtMillis = command.length == 3 ? 0 : Long.parseLong(ByteText.of(command[isString ? 4 : 2]));
+        keys++;
+        databases.add(database);
+        longestArgumentBytes = Math.max(longestArgumentBytes, Math.max(command[1].length, value.length));
+        if (expireAtMillis == 0 || expireAtMillis > nowMillis) {
+            bytesBySlot[slot] += (long) KEY_OVERHEAD_BYTES_MIN + command[1].length + value.length;
+        }
+        if (!isString) {
+            payloadVersions.add(DumpPayload.version(value));
+            DumpPayload.moduleType(value).ifPresent(moduleTypes::add);
+        }
+    }
+
+    /** Such a collection is written in pieces if necessary, so no argument limit applies. */
+    @Override
+    public boolean collection(int database, byte[] key, LargeCollection value) {
+        int slot = HashSlot.of(key);
+        if (parts.getLast().slots().contains(slot)) {
+            keys++;
+            databases.add(database);
+            bytesBySlot[slot] += value.bytes();
+            payloadVersions.add(value.rdbVersion());
+        }
+        return true;
+    }
+
+    @Override
+    public void library(byte[] code) {
+        libraries.add(ByteText.of(code));
+        longestArgumentBytes = Math.max(longestArgumentBytes, code.length);
+    }
+
+    public List<BackupManifest.Part> parts() {
+        return parts;
+    }
+
+    public long keys() {
+        return keys;
+    }
+
+    public Set<Integer> databases() {
+        return databases;
+    }
+
+    /** Returns the RDB versions of the values that need RESTORE. */
+    Set<Integer> payloadVersions() {
+        return payloadVersions;
+    }
+
+    public Set<String> moduleTypes() {
+        return moduleTypes;
+    }
+
+    /** Returns the source of each function library, one byte per char. */
+    public Set<String> libraries() {
+        return libraries;
+    }
+
+    public int longestArgumentBytes() {
+        return longestArgumentBytes;
+    }
+
+    /** Returns the least memory that the unexpired keys of these slots take. */
+    public long bytesIn(SlotSet slots) {
+        return slots.bits().stream().mapToLong(slot -> bytesBySlot[slot]).sum();
+    }
+
+    /** Returns the slots that have unexpired keys. */
+    public SlotSet usedSlots() {
+        BitSet used = new BitSet();
+        IntStream.range(0, SlotSet.SLOTS).filter(slot -> bytesBySlot[slot] > 0).forEach(used::set);
+        return SlotSet.of(used);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.report.ClosingReport;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.rdb.ServerVersion;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Turns the target's import mode on, so that only the source expires keys, and off again on every node that had it. */
+public final class ImportMode {
+
+    private static final String TURN_OFF = "turn import mode off";
+
+    private final Set<NodeAddress> enabled = ConcurrentHashMap.newKeySet();
+    private volatile boolean wanted;
+
+    /** Decides whether the transfer uses import mode. */
+    public void check(TransferTarget target, Findings findings) throws ToolException {
+        NodeConnections nodes = target.side().nodes();
+        List<byte[][]> commands = List.of(
+                NodeConnections.utf8("CONFIG", "SET", "import-mode", "yes"),
+                NodeConnections.utf8("CLIENT", "IMPORT-SOURCE", "ON"));
+        for (Member master : target.masters()) {
+            boolean exists = target.version().equals(ServerVersion.VEDETTE)
+                    || !nodes.setting(master.address(), "import-mode").isEmpty();
+            if (!exists
+                    || !CommandProbe.refusals(nodes, master.address(), commands).isEmpty()) {
+                findings.warning(
+                        "the target "
+                                + (exists
+                                        ? "refuses CONFIG SET import-mode or CLIENT IMPORT-SOURCE"
+                                        : "has no import mode")
+                                + ", so a key can expire there just before the source extends its TTL. The comparison finds such keys.");
+                return;
+            }
+        }
+        wanted = true;
+    }
+
+    /**
+     * Finds masters that a killed import has left in import mode.
+     *
+     * @param adopt whether this transfer replaces the imported data, and so ends the mode too
+     */
+    public void checkLeftOn(TransferTarget target, boolean adopt, Findings findings) throws ToolException {
+        for (Member master : target.masters()) {
+            if (!target.side().nodes().setting(master.address(), "import-mode").equals("yes")) {
+                continue;
+            }
+            if (adopt) {
+                enabled.add(master.address());
+            } else {
+                findings.warning(master + " is in import mode and expires no keys. Unless an import is running, run: "
+                        + command(target.side(), List.of(master.address())));
+            }
+        }
+    }
+
+    /** Prints the way out in advance, because SIGKILL allows no cleanup. */
+    public void announce(TransferTarget target, PrintWriter out) {
+        if (wanted) {
+            List<NodeAddress> masters =
+                    target.masters().stream().map(Member::address).toList();
+            out.println("The target is in import mode until this command ends, or for longer if it is killed.");
+            out.println(ClosingReport.line(TURN_OFF, command(target.side(), masters)));
+            out.flush();
+        }
+    }
+
+    /** Prepares a new connection for writing. Its server may have restarted or been promoted. Thread-safe. */
+    void enter(NodeAddress node, BlockingConnection connection) throws IOException, ToolException {
+        if (wanted) {
+            enabled.add(node);
+            NodeConnections.checked(
+                    node, "CONFIG SET import-mode", connection.call("CONFIG", "SET", "import-mode", "yes"));
+            NodeConnections.checked(node, "CLIENT IMPORT-SOURCE", connection.call("CLIENT", "IMPORT-SOURCE", "ON"));
+        }
+    }
+
+    /** Turns import mode off on the current masters, or throws. The writers must be closed. */
+    public void requireOff(TransferTarget target) throws ToolException {
+        for (Member master : target.masters()) {
+            if (enabled.contains(master.address()) && !turnOff(target.side(), master.address())) {
+                throw ToolException.failed("cannot turn import mode off on " + master);
+            }
+        }
+    }
+
+    /** Turns import mode off everywhere, including former masters, and reports the command for those that failed. */
+    public void finish(Side side, ClosingReport report) {
+        wanted = false;
+        for (NodeAddress node : List.copyOf(enabled)) {
+            if (!turnOff(side, node)) {
+                report.command(TURN_OFF, command(side, List.of(node)));
+            }
+        }
+    }
+
+    private boolean turnOff(Side side, NodeAddress node) {
+        try (BlockingConnection server = side.nodes().open(node)) {
+            NodeConnections.checked(node, "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
+            enabled.remove(node);
+            return true;
+        } catch (ToolException | IOException failure) {
+            return false;
+        }
+    }
+
+    private static String command(Side side, List<NodeAddress> nodes) {
+        return nodes.stream()
+                .map(node -> side.cli(node, "CONFIG", "SET", "import-mode", "no"))
+                .collect(Collectors.joining(" && "));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A target master before the transfer.
+ *
+ * @param libraries the number of function libraries; 0 if the master does not reveal them
+ */
+public record MasterContents(Member master, InfoFields info, int libraries, boolean hasSearchIndexes) {
+
+    public static MasterContents of(NodeConnections nodes, Member master) throws ToolException {
+        NodeAddress node = master.address();
+        return new MasterContents(
+                master,
+                nodes.info(node),
+                nodes.send(node, "FUNCTION", "LIST").elements().size(),
+                !nodes.send(node, "FT._LIST").elements().isEmpty());
+    }
+
+    public static List<MasterContents> of(NodeConnections nodes, List<Member> masters) throws ToolException {
+        List<MasterContents> contents = new ArrayList<>();
+        for (Member master : masters) {
+            contents.add(of(nodes, master));
+        }
+        return contents;
+    }
+
+    public NodeAddress address() {
+        return master.address();
+    }
+
+    public long keys() {
+        return NodeConnections.keysByDatabase(info).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /** Returns the numbers of the databases that have keys. */
+    public List<Integer> databases() {
+        return NodeConnections.keysByDatabase(info).keySet().stream()
+                .map(name -> Integer.valueOf(name.substring("db".length())))
+                .toList();
+    }
+
+    public boolean hasData() {
+        return keys() > 0 || libraries > 0;
+    }
+
+    /** Returns the memory that counts towards {@code maxmemory}. */
+    public long usedBytes() {
+        return info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.deployment.Retries;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.wire.rdb.ServerVersion;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The deployment that a transfer writes to. */
+public final class TransferTarget {
+
+    private final Side side;
+    private final ImportMode importMode;
+    private final PrintWriter out;
+    private final MasterWatch watch;
+    private final AtomicLong keyedWrites = new AtomicLong();
+    private volatile ServerVersion version = ServerVersion.VEDETTE;
+
+    public TransferTarget(Side side, ImportMode importMode, PrintWriter out) {
+        this.side = side;
+        this.importMode = importMode;
+        this.out = out;
+        watch = new MasterWatch(side, "the target");
+    }
+
+    /** Finds the current masters. The first call refuses a replica and an unstable cluster; later ones wait out a failover. */
+    public void locate() throws ToolException {
+        if (!masters().isEmpty()) {
+            watch.awaitSettled(out);
+            return;
+        }
+        watch.discover();
+        for (MasterWatch.Master master : watch.view().masters()) {
+            ServerVersion own = versionOf(master);
+            if (version.equals(ServerVersion.VEDETTE) || version.isAtLeast(own)) {
+                version = own;
+            }
+        }
+    }
+
+    private static ServerVersion versionOf(MasterWatch.Master master) throws ToolException {
+        InfoFields info = master.info();
+        if (!info.text("vedette_version").isEmpty()) {
+            return ServerVersion.VEDETTE;
+        }
+        String product = info.text("valkey_version").isEmpty() ? "redis" : "valkey";
+        String name = product + "-" + info.text(product + "_version");
+        ServerVersion parsed = ServerVersion.parse(name);
+        if (parsed == null) {
+            throw ToolException.refused(master.address() + " runs " + name + ", which is not supported as a target");
+        }
+        return parsed;
+    }
+
+    public Side side() {
+        return side;
+    }
+
+    public MasterWatch watch() {
+        return watch;
+    }
+
+    /** Returns the masters as last seen. Thread-safe. */
+    public List<Member> masters() {
+        return watch.view().masters().stream().map(MasterWatch.Master::member).toList();
+    }
+
+    /** Returns the oldest version among the masters. */
+    public ServerVersion version() {
+        return version;
+    }
+
+    /** Returns the number of commands that the writers have sent to replace or delete keys, including repeated ones. Thread-safe. */
+    public long keyedWrites() {
+        return keyedWrites.get();
+    }
+
+    /** Returns a new writer, which connects on first use. Thread-safe. */
+    public ClusterWriter writer() {
+        return new ClusterWriter(
+                new TargetLinks(side, watch, importMode, out), () -> new Retries(side, out), keyedWrites);
+    }
+
+    /** Rewrites a snapshot in the target's format. Throws with the names of any keys that the target cannot hold. */
+    public void convert(Path snapshot) throws ToolException {
+        if (!version.equals(ServerVersion.VEDETTE)) {
+            Conversion.rewrite(snapshot, snapshot, version);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Decimals;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.wire.resp.HashSlot;
+import java.util.Arrays;
+import java.util.Locale;
+
+/** A command for the master that owns a slot. */
+public final class Write {
+
+    private static final int SHOWN_KEY_BYTES = 100;
+
+    final int slot;
+    final byte[][] command;
+
+    public Write(int slot, byte[][] command) {
+        this.slot = slot;
+        this.command = command;
+    }
+
+    /** Creates a command whose first argument is its key. */
+    public static Write of(String name, byte[]... arguments) {
+        return new Write(HashSlot.of(arguments[0]), command(name, arguments));
+    }
+
+    public static byte[][] command(String name, byte[]... arguments) {
+        byte[][] command = new byte[1 + arguments.length][];
+        command[0] = ByteText.bytes(name);
+        System.arraycopy(arguments, 0, command, 1, arguments.length);
+        return command;
+    }
+
+    /** Returns a RESTORE that replaces the key, given the result of PEXPIRETIME. */
+    public static Write restore(byte[] key, byte[] payload, long expireAtMillis) {
+        byte[] expiry = Decimals.bytes(expireAtMillis < 0 ? 0 : Math.max(1, expireAtMillis));
+        return of("RESTORE", key, expiry, payload, ByteText.bytes("REPLACE"), ByteText.bytes("ABSTTL"));
+    }
+
+    /** Returns the command's name and first argument, for messages. */
+    public static String describe(byte[][] command) {
+        String name = ByteText.of(command[0]).toUpperCase(Locale.ROOT);
+        return command.length < 2
+                ? name
+                : name + " " + Quoting.quote(Arrays.copyOf(command[1], Math.min(command[1].length, SHOWN_KEY_BYTES)));
+    }
+}

@@ -1,0 +1,26 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
+
+/** Decides the fate of the data that the target already has. */
+public enum WriteMode {
+    /** Database 0 must have no keys. */
+    FILL,
+    /** Only keys and function libraries of the same name are replaced. */
+    MERGE,
+    /** The keys of database 0 are deleted. The rest is as in {@link #FILL}. */
+    REPLACE_KEYS,
+    /** All databases and function libraries are deleted. */
+    REPLACE_ALL;
+
+    /** Returns the mode for the options {@code --merge} and {@code --replace}. */
+    public static WriteMode of(boolean merge, boolean replace) throws ToolException {
+        CredentialOptions.require(!merge || !replace, "use only one of --merge and --replace");
+        return merge ? MERGE : replace ? REPLACE_KEYS : FILL;
+    }
+
+    public boolean deletes() {
+        return this == REPLACE_KEYS || this == REPLACE_ALL;
+    }
+}

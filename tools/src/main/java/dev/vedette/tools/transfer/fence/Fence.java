@@ -1,0 +1,258 @@
+package dev.vedette.tools.transfer.fence;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.ConnectedReplicas;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.transfer.copy.LiveCopy;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.deployment.SourceShard;
+import dev.vedette.tools.transfer.report.ClosingReport;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.resp.Reply;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The Fence step: makes the source refuse writes until an operator undoes that. Replicas are fenced before their masters, so a
+ * failover cannot reopen the source. A master that cannot be fenced fails the transfer; such a replica is only reported.
+ */
+public final class Fence {
+
+    private static final String UNDO = "undo the fence";
+    private static final String SENTINEL_CHANNEL = "__sentinel__:hello";
+
+    private final Side source;
+    private final LiveCopy copy;
+    private final PrintWriter out;
+    private final FailoverCandidates candidates;
+
+    /** The nodes that may be fenced. A node is added before the command is sent, because the reply can be lost. */
+    private final Map<NodeAddress, NodeFence> engaged = new LinkedHashMap<>();
+
+    /** The replicas that are not fenced, with the reasons. */
+    private final Map<NodeAddress, String> gaps = new LinkedHashMap<>();
+
+    private boolean lifted;
+
+    public Fence(Side source, LiveCopy copy, PrintWriter out) {
+        this.source = source;
+        this.copy = copy;
+        this.out = out;
+        this.candidates = new FailoverCandidates(source.nodes());
+    }
+
+    /** Refuses a target whose masters an earlier transfer has fenced, with the command that reopens all its nodes. */
+    public static void requireUnfenced(Side target, List<Member> masters) throws ToolException {
+        List<NodeAddress> addresses = masters.stream().map(Member::address).toList();
+        List<NodeFence> fences = existingFences(target, addresses);
+        if (!fences.isEmpty()) {
+            fences.addAll(existingFences(
+                    target,
+                    new FailoverCandidates(target.nodes())
+                            .find(addresses, Set.of())
+                            .reachable()));
+            throw ToolException.refused("an earlier transfer has fenced the target with " + WriteMinimum.REPLICAS
+                    + ", so it refuses writes. Make sure that no client still writes to it.\n"
+                    + ClosingReport.line(UNDO, undoCommand(fences)));
+        }
+    }
+
+    private static List<NodeFence> existingFences(Side side, List<NodeAddress> nodes) throws ToolException {
+        List<NodeFence> fences = new ArrayList<>();
+        for (NodeAddress node : nodes) {
+            WriteMinimum minimum = WriteMinimum.of(side.nodes(), node);
+            if (minimum != null && minimum.isFence()) {
+                fences.add(NodeFence.plan(side, node));
+            }
+        }
+        return fences;
+    }
+
+    public void check(Findings findings) throws ToolException {
+        List<NodeFence> planned = planReplicas();
+        for (NodeAddress master : masters()) {
+            NodeFence fence = NodeFence.plan(source, master);
+            planned.add(fence);
+            if (fence.isPause() && findings.attempt(() -> requirePausable(master))) {
+                findings.warning(master + " refuses CONFIG, so the fence will be a CLIENT PAUSE."
+                        + " Writes will hang instead of failing, until you run CLIENT UNPAUSE.");
+            }
+            if (source.nodes().info(master).text("redis_version").matches("[0-6]\\..*")) {
+                findings.warning("before Redis 7.0, scripts may write despite the fence; stop their clients first.");
+            }
+        }
+        out.println("After the transfer, the source stays fenced until you undo that. The fence does not expire.");
+        limits(planned).forEach(findings::warning);
+        gaps.clear();
+    }
+
+    private void requirePausable(NodeAddress master) throws ToolException {
+        // A node checks the permission before the timeout.
+        String error = String.valueOf(source.nodes()
+                .send(master, "CLIENT", "PAUSE", "invalid", "WRITE")
+                .text());
+        String obstacle;
+        if (!error.startsWith("ERR timeout")) {
+            obstacle = "CLIENT PAUSE (" + error + ")";
+        } else if (maybeMonitored(master)) {
+            obstacle = "Sentinel would take a CLIENT PAUSE for a failure";
+        } else {
+            return;
+        }
+        throw ToolException.refused(
+                "cannot fence " + master + ": it refuses CONFIG, and " + obstacle
+                        + ". Grant the permissions +config|get +config|set +config|rewrite, or stop the clients and copy without a fence");
+    }
+
+    private boolean maybeMonitored(NodeAddress master) throws ToolException {
+        InfoFields info = source.nodes().info(master);
+        if (info.number("cluster_enabled", 0) == 1 || info.number("pubsub_channels", 0) == 0) {
+            return false;
+        }
+        Reply subscribers = source.nodes().send(master, "PUBSUB", "NUMSUB", SENTINEL_CHANNEL);
+        return subscribers.isError()
+                ? !ConnectedReplicas.offsets(info).isEmpty()
+                : !"0".equals(subscribers.elements().getLast().text());
+    }
+
+    /** Prints the undo command first, in case the process is killed. */
+    public void engage() throws ToolException {
+        List<NodeFence> replicas = planReplicas();
+        List<NodeFence> masters = new ArrayList<>();
+        for (NodeAddress master : masters()) {
+            masters.add(NodeFence.plan(source, master));
+            if (masters.getLast().isPause()) {
+                requirePausable(master);
+            }
+        }
+        printUndo(Stream.concat(replicas.stream(), masters.stream()).toList());
+        replicas.forEach(this::engageReplica);
+        for (NodeFence master : masters) {
+            engaged.put(master.node, master);
+            master.engage();
+        }
+    }
+
+    /** Fences the replicas that have joined or restarted. Throws unless each master is fenced and its writes are copied. */
+    public void confirm() throws ToolException {
+        List<NodeFence> late = planReplicas();
+        late.removeIf(fence -> fence.isInherited() && engaged.containsKey(fence.node));
+        if (!late.isEmpty()) {
+            printUndo(late);
+            late.forEach(this::engageReplica);
+        }
+        copy.catchUp();
+        for (NodeAddress master : masters()) {
+            NodeFence fence = engaged.get(master);
+            if (fence == null || !fence.holds()) {
+                throw ToolException.failed(master
+                        + " has restarted or been promoted, or its fence was undone, so the comparison is not valid");
+            }
+        }
+    }
+
+    /** Adds to {@link #gaps}. Those nodes are not tried again, because their timeouts would prolong the outage. */
+    private List<NodeFence> planReplicas() throws ToolException {
+        FailoverCandidates.Found found = candidates.find(masters(), gaps.keySet());
+        gaps.putAll(found.unreachable());
+        List<NodeFence> planned = new ArrayList<>();
+        for (NodeAddress replica : found.reachable()) {
+            try {
+                NodeFence fence = NodeFence.plan(source, replica);
+                if (fence.isPause()) {
+                    // A paused replica would stop replicating.
+                    gaps.put(replica, "CONFIG is refused");
+                } else {
+                    planned.add(fence);
+                }
+            } catch (ToolException failure) {
+                gaps.put(replica, String.valueOf(failure.getMessage()));
+            }
+        }
+        return planned;
+    }
+
+    private void engageReplica(NodeFence replica) {
+        engaged.put(replica.node, replica);
+        try {
+            replica.engage();
+        } catch (ToolException failure) {
+            gaps.put(replica.node, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** Undoes this run's fence, masters first. An earlier run's fence stays, because the clients may have moved since. */
+    public void lift() {
+        lifted = !engaged.isEmpty();
+        for (NodeFence fence : List.copyOf(engaged.values()).reversed()) {
+            try {
+                if (!fence.isInherited()) {
+                    fence.lift();
+                    engaged.remove(fence.node);
+                }
+            } catch (ToolException failure) {
+                out.println("Warning: cannot undo the fence: " + failure.getMessage());
+            }
+        }
+    }
+
+    public void describe(ClosingReport report) {
+        if (engaged.isEmpty()) {
+            if (lifted) {
+                report.source("unchanged, and accepts writes again.");
+            }
+            return;
+        }
+        report.command(UNDO, undoCommand(engaged.values()));
+        if (lifted) {
+            report.source("has its data, but is still fenced on "
+                    + engaged.keySet().stream().map(NodeAddress::toString).collect(Collectors.joining(", ")) + ".");
+            return;
+        }
+        String state = engaged.values().stream().anyMatch(NodeFence::isPause)
+                ? "fenced by a pause. It serves reads and holds all writes, which run if you undo the fence."
+                : "fenced. It serves reads, and refuses writes with NOREPLICAS until you undo the fence.";
+        report.source(state
+                + limits(engaged.values()).stream()
+                        .map(limit -> " Warning: " + limit)
+                        .collect(Collectors.joining()));
+    }
+
+    /** Describes the events that would end the fence. */
+    private List<String> limits(Collection<NodeFence> fences) {
+        List<String> limits = new ArrayList<>();
+        String unsaved = fences.stream()
+                .filter(fence -> fence.unsaved() != null)
+                .map(fence -> fence.node + " (" + fence.unsaved() + ")")
+                .collect(Collectors.joining(", "));
+        if (!unsaved.isEmpty()) {
+            limits.add("a restart ends the fence on " + unsaved + ".");
+        }
+        gaps.forEach((node, reason) -> limits.add(
+                "cannot fence " + node + " (" + reason + "). Stop it, or it may accept writes after a failover."));
+        return limits;
+    }
+
+    private void printUndo(List<NodeFence> fences) {
+        out.println(ClosingReport.line(UNDO, undoCommand(fences)));
+        out.flush();
+    }
+
+    /** A node that is down must not keep the others fenced. */
+    private static String undoCommand(Collection<NodeFence> fences) {
+        return fences.stream().map(NodeFence::undoCommand).collect(Collectors.joining("; "));
+    }
+
+    private List<NodeAddress> masters() {
+        return copy.shards().stream().map(SourceShard::master).toList();
+    }
+}

@@ -1,0 +1,222 @@
+package dev.vedette.tools.transfer.keep;
+
+import dev.vedette.file.Directories;
+import dev.vedette.file.Fsync;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.tools.backup.DurableFiles;
+import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.SourceMasters;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.rdb.RdbVersion;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Backs up the target before it is changed, in the format of a cluster backup. */
+public final class SafetyBackup {
+
+    /** Describes the backup, and distinguishes it from one that {@code cluster backup} has written. */
+    public static final String NOTE_FILE = "replaced.txt";
+
+    private static final String WAIVER = "pass --no-backup to continue without a backup of the target";
+
+    private final TransferTarget target;
+    private final NodeConnections nodes;
+    private final @Nullable Path requestedDirectory;
+    private final boolean waived;
+    private final PrintWriter out;
+
+    /** Null if no backup will be taken. */
+    private @Nullable Path directory;
+
+    private @Nullable Path path;
+    private boolean empty;
+
+    public SafetyBackup(TransferTarget target, @Nullable Path requestedDirectory, boolean waived, PrintWriter out) {
+        this.target = target;
+        // Another thread may be using the side's connections during takeAnother.
+        this.nodes = target.side().nodes().fork();
+        this.requestedDirectory = requestedDirectory;
+        this.waived = waived;
+        this.out = out;
+    }
+
+    public boolean isWaived() {
+        return waived;
+    }
+
+    /** Returns the finished backup, or null. */
+    public @Nullable Path path() {
+        return path;
+    }
+
+    /** Chooses the directory. An obstacle is a problem if the backup is required, and otherwise a warning. */
+    public void check(List<MasterContents> masters, boolean required, Findings findings) throws ToolException {
+        if (isWaived()) {
+            return;
+        }
+        List<MasterContents> filled =
+                masters.stream().filter(MasterContents::hasData).toList();
+        long bytes = filled.stream().mapToLong(MasterContents::usedBytes).sum();
+        List<Path> writable =
+                candidates().stream().filter(DurableFiles::canCreateFilesIn).toList();
+        String obstacle = writable.isEmpty()
+                ? "cannot write to " + candidates().getFirst() + "; specify another --backup-dir"
+                : unreadable(filled);
+        if (obstacle == null) {
+            Path chosen = writable.stream()
+                    .filter(place -> DurableFiles.freeBytes(place) > bytes)
+                    .findFirst()
+                    .orElse(writable.getFirst());
+            if (DurableFiles.freeBytes(chosen) <= bytes) {
+                findings.warning(chosen + " may have too little space for the backup of the target; see --backup-dir.");
+            }
+            directory = chosen;
+        } else if (required || requestedDirectory != null) {
+            findings.problem(obstacle + ", or " + WAIVER);
+        } else if (!filled.isEmpty()) {
+            findings.warning("the previous data is kept only until the swap: " + obstacle + ".");
+        }
+    }
+
+    /** Returns the possible directories, the most lasting ones first. */
+    private List<Path> candidates() {
+        if (requestedDirectory != null) {
+            return List.of(requestedDirectory.toAbsolutePath());
+        }
+        return Stream.of(
+                        Path.of("").toAbsolutePath(),
+                        Path.of(System.getenv().getOrDefault("HOME", ""), ".local/state/vedette"),
+                        Path.of("/var/tmp"),
+                        Path.of(System.getProperty("java.io.tmpdir")))
+                .filter(Path::isAbsolute)
+                .toList();
+    }
+
+    private @Nullable String unreadable(List<MasterContents> masters) throws ToolException {
+        for (MasterContents master : masters) {
+            if (!ScanBackup.isPermitted(nodes, master.master()) && !permitsPsync(master.address())) {
+                return "cannot back up " + master.address() + "; allow PSYNC, or SCAN, DUMP and PTTL";
+            }
+        }
+        return null;
+    }
+
+    /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */
+    private boolean permitsPsync(NodeAddress node) throws ToolException {
+        try (RawConnection server = nodes.openForSync(node)) {
+            return !CommandProbe.isUnavailable(
+                    server.call("PSYNC", "?", "probe").text());
+        } catch (IOException failure) {
+            throw ToolException.failed(node + ": " + failure.getMessage());
+        }
+    }
+
+    /** Returns once the backup is verified and fsynced. An empty target gets one too, so that one command undoes any transfer. */
+    public void take(List<MasterContents> masters) throws ToolException {
+        Path parent = directory;
+        if (parent == null) {
+            out.println("The target is not backed up.");
+            return;
+        }
+        path = publish(masters, parent);
+        empty = masters.stream().noneMatch(MasterContents::hasData);
+        out.println(
+                empty
+                        ? "The target is empty. Its backup is kept only if the transfer stops halfway."
+                        : "Backed up the target to " + path + ". Delete it when you no longer need it.");
+    }
+
+    /** Backs up the target's current data to a new directory, which it returns. */
+    public Path takeAnother() throws ToolException {
+        return publish(
+                MasterContents.of(nodes, target.masters()),
+                directory == null ? candidates().getFirst() : directory);
+    }
+
+    private Path publish(List<MasterContents> masters, Path parent) throws ToolException {
+        try (Staging staging = Staging.in(Files.createDirectories(parent), "backup")) {
+            Path partial = Files.createDirectory(
+                    staging.file("partial"),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            write(masters, partial);
+            // The random part keeps concurrent transfers apart.
+            Path finished = DurableFiles.timestamped(
+                    parent,
+                    "vedette-replaced-",
+                    "-" + UUID.randomUUID().toString().substring(0, 4));
+            DurableFiles.publish(partial, finished);
+            return finished;
+        } catch (IOException failure) {
+            throw ToolException.failed(
+                    "cannot write the backup of the target to " + parent + " (--backup-dir)", failure);
+        }
+    }
+
+    private void write(List<MasterContents> masters, Path partial) throws IOException, ToolException {
+        List<BackupManifest.Part> parts = new ArrayList<>();
+        for (MasterContents master : masters) {
+            Path file = partial.resolve("shard-" + (parts.size() + 1) + ".rdb");
+            if (!master.hasData() || !download(master.address(), file)) {
+                ScanBackup.write(nodes, master, RdbVersion.of(target.version()), file);
+            }
+            Fsync.path(file);
+            parts.add(new BackupManifest.Part(file, master.master().slots(), Files.size(file)));
+        }
+        if (masters.size() > 1) {
+            new SourceMasters(
+                            nodes, masters.stream().map(MasterContents::master).toList())
+                    .requireUnchanged();
+        }
+        Fsync.path(Files.writeString(
+                partial.resolve(BackupManifest.FILE_NAME), new BackupManifest(parts).toJson(Instant.now())));
+        Fsync.path(Files.writeString(
+                partial.resolve(NOTE_FILE),
+                "The data of " + target.side().seed() + " before a transfer. 'vedette restore' puts it back.\n"));
+        // Read it back as a restore would.
+        Demands.of(BackupManifest.read(partial).parts());
+    }
+
+    /** Returns false if the master does not allow replication. */
+    private boolean download(NodeAddress master, Path file) throws IOException, ToolException {
+        try (RawConnection server = nodes.openForSync(master)) {
+            SnapshotDownload.to(file, server, false);
+            return true;
+        } catch (ToolException failure) {
+            if (!String.valueOf(failure.getMessage()).matches(".*(NOPERM|ERR) .*")) {
+                throw failure;
+            }
+            out.println(master + " sends no snapshot, so its keys are backed up with SCAN and DUMP.");
+            return false;
+        }
+    }
+
+    public void deleteIfEmpty() {
+        Path finished = path;
+        if (empty && finished != null) {
+            path = null;
+            try {
+                Directories.delete(finished);
+            } catch (IOException failure) {
+                out.println("Warning: cannot delete " + finished + ": " + failure.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package dev.vedette.tools.transfer.verify;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.ConnectedReplicas;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.resp.Reply;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Gets the written data onto the disks of the target's masters and connected replicas, by each one's kind of persistence. */
+public final class Durability {
+
+    /** With {@code appendfsync everysec}, an fsync starts within this time after a write, unless one is still pending. */
+    private static final Duration FSYNC_DELAY = Duration.ofSeconds(2);
+
+    private static final String WAITAOF_MILLIS = "3000";
+
+    private enum Persistence {
+        AOF,
+        SAVE_POINTS,
+        /** No AOF, and CONFIG GET is unavailable. */
+        UNKNOWN,
+        NONE
+    }
+
+    private final TransferTarget target;
+    private final NodeConnections nodes;
+    private final PrintWriter out;
+    private final List<String> unsaved = new ArrayList<>();
+    private long writtenNanos;
+
+    public Durability(TransferTarget target, PrintWriter out) {
+        this.target = target;
+        this.nodes = target.side().nodes();
+        this.out = out;
+    }
+
+    public void check(Findings findings) throws ToolException {
+        for (Member master : target.masters()) {
+            NodeAddress node = master.address();
+            Persistence persistence = persistence(node);
+            if (persistence == Persistence.NONE) {
+                findings.warning(
+                        node + " has no persistence: after a restart it is empty, or has the data of its last SAVE.");
+            } else if (persistence != Persistence.AOF) {
+                checkSaves(node, persistence, findings);
+            }
+        }
+    }
+
+    private void checkSaves(NodeAddress node, Persistence persistence, Findings findings) throws ToolException {
+        if (nodes.info(node).text("rdb_last_bgsave_status").equals("err")) {
+            findings.problem("the last save of " + node + " failed; fix the cause in its log, and run BGSAVE");
+        }
+        String refusal = CommandProbe.refusal(nodes, node, "BGSAVE");
+        if (refusal != null && persistence == Persistence.SAVE_POINTS) {
+            findings.problem("cannot save the data on " + node + "; allow BGSAVE: " + refusal);
+        } else if (refusal != null) {
+            findings.warning(node + " refuses BGSAVE, so the transfer tries SAVE, which blocks its clients."
+                    + " If that is refused too, a crash before the next save loses the data.");
+        }
+    }
+
+    /** Throws if a master fails to save. A node that cannot be made to save is named by {@link #describe}. */
+    public void persist() throws ToolException {
+        out.println("Saving the target's data.");
+        out.flush();
+        writtenNanos = System.nanoTime();
+        for (Member master : target.masters()) {
+            if (!persist(master.address(), master)) {
+                unsaved.add(master.toString());
+            }
+            ConnectedReplicas.offsets(nodes.info(master.address())).keySet().forEach(this::persistReplica);
+        }
+    }
+
+    /** Returns false if the node has no persistence or refuses the command. {@code master} is null for a replica. */
+    private boolean persist(NodeAddress node, @Nullable Member master) throws ToolException {
+        return switch (persistence(node)) {
+            case AOF -> fsyncAof(node, master);
+            case SAVE_POINTS, UNKNOWN ->
+                snapshot(node, "BGSAVE", "rdb_last_bgsave_status") || snapshot(node, "SAVE", "rdb_last_bgsave_status");
+            case NONE -> false;
+        };
+    }
+
+    /** Returns the end of a sentence about the target's data. */
+    public String describe() {
+        return unsaved.isEmpty() ? ", saved to disk" : ", but it is not saved to disk on " + String.join(", ", unsaved);
+    }
+
+    /** The tool may have no route to a replica or no account on it, and a restarted replica resynchronizes. */
+    private void persistReplica(NodeAddress replica) {
+        try {
+            if (persist(replica, null)) {
+                return;
+            }
+        } catch (ToolException failure) {
+            out.println("Warning: cannot save on the replica " + replica + ": " + failure.getMessage());
+        }
+        unsaved.add("the replica " + replica);
+    }
+
+    private Persistence persistence(NodeAddress node) throws ToolException {
+        if (nodes.info(node).number("aof_enabled", 0) == 1) {
+            return Persistence.AOF;
+        }
+        String savePoints = nodes.send(node, "CONFIG", "GET", "save").fields().get("save");
+        return savePoints == null
+                ? Persistence.UNKNOWN
+                : savePoints.isEmpty() ? Persistence.NONE : Persistence.SAVE_POINTS;
+    }
+
+    /** A rewrite is the last resort, because it discards the history that a restore to a point in time needs. */
+    private boolean fsyncAof(NodeAddress node, @Nullable Member master) throws ToolException {
+        String policy = nodes.setting(node, "appendfsync");
+        Boolean confirmed = master == null || policy.equals("no") ? null : waitAof(master);
+        if (Objects.equals(confirmed, true)) {
+            return true;
+        }
+        if (confirmed != null || policy.isEmpty() || policy.equals("no")) {
+            return snapshot(node, "BGREWRITEAOF", "aof_last_bgrewrite_status");
+        }
+        nodes.await(() -> {
+            boolean due = policy.equals("always") || System.nanoTime() - writtenNanos > FSYNC_DELAY.toNanos();
+            InfoFields info = nodes.info(node);
+            return due && info.number("aof_pending_bio_fsync", 0) == 0
+                    ? saving(node, info)
+                    : node + " is fsyncing its AOF";
+        });
+        requireOk(node, "aof_last_write_status");
+        return true;
+    }
+
+    /** Returns whether WAITAOF has confirmed the fsync in time, or null if it is unavailable. */
+    private @Nullable Boolean waitAof(Member master) throws ToolException {
+        if (CommandProbe.refusal(nodes, master.address(), "WAITAOF", "1", "0", "1") != null) {
+            return null;
+        }
+        // WAITAOF covers the AOF only up to its own connection's last write.
+        String key = CommandProbe.unusedKey(master);
+        List<Reply> replies = nodes.pipeline(
+                master.address(),
+                List.of(
+                        NodeConnections.utf8("SET", key, "", "PX", "1"),
+                        NodeConnections.utf8("DEL", key),
+                        NodeConnections.utf8("WAITAOF", "1", "0", WAITAOF_MILLIS)));
+        if (replies.stream().anyMatch(Reply.Error.class::isInstance)) {
+            return null;
+        }
+        return replies.getLast().elements().getFirst() instanceof Reply.Int(long local) && local == 1;
+    }
+
+    /** Starts a new snapshot and waits for it. Returns false if the command is disabled or not permitted. */
+    private boolean snapshot(NodeAddress node, String command, String statusField) throws ToolException {
+        Reply reply;
+        do {
+            nodes.await(() -> saving(node, nodes.info(node)));
+            reply = nodes.send(node, command);
+        } while (reply instanceof Reply.Error(String busy) && busy.matches(".*(already in progress|child process).*"));
+        if (reply instanceof Reply.Error(String error) && CommandProbe.isUnavailable(error)) {
+            return false;
+        }
+        NodeConnections.checked(node, command, reply);
+        nodes.await(() -> saving(node, nodes.info(node)));
+        requireOk(node, statusField);
+        return true;
+    }
+
+    private static @Nullable String saving(NodeAddress node, InfoFields info) {
+        return Stream.of(
+                                "rdb_bgsave_in_progress",
+                                "aof_rewrite_in_progress",
+                                "aof_rewrite_scheduled",
+                                "module_fork_in_progress")
+                        .allMatch(field -> info.number(field, 0) == 0)
+                ? null
+                : node + " is saving (" + info.number("current_save_keys_processed", 0) + " keys)";
+    }
+
+    private void requireOk(NodeAddress node, String statusField) throws ToolException {
+        if (!nodes.info(node).text(statusField).equals("ok")) {
+            throw ToolException.failed(node + " could not save the data; its log has the cause");
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.vedette.tools.transfer.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.syntax.ByteText;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class StreamCommandTest {
+
+    private static StreamCommand parse(String line) {
+        return new StreamCommand(ByteText.bytes(List.of(line.split(" "))));
+    }
+
+    private static String text(List<byte[]> arguments) {
+        return arguments.stream().map(ByteText::of).collect(Collectors.joining(" "));
+    }
+
+    private static List<String> split(String line) {
+        return parse(line).split().stream()
+                .map(part -> text(List.of(part.arguments)))
+                .toList();
+    }
+
+    @Test
+    void keysMayLookLikeOptions() {
+        assertEquals(
+                "2 1 weights",
+                text(parse("ZUNIONSTORE 2 2 1 weights WEIGHTS 1 2").keys()));
+        assertEquals("by get", text(parse("SORT get STORE by ALPHA").keys()));
+        assertFalse(parse("SORT get STORE by ALPHA").readsPatterns());
+        assertTrue(parse("SORT a LIMIT 0 1 GET store STORE b").readsPatterns());
+        assertEquals(
+                "b a", text(parse("GEORADIUSBYMEMBER a store 1 km STOREDIST b").keys()));
+        assertEquals("d a b", text(parse("TDIGEST.MERGE d 2 a b OVERRIDE").keys()));
+        assertEquals(0, parse("COPY db 1 REPLACE").destinationDatabase(0));
+        assertEquals(2, parse("COPY a b REPLACE DB 2").destinationDatabase(0));
+    }
+
+    @Test
+    void splittingKeepsExpiriesAndDropsConditions() {
+        assertEquals(List.of("SET a nx PXAT 9", "SET a 2 PXAT 9"), split("MSETEX 2 a nx a 2 NX PXAT 9"));
+        assertEquals(List.of("json.mset a $ {} a $.x 2", "json.mset b $ 1"), split("JSON.MSET a $ {} b $ 1 a $.x 2"));
+    }
+}
