@@ -108,9 +108,9 @@ final class FileTransfer implements Transfer {
     @Override
     public void copy() throws ToolException {
         destination.beginWrites();
-        verification.begin();
         if (staged == null || !stage(staged)) {
             staged = null;
+            verification.begin(destination.deletions().size());
             new FileCopy(target, out)
                     .run(demands.parts(), demands.keys(), IntUnaryOperator.identity(), true, destination.deletions());
         }
@@ -129,7 +129,6 @@ final class FileTransfer implements Transfer {
                 throw failure;
             }
             out.println("The target cannot hold both datasets. Replacing its data in place.");
-            verification.begin();
             return false;
         }
     }
@@ -150,6 +149,9 @@ final class FileTransfer implements Transfer {
             spare.swap(destination.continuity());
         }
         destination.makeDurable();
+        if (spare == null) {
+            verification.requireNoLaterFlush();
+        }
         destination.importMode().requireOff(target);
         int masters = target.masters().size();
         int replicas =

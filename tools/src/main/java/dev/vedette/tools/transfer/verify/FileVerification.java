@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 
@@ -41,11 +42,15 @@ public final class FileVerification {
 
     private static final String STATISTIC = "cmdstat_";
     private static final Pattern REMOVING = Pattern.compile("del|unlink|pop|rem|trim|move|rename|expire|[gs]etex");
+    private static final Pattern FLUSHING = Pattern.compile(
+            STATISTIC + "(flushall|flushdb|sflush|swapdb|function\\|flush|cluster\\|flushslot)");
 
     private final TransferTarget target;
     private final PrintWriter out;
     private Map<String, Writes> writesBefore = Map.of();
     private long ownWritesBefore;
+    private long expectedFlushes;
+    private long flushesBeforeComparison;
     private String caveat = "";
 
     public FileVerification(TransferTarget target, PrintWriter out) {
@@ -57,8 +62,9 @@ public final class FileVerification {
         ReadAccess.check(target, findings);
     }
 
-    /** Call this just before the copy. */
-    public void begin() throws ToolException {
+    /** Call this just before a copy in place, with the number of flush commands that it sends to each master. */
+    public void begin(long ownFlushes) throws ToolException {
+        expectedFlushes = flushes() + ownFlushes * target.masters().size();
         writesBefore = writesByRunId();
         ownWritesBefore = target.keyedWrites();
     }
@@ -73,6 +79,7 @@ public final class FileVerification {
         Map<Path, SlotSet> files = new LinkedHashMap<>();
         parts.forEach(part -> files.merge(part.file(), part.slots(), SlotSet::plus));
         Scope scope = merge ? Scope.MERGED : Scope.EVERYTHING;
+        flushesBeforeComparison = flushes();
         Differences found;
         try (Connector connector = new Connector(target.side().access())) {
             found = FileComparison.run(
@@ -82,7 +89,7 @@ public final class FileVerification {
             out.println("Compared " + Table.count(found.keys(), "key") + " and found no difference.");
             return;
         }
-        Writes byOthers = staged ? Writes.NONE : writesByOthers();
+        Writes byOthers = staged || flushes() > expectedFlushes ? Writes.NONE : writesByOthers();
         long others = byOthers.all();
         if (!found.couldResultFrom(others)
                 || found.missing() > byOthers.removing()
@@ -93,6 +100,26 @@ public final class FileVerification {
         caveat = " Clients have sent " + Table.count(others, "write") + " meanwhile, so it differs from the backup in "
                 + Table.count(found.total(), "key") + ".";
         out.println("Warning: the target is in use." + caveat);
+    }
+
+    /** Throws if the target was flushed after {@link #run} had started, which removes keys that were already compared. */
+    public void requireNoLaterFlush() throws ToolException {
+        if (flushes() > flushesBeforeComparison) {
+            throw ToolException.damaged("a client has flushed or swapped the target's data during the restore");
+        }
+    }
+
+    /** Returns how often the masters have run commands that remove data without naming keys. */
+    private long flushes() throws ToolException {
+        AtomicLong calls = new AtomicLong();
+        for (Member master : target.masters()) {
+            InfoFields.scan(target.side().nodes().text(master.address(), "INFO", "commandstats"), (name, value) -> {
+                if (FLUSHING.matcher(name).matches()) {
+                    calls.addAndGet(InfoFields.whole(InfoFields.parts(value).getOrDefault("calls", ""), 0));
+                }
+            });
+        }
+        return calls.get();
     }
 
     /** Returns a sentence with a leading space on the keys that clients have written, or an empty string. */

@@ -1,0 +1,43 @@
+package dev.vedette.system.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore in place while other clients use the target. */
+class BusyTargetIT {
+
+    @Test
+    void toleratesWritesButNoFlush(@TempDir Path directory) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node source = servers.start(Maker.REDIS);
+            TestClient.text(source.port(), "SET", "k", "v");
+            TestClient.text(source.port(), "SAVE");
+            for (Maker maker : Maker.values()) {
+                int port = servers.start(maker, "databases 1").port();
+                Object[] restore = {"restore", source.file("dump.rdb"), "-p", port, "--yes", "--no-backup"};
+
+                assertTrue(sending("[5/5]", port, "DEL k").expect(0, restore).printed("Warning: the target is in use"));
+                sending("[5/5]", port, "DEL other", "FLUSHALL").expect(1, restore);
+                sending("Compared", port, "FLUSHALL").expect(1, restore);
+            }
+        }
+    }
+
+    private static ToolRun sending(String lineStart, int port, String... commands) {
+        return new ToolRun(false, (_, line) -> {
+            if (line.startsWith(lineStart)) {
+                for (String command : commands) {
+                    TestClient.text(port, command.split(" ", -1));
+                }
+            }
+        });
+    }
+}
