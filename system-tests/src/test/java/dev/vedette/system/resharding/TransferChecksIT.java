@@ -155,6 +155,18 @@ class TransferChecksIT {
         Eventually.equal("the previous value", "appended", () -> send(target, "GET old"));
     }
 
+    @Test
+    void onlyATransferThatFlushesNeedsBgsave() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "SET k v");
+        Node target = oneShard();
+        TestClient.text(target.port(), "CONFIG", "SET", "save", "3600 1");
+        send(target, "ACL SETUSER default -bgsave");
+
+        assertContains(restore(4, dump(source), "-p", target.port(), "--yes"), "allow BGSAVE");
+        assertContains(run(0, new ClusterCommand(), "restore", address(target), dump(source)), "data, saved to disk");
+    }
+
     private Node oneShard() throws IOException {
         Node node = servers.start(Maker.VEDETTE, "cluster-enabled yes");
         Eventually.equal("the slots", "OK", () -> send(node, "CLUSTER ADDSLOTSRANGE 0 16383"));

@@ -138,7 +138,7 @@ final class Destination {
             findings.attempt(() -> new MasterCheck(target, master, mode, demands, findings).run(deletions()));
         }
         findings.attempt(() -> replicas.check(findings));
-        findings.attempt(() -> durability.check(findings));
+        findings.attempt(() -> durability.check(mode.deletes(), findings));
     }
 
     /** A backup must be possible unless staging protects the previous data. */

@@ -46,7 +46,8 @@ public final class Durability {
         this.out = out;
     }
 
-    public void check(Findings findings) throws ToolException {
+    /** {@code deletes} is true if the transfer flushes the target first, which can also empty its RDB file. */
+    public void check(boolean deletes, Findings findings) throws ToolException {
         for (Member master : target.masters()) {
             NodeAddress node = master.address();
             Persistence persistence = persistence(node);
@@ -54,17 +55,17 @@ public final class Durability {
                 findings.warning(
                         node + " has no persistence: after a restart it is empty, or has the data of its last SAVE.");
             } else if (persistence != Persistence.AOF) {
-                checkSaves(node, persistence, findings);
+                checkSaves(node, deletes && persistence == Persistence.SAVE_POINTS, findings);
             }
         }
     }
 
-    private void checkSaves(NodeAddress node, Persistence persistence, Findings findings) throws ToolException {
+    private void checkSaves(NodeAddress node, boolean required, Findings findings) throws ToolException {
         if (nodes.info(node).text("rdb_last_bgsave_status").equals("err")) {
             findings.problem("the last save of " + node + " failed; fix the cause in its log, and run BGSAVE");
         }
         String refusal = CommandProbe.refusal(nodes, node, "BGSAVE");
-        if (refusal != null && persistence == Persistence.SAVE_POINTS) {
+        if (refusal != null && required) {
             findings.problem("cannot save the data on " + node + "; allow BGSAVE: " + refusal);
         } else if (refusal != null) {
             findings.warning(node + " refuses BGSAVE, so the transfer tries SAVE, which blocks its clients."
