@@ -167,6 +167,20 @@ class TransferChecksIT {
         assertContains(run(0, new ClusterCommand(), "restore", address(target), dump(source)), "data, saved to disk");
     }
 
+    @Test
+    void anExportToAnUnreadableTargetNeedsPsync() throws IOException {
+        Node source = oneShard();
+        send(source, "CONFIG SET repl-diskless-sync-delay 0", "SET k v EX 9999", "HSET h f v");
+        TestClient.text(source.port(), "FUNCTION", "LOAD", LIBRARY);
+        Node target = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+        Object[] export = {"export", address(source), "--to", address(target), "--spool-dir", directory};
+
+        send(target, "ACL SETUSER default -@read -psync");
+        assertContains(run(4, new ClusterCommand(), export), "cannot verify the copy");
+        send(target, "ACL SETUSER default +psync");
+        assertContains(run(0, new ClusterCommand(), export), "a snapshot of the target", "Compared 2 keys");
+    }
+
     private Node oneShard() throws IOException {
         Node node = servers.start(Maker.VEDETTE, "cluster-enabled yes");
         Eventually.equal("the slots", "OK", () -> send(node, "CLUSTER ADDSLOTSRANGE 0 16383"));

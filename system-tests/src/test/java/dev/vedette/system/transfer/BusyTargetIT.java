@@ -31,6 +31,25 @@ class BusyTargetIT {
         }
     }
 
+    @Test
+    void aWriteOnlyUserFindsDifferencesInASnapshot(@TempDir Path directory) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node source = servers.start(Maker.REDIS);
+            TestClient.text(source.port(), "MSET", "a", "v", "b", "v", "c", "v", "d", "v");
+            TestClient.text(source.port(), "SAVE");
+            int port = servers.start(Maker.REDIS, "databases 1", "repl-diskless-sync-delay 0")
+                    .port();
+            TestClient.text(port, "ACL", "SETUSER", "default", "resetkeys", "%W~*");
+            Object[] restore = {"restore", source.file("dump.rdb"), "-p", port, "--yes", "--no-backup"};
+
+            ToolRun.succeed(restore);
+            String output = sending("[5/5]", port, "DEL a", "SET b other", "SET c v EX 9999", "SET e v")
+                    .expect(1, restore)
+                    .output();
+            assertTrue(output.contains("4 keys, 3 missing, 1 extra"), output);
+        }
+    }
+
     private static ToolRun sending(String lineStart, int port, String... commands) {
         return new ToolRun(false, (_, line) -> {
             if (line.startsWith(lineStart)) {

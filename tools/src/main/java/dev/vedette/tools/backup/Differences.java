@@ -69,6 +69,11 @@ public final class Differences {
         add(describe(key, database), original.exists(), copy.exists(), original.describeDifference(copy), target);
     }
 
+    /** Counts a key that has no equal copy as missing. */
+    void addUnmatchedKey(String key, int database, ComparedServer target) {
+        add(describe(key, database) + " differs or", true, false, "", target);
+    }
+
     void addExtraKey(String key, int database, ComparedServer target) {
         add(describe(key, database), false, true, "", target);
     }

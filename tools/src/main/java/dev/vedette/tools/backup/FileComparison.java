@@ -130,14 +130,18 @@ public final class FileComparison {
 
                 @Override
                 public void library(byte[] code) {
-                    String text = ByteText.of(code);
-                    Matcher name = LIBRARY_NAME.matcher(text);
-                    libraries
-                            .computeIfAbsent(name.find() ? name.group(1) : "", _ -> new HashSet<>())
-                            .add(text);
+                    addLibrary(code, libraries);
                 }
             });
         }
+    }
+
+    static void addLibrary(byte[] code, Map<String, Set<String>> versionsByName) {
+        String text = ByteText.of(code);
+        Matcher name = LIBRARY_NAME.matcher(text);
+        versionsByName
+                .computeIfAbsent(name.find() ? name.group(1) : "", _ -> new HashSet<>())
+                .add(text);
     }
 
     private void compareLibraries(ComparedServer target) throws ToolException {

@@ -73,6 +73,12 @@ final class ReadBack {
         this.counts = server.keyCounts();
     }
 
+    /** Returns the state of the key that this command from {@link RdbKeys} writes. Sends nothing to the server. */
+    static KeyState stateAfter(byte[][] command, ComparedServer server) throws ToolException {
+        Expected key = Expected.of(command);
+        return server.stateOf(key.key(), key.dump(), key.expireAtMillis());
+    }
+
     /** Queues the key that this command from {@link RdbKeys} writes. */
     void add(int keyDatabase, byte[][] command) throws ToolException {
         if (keyDatabase != database) {

@@ -225,7 +225,7 @@ final class Destination {
     long keys() throws ToolException {
         long keys = 0;
         for (Member master : target.masters()) {
-            keys += nodes.number(master.address(), "DBSIZE");
+            keys += NodeConnections.keysByDatabase(nodes.info(master.address())).getOrDefault("db0", 0L);
         }
         return keys;
     }

@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
@@ -61,6 +62,16 @@ public final class CommandProbe {
         List<byte[][]> commands = List.of(
                 NodeConnections.utf8("SELECT", Integer.toString(database)), NodeConnections.utf8("SELECT", "0"));
         return nodes.pipeline(node, commands).getFirst() instanceof Reply.Error(String error) ? error : null;
+    }
+
+    /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */
+    public static boolean permitsPsync(NodeConnections nodes, NodeAddress node) throws ToolException {
+        try (RawConnection server = nodes.openForSync(node)) {
+            return !isUnavailable(
+                    server.call("PSYNC", "?", "probe").text());
+        } catch (IOException failure) {
+            throw ToolException.failed(node + ": " + failure.getMessage());
+        }
     }
 
     /** Returns whether the error means that the ACL forbids the command, or that the server lacks it. */

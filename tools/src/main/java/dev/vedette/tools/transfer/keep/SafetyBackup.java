@@ -112,21 +112,11 @@ public final class SafetyBackup {
 
     private @Nullable String unreadable(List<MasterContents> masters) throws ToolException {
         for (MasterContents master : masters) {
-            if (!ScanBackup.isPermitted(nodes, master.master()) && !permitsPsync(master.address())) {
+            if (!ScanBackup.isPermitted(nodes, master.master()) && !CommandProbe.permitsPsync(nodes, master.address())) {
                 return "cannot back up " + master.address() + "; allow PSYNC, or SCAN, DUMP and PTTL";
             }
         }
         return null;
-    }
-
-    /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */
-    private boolean permitsPsync(NodeAddress node) throws ToolException {
-        try (RawConnection server = nodes.openForSync(node)) {
-            return !CommandProbe.isUnavailable(
-                    server.call("PSYNC", "?", "probe").text());
-        } catch (IOException failure) {
-            throw ToolException.failed(node + ": " + failure.getMessage());
-        }
     }
 
     /** Returns once the backup is verified and fsynced. An empty target gets one too, so that one command undoes any transfer. */

@@ -2,9 +2,11 @@ package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.Connector;
+import dev.vedette.tools.backup.DataComparison;
 import dev.vedette.tools.backup.Differences;
 import dev.vedette.tools.backup.FileComparison;
 import dev.vedette.tools.backup.Scope;
+import dev.vedette.tools.backup.SnapshotComparison;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.Member;
@@ -51,6 +53,7 @@ public final class FileVerification {
     private long ownWritesBefore;
     private long expectedFlushes;
     private long flushesBeforeComparison;
+    private boolean targetIsReadable = true;
     private String caveat = "";
 
     public FileVerification(TransferTarget target, PrintWriter out) {
@@ -59,7 +62,7 @@ public final class FileVerification {
     }
 
     public void check(Findings findings) throws ToolException {
-        ReadAccess.check(target, findings);
+        targetIsReadable = ReadAccess.check(target, findings);
     }
 
     /** Call this just before a copy in place, with the number of flush commands that it sends to each master. */
@@ -78,12 +81,14 @@ public final class FileVerification {
             throws ToolException {
         Map<Path, SlotSet> files = new LinkedHashMap<>();
         parts.forEach(part -> files.merge(part.file(), part.slots(), SlotSet::plus));
-        Scope scope = merge ? Scope.MERGED : Scope.EVERYTHING;
+        Scope scope = staged ? Scope.DATABASES : merge ? Scope.MERGED : Scope.EVERYTHING;
         flushesBeforeComparison = flushes();
         Differences found;
         try (Connector connector = new Connector(target.side().access())) {
-            found = FileComparison.run(
-                    files, databases, ReadAccess.masters(target, connector), staged ? Scope.DATABASES : scope, out);
+            DataComparison.Masters masters = ReadAccess.masters(target, connector);
+            found = targetIsReadable
+                    ? FileComparison.run(files, databases, masters, scope, out)
+                    : SnapshotComparison.run(files, databases, masters, scope, out);
         }
         if (found.total() == 0) {
             out.println("Compared " + Table.count(found.keys(), "key") + " and found no difference.");

@@ -6,6 +6,7 @@ import dev.vedette.tools.backup.DataComparison;
 import dev.vedette.tools.backup.Differences;
 import dev.vedette.tools.backup.FileComparison;
 import dev.vedette.tools.backup.Scope;
+import dev.vedette.tools.backup.SnapshotComparison;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
@@ -39,6 +40,7 @@ public final class LiveVerification {
     private final Scope scope;
     private final PrintWriter out;
     private boolean sourceIsReadable = true;
+    private boolean targetIsReadable = true;
 
     public LiveVerification(Side source, LiveCopy copy, TransferTarget target, boolean merge, PrintWriter out) {
         this.source = source;
@@ -49,7 +51,7 @@ public final class LiveVerification {
     }
 
     public void check(Findings findings) throws ToolException {
-        ReadAccess.check(target, findings);
+        targetIsReadable = ReadAccess.check(target, findings);
         for (SourceShard shard : copy.shards()) {
             String refusal = ReadAccess.refusal(source.nodes(), shard.master(), true);
             if (refusal != null) {
@@ -66,7 +68,7 @@ public final class LiveVerification {
         Differences found;
         try (Connector toTarget = new Connector(target.side().access())) {
             DataComparison.Masters targets = ReadAccess.masters(target, toTarget);
-            found = sourceIsReadable ? compareServers(targets, feeds, fenced) : null;
+            found = sourceIsReadable && targetIsReadable ? compareServers(targets, feeds, fenced) : null;
             if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
                 out.println("Comparing the target with a second snapshot of the source.");
                 out.flush();
@@ -124,7 +126,9 @@ public final class LiveVerification {
                 }
                 files.put(file, shard.slots());
             }
-            return FileComparison.run(files, IntUnaryOperator.identity(), targets, scope, out);
+            return targetIsReadable
+                    ? FileComparison.run(files, IntUnaryOperator.identity(), targets, scope, out)
+                    : SnapshotComparison.run(files, IntUnaryOperator.identity(), targets, scope, out);
         } finally {
             feeds.resume();
         }

@@ -6,6 +6,7 @@ import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
@@ -45,13 +46,32 @@ final class ReadAccess {
         return null;
     }
 
-    static void check(TransferTarget target, Findings findings) throws ToolException {
+    /** Returns whether the target's keys can be read. If not, the comparison needs its snapshots. */
+    static boolean check(TransferTarget target, Findings findings) throws ToolException {
+        NodeConnections nodes = target.side().nodes();
+        String refusal = null;
         for (Member master : target.masters()) {
-            String refusal = refusal(target.side().nodes(), master.address(), false);
-            if (refusal != null) {
-                findings.problem("cannot verify the copy: " + refusal + ". " + REMEDY);
+            if (refusal == null && refusal(nodes, master.address(), true) != null) {
+                refusal = refusal(nodes, master.address(), mayWriteAnyKey(nodes, master.address()));
             }
         }
+        if (refusal == null) {
+            return true;
+        }
+        for (Member master : target.masters()) {
+            if (!CommandProbe.permitsPsync(nodes, master.address())) {
+                findings.problem("cannot verify the copy: " + refusal + ". " + REMEDY + ", or +psync");
+                return false;
+            }
+        }
+        findings.warning(refusal + ", so the comparison needs a snapshot of the target. " + REMEDY + " to avoid that.");
+        return false;
+    }
+
+    /** The ACL is checked before the invalid expiry time, which keeps this SET from writing. */
+    private static boolean mayWriteAnyKey(NodeConnections nodes, NodeAddress node) throws ToolException {
+        Reply reply = nodes.send(node, "SET", KEY, "", "PX", "0");
+        return !CommandProbe.isUnavailable(String.valueOf(reply.text()));
     }
 
     static DataComparison.Masters masters(TransferTarget target, Connector connector) {
