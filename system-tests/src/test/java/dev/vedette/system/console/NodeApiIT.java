@@ -174,6 +174,24 @@ class NodeApiIT {
         assertEquals(changed, allPages("k"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"hash, HSET k f 1 g 2", "zset, ZADD k 0.1 f 2 g", "stream, XADD k 1-1 f 1 g 2"})
+    void anElementIsRemovedWithoutScripts(String type, String fill) throws Exception {
+        client.text(fill.split(" "));
+        List<JsonObject> shown = allPages("k");
+        JsonObject row = shown.removeFirst();
+        client.text("ACL", "SETUSER", "default", "-@scripting");
+        try {
+            console.edit(409, id(node), "remove", type, row.copy().put("digest", "stale"), "");
+            assertFalse(console.edit(200, id(node), "remove", type, row, "")
+                    .getString("sent")
+                    .contains("EVAL"));
+        } finally {
+            client.text("ACL", "SETUSER", "default", "+@all");
+        }
+        assertEquals(shown, allPages("k"));
+    }
+
     @Test
     void aListThatHasNotShiftedIsEdited() throws Exception {
         client.text("RPUSH", "k", "a", "b");

@@ -14,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -31,7 +32,23 @@ public final class Edits {
     /** Applies the edit and returns the command that was sent. */
     public Future<JsonObject> apply(ApiRequest request) {
         Edit edit = Edit.of(request);
-        return onMaster(request, edit.command(), node -> node.call(edit.command()))
+        AtomicBoolean forbidden = new AtomicBoolean();
+        Function<NodeSession, Future<Reply>> send = node -> node.call(edit.command()).map(reply -> {
+            forbidden.set(PlainRemoval.isForbidden(reply));
+            return reply;
+        });
+        return attempt(request, edit, send).recover(cause -> {
+            Optional<PlainRemoval> alternative = forbidden.get() ? PlainRemoval.of(request) : Optional.empty();
+            if (alternative.isEmpty()) {
+                return Future.failedFuture(cause);
+            }
+            PlainRemoval removal = alternative.get();
+            return attempt(request, new Edit(removal.command(), edit.unchanged()), removal::send);
+        });
+    }
+
+    private Future<JsonObject> attempt(ApiRequest request, Edit edit, Function<NodeSession, Future<Reply>> send) {
+        return onMaster(request, edit.command(), send)
                 .compose(reply -> {
                     String reason = edit.refusal(reply);
                     if (!reason.isEmpty()) {

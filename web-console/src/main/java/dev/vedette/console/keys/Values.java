@@ -181,12 +181,16 @@ public final class Values {
 
     private JsonObject entry(Reply entry) {
         List<String> words = ReplyFields.strings(ReplyFields.at(entry, 1));
-        return row(
-                        ReplyFields.bytes(ReplyFields.at(entry, 0)),
-                        IntStream.range(0, words.size() / 2)
-                                .mapToObj(i -> words.get(2 * i) + " = " + words.get(2 * i + 1))
-                                .collect(Collectors.joining("\n")))
+        return row(ReplyFields.bytes(ReplyFields.at(entry, 0)), entryText(entry))
                 .put("fields", whole ? words.stream().map(Escapes::text).toList() : null);
+    }
+
+    /** Returns the fields of a stream entry, one per line. */
+    static String entryText(Reply entry) {
+        List<String> words = ReplyFields.strings(ReplyFields.at(entry, 1));
+        return IntStream.range(0, words.size() / 2)
+                .mapToObj(i -> words.get(2 * i) + " = " + words.get(2 * i + 1))
+                .collect(Collectors.joining("\n"));
     }
 
     private List<JsonObject> indexed(Reply reply, long length) {
