@@ -193,6 +193,20 @@ class NodeApiIT {
     }
 
     @Test
+    void aMemberThatASearchHasFoundIsRemoved() throws Exception {
+        // ZSCAN's digits depend on the encoding, and a long member forces a skip list.
+        for (String member : List.of("m", "m".repeat(200))) {
+            for (String score : List.of("0.1", "1e18")) {
+                client.text("ZADD", "k", score, member);
+                JsonObject found = rows(console.post("keys/value", node, "key", "k", "match", "m*"), "rows")
+                        .getFirst();
+                assertEquals(allPages("k"), List.of(found));
+                console.edit(200, id(node), "remove", "zset", found, "");
+            }
+        }
+    }
+
+    @Test
     void aListThatHasNotShiftedIsEdited() throws Exception {
         client.text("RPUSH", "k", "a", "b");
         JsonObject seen = allPages("k").getLast();

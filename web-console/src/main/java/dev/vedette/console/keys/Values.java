@@ -123,7 +123,7 @@ public final class Values {
             case "zset" ->
                 pattern.equals("*")
                         ? range(List.of("ZRANGE", "WITHSCORES"), rows, length, this::paired)
-                        : scan("ZSCAN", cursor, 1, this::paired);
+                        : scan("ZSCAN", cursor, 1, this::paired).compose(this::withCanonicalScores);
             case "stream" -> entries();
             default -> throw new IllegalArgumentException(type);
         };
@@ -142,6 +142,27 @@ public final class Values {
         return node.call(command).map(ttls -> {
             for (int i = 0; i < Math.min(named.size(), ttls.elements().size()); i++) {
                 named.get(i).put("ttl", Math.max(-1, ReplyFields.number(ReplyFields.at(ttls, i))));
+            }
+            return page;
+        });
+    }
+
+    /** Rereads the scores with ZSCORE, which edits compare. ZSCAN can print the same score with other digits. */
+    private Future<Page> withCanonicalScores(Page page) {
+        List<JsonObject> named =
+                page.rows().stream().filter(row -> !row.getBoolean("cut")).toList();
+        if (named.isEmpty()) {
+            return Future.succeededFuture(page);
+        }
+        List<List<String>> commands = named.stream()
+                .map(row -> List.of("ZSCORE", key, Escapes.bytes(row.getString("name"))))
+                .toList();
+        return node.pipeline(commands).map(scores -> {
+            for (int i = 0; i < named.size(); i++) {
+                String score = ReplyFields.bytes(scores.get(i));
+                if (!scores.get(i).isError() && !score.isEmpty()) {
+                    named.get(i).put("value", score).put("digest", sha1(score));
+                }
             }
             return page;
         });
