@@ -90,6 +90,10 @@ public final class NodeSession {
         return link;
     }
 
+    boolean hasConnection() {
+        return link != null;
+    }
+
     public void close() {
         if (link != null) {
             link.close();

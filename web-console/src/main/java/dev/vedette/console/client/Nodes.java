@@ -92,23 +92,23 @@ public final class Nodes {
     public <T> Future<T> with(ApiRequest request, Function<NodeSession, Future<T>> work) {
         long database = database(request);
         return with(request.text("node"), session -> {
-            NodeView node = get(session.id());
-            List<List<String>> setup = new ArrayList<>();
-            if (database != 0) {
-                setup.add(List.of("SELECT", Long.toString(database)));
-            }
-            if (node.isClusterNode() && node.role().equals("replica")) {
-                setup.add(List.of("READONLY")); // Otherwise it redirects reads to its master.
-            }
-            if (setup.isEmpty()) {
-                return work.apply(session);
+            if (database == 0) {
+                return allowReplicaReads(session).compose(allowed -> work.apply(session));
             }
             session.connection();
-            return session.pipeline(setup).compose(replies -> {
-                replies.forEach(session::unlessError);
-                return work.apply(session);
-            });
+            return session.ask("SELECT", Long.toString(database))
+                    .compose(selected -> allowReplicaReads(session))
+                    .compose(allowed -> work.apply(session));
         });
+    }
+
+    /** Stops a cluster's replica from redirecting reads. An error reply is ignored, because only commands with keys need this. */
+    private Future<Void> allowReplicaReads(NodeSession session) {
+        NodeView node = get(session.id());
+        if (session.hasConnection() && node.isClusterNode() && node.role().equals("replica")) {
+            return session.call(List.of("READONLY")).mapEmpty();
+        }
+        return Future.succeededFuture();
     }
 
     /**
