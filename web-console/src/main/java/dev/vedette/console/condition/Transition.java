@@ -128,7 +128,9 @@ enum Transition {
             case STARTING ->
                 servers.stream().allMatch(Transition::isNew) && servers.stream().anyMatch(Transition::isForming);
             case ROLES_CHANGING ->
-                servers.stream().anyMatch(node -> nowMillis - node.changes().roleMillis() < ROLE_CHANGE_MILLIS);
+                servers.stream()
+                        .anyMatch(node -> nowMillis - node.changes().roleMillis() < ROLE_CHANGE_MILLIS
+                                && !node.changes().roleFlapping());
             case MASTER_IN_DOUBT ->
                 servers.stream()
                         .anyMatch(node -> nowMillis - node.changes().unlinkedMillis() < DOUBT_MILLIS
@@ -137,10 +139,11 @@ enum Transition {
         };
     }
 
-    /** A server that waits for a promotion has restarted, and may need a recovery. */
+    /** A restarted server is not new: it may be in a crash loop or, if it waits for a promotion, need a recovery. */
     private static boolean isNew(NodeView server) {
         return server.seenMillis() == 0
                 || server.isResponsive()
+                        && !server.changes().hasRestarted()
                         && server.info().number("uptime_in_seconds", START_SECONDS) < START_SECONDS
                         && !QuorumFields.of(server.info()).blockedCode().equals("not_promoted");
     }

@@ -107,9 +107,12 @@ public record NodeView(
      * @param roleMillis when it changed its role or its master
      * @param unlinkedMillis when its replication link dropped, unless the link is flapping
      * @param hasServed whether it has been a master of a working cluster or write quorum
+     * @param hasRestarted whether its run ID has changed
+     * @param roleFlapping whether its latest role change was one of many in quick succession
      */
-    public record Changes(long roleMillis, long unlinkedMillis, boolean hasServed) {
-        static final Changes NONE = new Changes(0, 0, false);
+    public record Changes(
+            long roleMillis, long unlinkedMillis, boolean hasServed, boolean hasRestarted, boolean roleFlapping) {
+        static final Changes NONE = new Changes(0, 0, false, false, false);
     }
 
     /** The source of the console's information about a node. */

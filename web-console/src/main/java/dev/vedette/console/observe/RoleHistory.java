@@ -9,20 +9,31 @@ final class RoleHistory {
     /** A link that drops again within this time is flapping, which no failover explains. */
     private static final long FLAPPING_MILLIS = 30_000;
 
+    /** Role changes that are at most this far apart form a series. */
+    private static final long SERIES_GAP_MILLIS = 10_000;
+
+    /** No failover explains a longer series. */
+    private static final int SERIES_CHANGES_MAX = 4;
+
     private long changedMillis;
+    private int changesInSeries;
     private long promotedMillis;
     private long unlinkedMillis;
     private long writableSinceMillis;
     private long lostMillis;
     private int unwritableReports;
     private boolean hasServed;
+    private boolean hasRestarted;
 
     /** Compares a report with the previous one. */
     void reported(InfoFields before, InfoFields after, boolean writable, long nowMillis) {
         boolean master = after.text("role").equals("master");
+        String runId = before.text("run_id");
+        hasRestarted |= !runId.isEmpty() && !runId.equals(after.text("run_id"));
         if (!before.text("role").isEmpty()
                 && Stream.of("role", "master_host", "master_port")
                         .anyMatch(field -> !before.text(field).equals(after.text(field)))) {
+            changesInSeries = nowMillis - changedMillis > SERIES_GAP_MILLIS ? 1 : changesInSeries + 1;
             changedMillis = nowMillis;
             if (master) {
                 promotedMillis = nowMillis;
@@ -75,6 +86,7 @@ final class RoleHistory {
     }
 
     NodeView.Changes view() {
-        return new NodeView.Changes(changedMillis, unlinkedMillis, hasServed);
+        return new NodeView.Changes(
+                changedMillis, unlinkedMillis, hasServed, hasRestarted, changesInSeries > SERIES_CHANGES_MAX);
     }
 }

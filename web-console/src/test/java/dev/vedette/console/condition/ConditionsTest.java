@@ -527,6 +527,23 @@ class ConditionsTest {
     }
 
     @Test
+    void aCrashLoopIsNotAStart() {
+        clusterOfOne("run_id:a|uptime_in_seconds:2", "fail", 5000);
+        assertEquals("starting", codes().getFirst());
+        clusterOfOne("run_id:b|uptime_in_seconds:2", "fail", 5000);
+        assertEquals("slots-unassigned", codes().getFirst());
+    }
+
+    @Test
+    void aFlappingRoleHidesNothing() {
+        for (int round = 0; round < 3; round++) {
+            family("master_replid:a", "", "");
+            family("master_replid:a", "role:master|master_replid:b|master_replid2:a", "");
+        }
+        assertEquals("master-replaced", codes().getFirst());
+    }
+
+    @Test
     void aNewClusterHasTimeToAssignItsSlots() {
         clusterOfOne("uptime_in_seconds:59", "fail", 5000);
         assertEquals("starting", codes().getFirst());
