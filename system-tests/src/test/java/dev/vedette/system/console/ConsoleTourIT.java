@@ -4,12 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.console.AccessOptions;
 import dev.vedette.console.Browser;
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.access.Account;
+import dev.vedette.console.access.UsersFile;
+import dev.vedette.console.api.Role;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.TestClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +95,47 @@ class ConsoleTourIT {
             }
             // Requests fail while the master is down, and a renamed key is read once more under its old name.
             browser.noComplaints("api/keys/", "api/shell/status", "api/cluster/add-shard/plan");
+        }
+    }
+
+    /** These pages do not depend on the deployment, so one visit covers all modes. */
+    @Test
+    void theLoginAndUsersPagesWork(@TempDir Path directory) throws IOException {
+        Path users = directory.resolve("users");
+        new UsersFile(users).put(Account.create("admin", Role.ADMINISTRATOR, "first password"));
+        try (ConsoleClient console = ConsoleClient.withDefaultTiming(new ConsoleOptions()
+                        .withHistoryFile(directory.resolve("failovers.json").toString())
+                        .withAccess(new AccessOptions(users, null, null, false)));
+                Tour tour = new Tour(browser, "access")) {
+            tour.step("login", () -> {
+                browser.open(console.url() + "#users");
+                browser.type("#login [name=name]", "admin");
+                browser.type("#login [name=password]", "first password");
+            });
+            tour.step("add-user", () -> {
+                browser.click("#login button");
+                browser.click("#add-user");
+                browser.type("#edit-user [name=name]", "vera");
+                browser.type("#edit-user [name=password]", "only looking");
+                tour.press("#edit-user .primary");
+                browser.awaitText("#users", "vera viewer");
+            });
+            tour.step("edit-user", () -> {
+                tour.press("button:has(+ [data-remove=vera])");
+                tour.fill("#edit-user [name=role]", "operator");
+                tour.press("#edit-user .primary");
+                browser.awaitText("#users", "vera operator");
+            });
+            tour.step("remove-user", () -> {
+                tour.press("[data-remove=vera]");
+                tour.press("#confirm-yes");
+                browser.awaitEqual("the removed user", List.of(), () -> browser.all("[data-remove=vera]"));
+            });
+            tour.step("logout", () -> {
+                tour.press("#user");
+                browser.click("#logout button");
+                browser.awaitText("#login", "Password");
+            });
         }
     }
 
