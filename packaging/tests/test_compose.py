@@ -61,6 +61,7 @@ class ComposeTest(unittest.TestCase):
 
         self.stop(*reversed(SERVERS[1:] + SENTINELS))
         self.start("it's #new", *SERVERS, *SENTINELS)
-        self.assertEqual(["yes"] * 3, [self.cli(name, "get", "kept") for name in SERVERS])
-        self.assertEqual(master, self.master())
-        self.assertIn("master_link_status:up", self.cli("server-1", "info", "replication"))
+        logs = "".join(f"\n{name}:\n{container.log.read_text()}" for name, container in self.running.items())
+        self.assertEqual(["yes"] * 3, [self.cli(name, "get", "kept") for name in SERVERS], logs)
+        self.assertEqual(master, self.master(), logs)
+        self.assertIn("master_link_status:up", self.cli("server-1", "info", "replication"), logs)

@@ -98,9 +98,25 @@ class ScalingTest(unittest.TestCase):
     def test_only_a_master_with_an_empty_volume_waits_for_a_failover(self) -> None:
         self.reply("s-0", "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "v-0.v\n6379")
         self.reply("s-0", "SENTINEL REPLICAS mymaster", "ip\nv-1.v")
+        self.assertIn("waiting for a failover", checked(self.member("server", SENTINELS)))
+        (self.data / "redis.conf").unlink()
+        self.reply("v-1", "PING", "PONG")
+        self.assertNotIn("waiting for a failover", checked(self.member("server", SENTINELS)))
+        (self.data / "redis.conf").unlink()
         self.reply("v-1", "INFO keyspace", "db0:keys=1")
         self.assertIn("waiting for a failover", checked(self.member("server", SENTINELS)))
         self.assertNotIn("waiting for a failover", checked(self.member("server", SENTINELS)))
+
+    def test_a_replica_waits_for_its_master_except_in_quorum_mode(self) -> None:
+        self.reply("s-0", "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "v-1.v\n6379")
+        for request in ("MASTER", "SENTINELS", "REPLICAS"):
+            self.reply("s-0", f"SENTINEL {request} mymaster")
+        for state, ping, waits in [("off", "", True), ("ok", "", False), ("off", "LOADING", False), ("off", "PONG", False)]:
+            self.reply("s-0", "SENTINEL QUORUM STATUS mymaster", f"state\n{state}")
+            self.reply("v-1", "PING", ping)
+            output = checked(self.member("server", SENTINELS, "WAIT_SECONDS=8"))
+            self.assertEqual(waits, "waiting for the master" in output, output)
+            self.assertIn("started", output)
 
     def test_a_sentinel_is_not_reset_while_a_replica_restarts(self) -> None:
         for request, reply in [("GET-MASTER-ADDR-BY-NAME", "v-0.v\n6379"), ("MASTER", "ip\nv-0.v"), ("SENTINELS", ""),

@@ -26,20 +26,33 @@ start_server() {
   exec vedette-server "$data/redis.conf" "$@"
 }
 
-# Succeeds if this server has lost its volume, and one of its replicas still has keys.
+# Succeeds if this server has lost its volume, and one of its replicas has keys, or may have once it has started.
 needs_failover() {
   local sentinel replica
   [ -z "$(find "$data" -maxdepth 1 \( -name redis.conf -o -name '*.rdb' -o -name 'appendonly*' \))" ] || return 1
   for replica in $(for sentinel in "${sentinels[@]}"; do query_sentinel "$sentinel" REPLICAS "$family"; done | field ip | sort -u); do
-    [[ $(query "$replica" INFO keyspace) != *keys=* ]] || return 0
+    [[ $(query "$replica" PING) == PONG && $(query "$replica" INFO keyspace) != *keys=* ]] || return 0
   done
   return 1
 }
 
+# may_replicate HOST: a replica waits for its master. If the whole group restarts, the sentinels would otherwise promote the
+# first replica that runs, however stale. An empty master needs that failover, so this wait is shorter than the master's.
+may_replicate() {
+  # Quorum mode promotes only in-sync copies.
+  has_stopped "$1" && [[ $(group_views | field state) == *off* ]] || return 0
+  note "waiting for the master $1"
+  [ $SECONDS -ge "${master_deadline:=$((SECONDS + ${WAIT_SECONDS:-120} / 4))}" ]
+}
+
 # may_start_with MASTER: an empty master waits for its failover. If none comes, replica-refuse-empty-master protects the data.
 may_start_with() {
-  [ "$1" = "$NAME $port" ] && needs_failover || return 0
-  note "this master's volume is empty, but a replica has data; waiting for a failover"
+  if [ "$1" != "$NAME $port" ]; then
+    may_replicate "${1% *}"
+    return
+  fi
+  needs_failover || return 0
+  note "this master's volume is empty, but a replica may have data; waiting for a failover"
   [ $SECONDS -ge "${failover_deadline:=$((SECONDS + ${WAIT_SECONDS:-120}))}" ]
 }
 
