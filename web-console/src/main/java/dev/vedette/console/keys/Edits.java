@@ -33,10 +33,11 @@ public final class Edits {
     public Future<JsonObject> apply(ApiRequest request) {
         Edit edit = Edit.of(request);
         AtomicBoolean forbidden = new AtomicBoolean();
-        Function<NodeSession, Future<Reply>> send = node -> node.call(edit.command()).map(reply -> {
-            forbidden.set(PlainRemoval.isForbidden(reply));
-            return reply;
-        });
+        Function<NodeSession, Future<Reply>> send =
+                node -> node.call(edit.command()).map(reply -> {
+                    forbidden.set(PlainRemoval.isForbidden(reply));
+                    return reply;
+                });
         return attempt(request, edit, send).recover(cause -> {
             Optional<PlainRemoval> alternative = forbidden.get() ? PlainRemoval.of(request) : Optional.empty();
             if (alternative.isEmpty()) {
@@ -48,14 +49,13 @@ public final class Edits {
     }
 
     private Future<JsonObject> attempt(ApiRequest request, Edit edit, Function<NodeSession, Future<Reply>> send) {
-        return onMaster(request, edit.command(), send)
-                .compose(reply -> {
-                    String reason = edit.refusal(reply);
-                    if (!reason.isEmpty()) {
-                        return refuse(request, edit.command(), reason, new Refusal(409, Message.of("edit." + reason)));
-                    }
-                    return Future.succeededFuture(JsonObject.of("sent", CommandText.of(edit.command())));
-                });
+        return onMaster(request, edit.command(), send).compose(reply -> {
+            String reason = edit.refusal(reply);
+            if (!reason.isEmpty()) {
+                return refuse(request, edit.command(), reason, new Refusal(409, Message.of("edit." + reason)));
+            }
+            return Future.succeededFuture(JsonObject.of("sent", CommandText.of(edit.command())));
+        });
     }
 
     /** Deletes the request's {@code keys}, and returns how many existed. Sends one UNLINK per key, as cluster mode requires. */

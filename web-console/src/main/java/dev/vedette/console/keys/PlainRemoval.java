@@ -48,8 +48,7 @@ record PlainRemoval(List<String> read, List<String> command, String digest) {
     /** Returns the removal's reply, or 0 if the element has changed. Skips the check if the read is forbidden too. */
     Future<Reply> send(NodeSession node) {
         return node.call(read).compose(old -> {
-            String value =
-                    old.elements().isEmpty() ? ReplyFields.bytes(old) : Values.entryText(ReplyFields.at(old, 0));
+            String value = old.elements().isEmpty() ? ReplyFields.bytes(old) : Values.entryText(ReplyFields.at(old, 0));
             if (isForbidden(old) || Values.sha1(value).equals(digest)) {
                 return node.call(command);
             }

@@ -69,7 +69,9 @@ public final class ClusterOperations {
             api.change(path + "/run", role, request -> run(request, tasks.of(operation, request)));
         }
         api.post("/api/cluster/job", Role.OPERATOR, request -> {
-            Set<String> members = members(request);
+            Set<String> members = new HashSet<>(members(request));
+            // A job can reset the node that supplies the map, and there is none until the next probe.
+            members.add(request.text("node"));
             return Future.succeededFuture(latest.stream()
                     .filter(job -> !Collections.disjoint(job.members, members))
                     .findFirst()

@@ -67,8 +67,7 @@ public final class CommandProbe {
     /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */
     public static boolean permitsPsync(NodeConnections nodes, NodeAddress node) throws ToolException {
         try (RawConnection server = nodes.openForSync(node)) {
-            return !isUnavailable(
-                    server.call("PSYNC", "?", "probe").text());
+            return !isUnavailable(server.call("PSYNC", "?", "probe").text());
         } catch (IOException failure) {
             throw ToolException.failed(node + ": " + failure.getMessage());
         }

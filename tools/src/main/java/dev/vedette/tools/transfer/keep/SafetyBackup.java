@@ -112,7 +112,8 @@ public final class SafetyBackup {
 
     private @Nullable String unreadable(List<MasterContents> masters) throws ToolException {
         for (MasterContents master : masters) {
-            if (!ScanBackup.isPermitted(nodes, master.master()) && !CommandProbe.permitsPsync(nodes, master.address())) {
+            if (!ScanBackup.isPermitted(nodes, master.master())
+                    && !CommandProbe.permitsPsync(nodes, master.address())) {
                 return "cannot back up " + master.address() + "; allow PSYNC, or SCAN, DUMP and PTTL";
             }
         }

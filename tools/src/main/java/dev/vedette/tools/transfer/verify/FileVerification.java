@@ -44,8 +44,8 @@ public final class FileVerification {
 
     private static final String STATISTIC = "cmdstat_";
     private static final Pattern REMOVING = Pattern.compile("del|unlink|pop|rem|trim|move|rename|expire|[gs]etex");
-    private static final Pattern FLUSHING = Pattern.compile(
-            STATISTIC + "(flushall|flushdb|sflush|swapdb|function\\|flush|cluster\\|flushslot)");
+    private static final Pattern FLUSHING =
+            Pattern.compile(STATISTIC + "(flushall|flushdb|sflush|swapdb|function\\|flush|cluster\\|flushslot)");
 
     private final TransferTarget target;
     private final PrintWriter out;
