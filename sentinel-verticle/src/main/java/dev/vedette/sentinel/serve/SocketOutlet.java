@@ -33,7 +33,7 @@ final class SocketOutlet implements Client.Outlet {
             log.log(
                     Logger.Level.WARNING,
                     "Client addr=" + address() + " closed for exceeding the output buffer limits.");
-            abort(socket);
+            ReplicaSocket.reset(socket);
             return;
         }
         int length = bytes.length();

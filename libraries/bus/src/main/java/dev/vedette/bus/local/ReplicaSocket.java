@@ -3,6 +3,7 @@ package dev.vedette.bus.local;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Socket;
@@ -32,6 +33,18 @@ public final class ReplicaSocket {
         } else {
             loop.execute(() -> hangUp(channel));
         }
+    }
+
+    /**
+     * Like {@link #hangUp}, but resets the connection. A peer that is blocked in a write would not notice a normal close for
+     * minutes. Call it on the socket's event loop.
+     */
+    public static void reset(NetSocket socket) {
+        Channel channel = VertxInternals.channel(socket);
+        if (channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
+        hangUp(channel);
     }
 
     /** Returns true if the channel is still active. This can turn false before the socket's close handler has run. */
