@@ -12,7 +12,8 @@ from .pool import Pool, call
 from .probes import MIB
 from .results import RESIDENT, Results
 
-SETTLE_SECONDS = 3
+# An idle server first compacts its heap, and then trims the memory that the JIT compilers have freed.
+SETTLE_SECONDS = 10
 PER_KEY = "bytes per key"
 EMPTY = "memory/empty"
 # Keys and bytes per value.
