@@ -39,6 +39,7 @@
     <module>store-verticle</module>
     <module>extensions/json</module>
     <module>extensions/probabilistic</module>
+    <module>extensions/search</module>
     <module>extensions/all</module>
     <module>replication-verticle</module>
     <module>sentinel-verticle</module>
@@ -61,6 +62,7 @@
     <vertx.core.version>5.2.5</vertx.core.version>
     <netty.version>4.2.22.Final</netty.version>
     <ratis.version>3.3.0</ratis.version>
+    <lucene.version>10.6.0</lucene.version>
     <slf4j.version>2.0.20</slf4j.version>
     <errorprone.version>2.49.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -120,6 +122,7 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><version>${project.version}</version></dependency>
@@ -145,6 +148,8 @@
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.31.0</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>com.ning</groupId><artifactId>compress-lzf</artifactId><version>1.2.1</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>

@@ -8,6 +8,8 @@ home=$1
 # Hazelcast requires all of Java SE. The others are found by name only: cryptography, DNS, locales and JVM metrics.
 modules=java.se,jdk.unsupported,jdk.crypto.ec,jdk.crypto.cryptoki,jdk.management,jdk.management.agent,jdk.naming.dns
 modules+=,jdk.localedata,jdk.charsets,jdk.net,jdk.nio.mapmode,jdk.zipfs,jdk.security.auth,jdk.security.jgss,jdk.jfr,jdk.jcmd
+# Lucene uses this one only if VEDETTE_JAVA_OPTS adds it.
+modules+=,jdk.incubator.vector
 jlink_options=(--add-modules "$modules" --include-locales en --no-header-files --no-man-pages --compress zip-6)
 
 here=$(scripts/jdk25.sh)

@@ -11,6 +11,8 @@
   <name>Vedette: replication verticle</name>
 
   <properties>
+    <!-- The property tests run long enough to gain from the optimizing compiler. -->
+    <unit.test.jit/>
     <transitive.in.tests>:vertx-redis-client</transitive.in.tests>
   </properties>
 

@@ -18,7 +18,7 @@ status=0
 if [ -n "$selector" ]; then
   scripts/test-one.sh "$selector" "$agent" "$@" || status=$?
 else
-  mvn -B -ntp -T 2 -Dquick --fail-at-end verify -DexcludedGroups=mutation "$agent" "$@" || status=$?
+  mvn -B -ntp -T 2 -Dquick --fail-at-end verify -DexcludedGroups=long-round "$agent" "$@" || status=$?
 fi
 
 # The embedded module's classes directory also holds jars, so only the package directories are read.

@@ -22,6 +22,7 @@ import dev.vedette.launcher.system.StateFileLock;
 import dev.vedette.machine.Jars;
 import dev.vedette.machine.OperatingSystem;
 import dev.vedette.probabilistic.ProbabilisticExtension;
+import dev.vedette.search.SearchExtension;
 import dev.vedette.sentinel.clusterport.ClusterPortException;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
@@ -82,7 +83,8 @@ public final class ServerMain {
             System.getProperties()
                     .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
         }
-        InstalledExtensions.installOnce(List.of(new JsonExtension(), new ProbabilisticExtension()));
+        InstalledExtensions.installOnce(
+                List.of(new JsonExtension(), new ProbabilisticExtension(), new SearchExtension()));
         ServerConfig config = parse(commandLine);
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));

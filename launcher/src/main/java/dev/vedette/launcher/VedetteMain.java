@@ -40,6 +40,7 @@ public final class VedetteMain implements Runnable {
 
     /** Runs a subcommand and exits with its status. */
     public static void main(String[] arguments) {
+        GarbageLimit.start();
         boolean cli = arguments.length > 0 && arguments[0].equals("cli");
         ProcessEnd.exit(
                 cli

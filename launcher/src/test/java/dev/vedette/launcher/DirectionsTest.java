@@ -34,7 +34,7 @@ class DirectionsTest {
     private static final String CONSOLE = "dev.vedette.console..";
     private static final String LIBRARIES =
             "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|socket]..";
-    private static final String EXTENSIONS = "dev.vedette.[json|probabilistic]..";
+    private static final String EXTENSIONS = "dev.vedette.[json|probabilistic|search]..";
     private static final String EXTENSION_INTERFACE = "dev.vedette.store.extension";
     private static final String LAUNCHER = "dev.vedette.launcher..";
     private static final String TOOLS = "dev.vedette.tools..";
@@ -89,7 +89,7 @@ class DirectionsTest {
                                     EXTENSIONS,
                                     EXTENSION_INTERFACE,
                                     "dev.vedette.[commands|syntax]",
-                                    "dev.vedette.wire.rdb")))
+                                    "dev.vedette.wire.[rdb|resp]")))
                             .and(
                                     not(
                                             nameMatching(

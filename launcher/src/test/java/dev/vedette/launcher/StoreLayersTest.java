@@ -35,8 +35,8 @@ class StoreLayersTest {
             "extension");
 
     /** The subpackages of {@code state}, from top to bottom. */
-    private static final List<String> STATE_LAYERS =
-            List.of("memory", "dataset", "client", "stats", "instance", "disk", "gate", "change", "session");
+    private static final List<String> STATE_LAYERS = List.of(
+            "memory", "dataset", "extension", "client", "stats", "instance", "disk", "gate", "change", "session");
 
     @ArchTest
     static void noPackageUsesAHigherLayer(JavaClasses classes) {

@@ -180,7 +180,8 @@ class ReplicationVerticleIT {
                 socket.write("+OK\r\n");
                 return;
             }
-            ReplicaProfile profile = new ReplicaProfile(ServerVersion.VEDETTE, true, ServerVersion.VEDETTE, Map.of());
+            ReplicaProfile profile =
+                    new ReplicaProfile(ServerVersion.VEDETTE, true, true, ServerVersion.VEDETTE, Map.of());
             send(new ToReplication.ReplicaLink(
                     1,
                     socket,

@@ -29,6 +29,11 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
     /** Runs a task later on the event loop; may be called from any thread. */
     void later(Runnable task);
 
+    /** Like {@link #later}, but serves the sockets first, so that a task that posts itself again cannot starve them. Thread-safe. */
+    default void afterIo(Runnable task) {
+        later(task);
+    }
+
     /** Runs a blocking task on a thread of its own. */
     void aside(Runnable task);
 

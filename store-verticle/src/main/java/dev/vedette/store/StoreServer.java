@@ -14,8 +14,10 @@ import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ConfigLine;
 import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.extension.Shards;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.connection.ClientCommands;
 import dev.vedette.store.family.connection.ConnectionCommands;
@@ -81,6 +83,7 @@ import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.extension.HostServices;
 import dev.vedette.store.state.instance.Endpoints;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.ServerClock;
@@ -90,6 +93,7 @@ import dev.vedette.store.state.stats.CommandLogs;
 import dev.vedette.store.state.stats.LatencyMonitor;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.store.type.DataTypes;
+import dev.vedette.store.type.Documents;
 import dev.vedette.syntax.RandomId;
 import io.vertx.core.Context;
 import java.util.List;
@@ -317,6 +321,14 @@ public final class StoreServer {
                         saving,
                         snapshotEnvironment,
                         environment.peerLinks()));
+        Shards shards = cluster == null ? null : cluster.shards(environment.peerLinks());
+        dataset.extensions.connect(new HostServices(
+                environment::afterIo,
+                scripts::afterwards,
+                Documents::contentOf,
+                memory.headroom::temporaryLeftBytes,
+                () -> shards));
+        InstalledExtensions.all().forEach(dataset.extensions::install);
         commands.add(DataTypes.commands());
         commands.add(keyFamilies(otherServers, ServerCollation.of(config, environment.locale())));
         commands.add(clientFamilies());

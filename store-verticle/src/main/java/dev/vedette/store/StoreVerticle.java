@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -191,6 +192,18 @@ public final class StoreVerticle extends VerticleBase {
         }
 
         @Override
+        public void afterIo(Runnable task) {
+            try {
+                // Netty drains its task queue before it polls sockets, but takes scheduled tasks only once per
+                // iteration.
+                var _ = VertxInternals.eventLoop(context)
+                        .schedule(() -> VertxInternals.dispatch(context, task, Runnable::run), 0, TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException stopped) {
+                // A worker thread has outlived an embedded server's event loop.
+            }
+        }
+
+        @Override
         public void aside(Runnable task) {
             Thread.ofPlatform().daemon().name("vedette-dump").start(task);
         }
@@ -283,7 +296,10 @@ public final class StoreVerticle extends VerticleBase {
         Future<Void> stopped = serving.stopListening();
         serving.hangUp();
         return Future.join(stopped, serving.stopIoThreads(), listening.unregister())
-                .onComplete(done -> server().scripting.close());
+                .onComplete(done -> {
+                    server().scripting.close();
+                    server().dataset.extensions.close();
+                });
     }
 
     /**
@@ -309,6 +325,7 @@ public final class StoreVerticle extends VerticleBase {
     @ApiStatus.Internal
     public void release() {
         if (server != null) {
+            server.dataset.extensions.close();
             server.dataset.keyspace.release();
         }
     }

@@ -1,8 +1,11 @@
 package dev.vedette.store;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.commands.Args;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
@@ -13,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A client of a {@link MemoryServer}: commands in, replies out, no socket. */
@@ -54,6 +58,15 @@ public final class MemoryClient implements SessionTransport {
             server.await(() -> !server.store.dataset.persistence.load.isBlocking());
         }
         return next();
+    }
+
+    /** Runs the event loop, without advancing the clock, until the next reply arrives. */
+    public Reply awaitNext() {
+        Eventually.holds("a reply has arrived", () -> {
+            server.runPosted();
+            assertTrue(session.replies().length() > 0);
+        });
+        return Objects.requireNonNull(next());
     }
 
     /** A command that blocks and completes at once resumes its own client, which must not dispatch it again. */

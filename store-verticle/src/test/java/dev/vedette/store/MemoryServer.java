@@ -60,8 +60,9 @@ public final class MemoryServer {
         store.dataset.replication.keepStream();
     }
 
-    /** Frees the off-heap data and changes. A test that writes many megabytes calls this last. */
+    /** Frees the off-heap data and changes, and stops the extensions' threads. A test that has either calls this last. */
     public void release() {
+        store.dataset.extensions.close();
         store.dataset.changes.close();
         store.dataset.keyspace.release();
     }

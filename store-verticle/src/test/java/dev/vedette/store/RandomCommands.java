@@ -67,6 +67,9 @@ public final class RandomCommands {
                 socket.getOutputStream().write(RespEncoder.commandBytes(words));
                 Reply theirs = decoder.next(socket.getInputStream());
                 Reply own = Objects.requireNonNull(ours.command(words));
+                if (theirs.equals(own)) {
+                    continue;
+                }
                 boolean sorted = unordered.contains(new String(words[0], StandardCharsets.ISO_8859_1));
                 int number = i;
                 assertEquals(

@@ -40,7 +40,7 @@ class BundledJarsIT {
                 read(BUNDLE.resolve(name), references);
             }
         }
-        assertTrue(bytes < 24_000_000, bytes + " bytes");
+        assertTrue(bytes < 31_000_000, bytes + " bytes");
         Set<String> reached = new TreeSet<>(references.keySet());
         reached.removeIf(UNUSED.asMatchPredicate());
         for (Queue<String> pending = new ArrayDeque<>(reached); !pending.isEmpty(); ) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Program;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.RunningProgram;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Builds each example with Maven in an empty directory. The artifacts come from {@code target/repository}, where the POM
@@ -34,13 +35,24 @@ class ExamplesIT {
     static final Path REPOSITORY = Path.of("target/repository").toAbsolutePath();
 
     /** Allows for downloading Spring Boot. */
-    static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
+    static final Duration BUILD_LIMIT = Duration.ofMinutes(10);
 
     @TempDir
     Path directory;
 
+    static List<Arguments> examples() {
+        return Round.choose(
+                List.of(Arguments.of("jedis", 17, 1), Arguments.of("vertx", 25, 1)),
+                List.of(
+                        Arguments.of("jedis", 17, 1),
+                        Arguments.of("jedis", 25, 1),
+                        Arguments.of("lettuce", 25, 2),
+                        Arguments.of("vertx", 25, 1),
+                        Arguments.of("spring-boot", 17, 2)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"jedis, 17, 1", "jedis, 25, 1", "lettuce, 25, 2", "vertx, 25, 1", "spring-boot, 17, 2"})
+    @MethodSource("examples")
     void passes(String example, int jdk, int tests) throws IOException {
         assertTotals(tests, 0, build(EXAMPLES.resolve(example), jdk, "SPRING_DATA_REDIS_URL", "test"));
         if (example.equals("jedis")) {
@@ -53,8 +65,22 @@ class ExamplesIT {
         }
     }
 
+    @Test
+    void springAiSearchesVectors() throws IOException {
+        assertTotals(3, 0, build(EXAMPLES.resolve("spring-ai"), 25, "SPRING_DATA_REDIS_URL", "test"));
+    }
+
+    @Test
+    void langChain4jAndRedisOmSearch() throws IOException {
+        assertTotals(7, 0, build(Path.of("applications/search-libraries"), 25, "SPRING_DATA_REDIS_URL", "test"));
+    }
+
+    static List<String> springProfiles() {
+        return Round.choose(List.of("-P!boot3"), List.of("-Pboot3", "-P!boot3"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"-Pboot3", "-P!boot3"})
+    @MethodSource("springProfiles")
     void springBootIgnoresTheApplicationsServers(String profile) throws IOException {
         assertTotals(42, 0, build(Path.of("applications/spring-settings"), 25, "DECOY_URL", profile, "test"));
     }
@@ -71,8 +97,17 @@ class ExamplesIT {
         assertTrue(output.contains("@VedetteTest cannot configure Quarkus"), output);
     }
 
+    static List<Arguments> junitVersions() {
+        return Round.choose(
+                List.of(Arguments.of("junit-jupiter-api", "5.10.3")),
+                List.of(
+                        Arguments.of("junit-jupiter-api", "5.10.3"),
+                        Arguments.of("junit-jupiter", "5.10.3"),
+                        Arguments.of("junit-jupiter-api", "6.1.3")));
+    }
+
     @ParameterizedTest
-    @CsvSource({"junit-jupiter-api, 5.10.3", "junit-jupiter, 5.10.3", "junit-jupiter-api, 6.1.3"})
+    @MethodSource("junitVersions")
     void usesTheApplicationsJunit(String artifact, String version) throws IOException {
         assertTotals(
                 2,

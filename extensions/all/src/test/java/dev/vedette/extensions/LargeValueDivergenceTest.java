@@ -79,6 +79,7 @@ class LargeValueDivergenceTest extends DivergenceTest {
             "cms:width topk:width = 5000",
             "topk compression = 2 300",
             "iterator = 5001 18000",
+            "alias definition request = SCHEMA ADD a TAG",
             "data = " + "d".repeat(5000));
 
     /** The runs with small values check that every command takes effect. This one is too short for that. */

@@ -12,7 +12,7 @@ class ReleasedArtifactTest {
     @Test
     void aProgramThatDependsOnlyOnStoreVerticleFindsEveryExtension() {
         assertEquals(
-                List.of("dev.vedette.json", "dev.vedette.probabilistic"),
+                List.of("dev.vedette.json", "dev.vedette.probabilistic", "dev.vedette.search"),
                 ServiceLoader.load(Extension.class).stream()
                         .map(provider -> provider.type().getPackageName())
                         .sorted()

@@ -1,11 +1,13 @@
 package dev.vedette.json;
 
 import dev.vedette.store.extension.Extension;
+import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.ModuleType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The counterpart of Redis's JSON module. */
-public final class JsonExtension implements Extension {
+public final class JsonExtension implements Extension, JsonDocument.PathSyntax {
 
     @Override
     public String name() {
@@ -20,6 +22,11 @@ public final class JsonExtension implements Extension {
     @Override
     public List<ModuleType<?>> types() {
         return List.of(new JsonType());
+    }
+
+    @Override
+    public @Nullable String pathError(String path) {
+        return PathCheck.error(path);
     }
 
     @Override

@@ -1,14 +1,18 @@
 package dev.vedette.json;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueType;
+import dev.vedette.store.extension.JsonDocument;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON document in the keyspace: a mutable reference to an immutable tree. Only a {@link Draft} changes it. */
-final class JsonValue extends Value {
+final class JsonValue extends Value implements JsonDocument {
 
     private static final int OBJECT_BYTES = 24;
     /** The heap size of the {@link #memory}. */
@@ -57,6 +61,28 @@ final class JsonValue extends Value {
             }
         }
         return old instanceof Tree tree ? tree : null;
+    }
+
+    @Override
+    public List<byte[]> select(String path) {
+        try {
+            Budget budget = new Budget(false, _ -> true, _ -> true);
+            budget.allowFor(size());
+            Path parsed = Path.parse(path);
+            // A path runs faster on an array.
+            Node start = root instanceof Blob && !parsed.isRoot() ? root().flatten() : root();
+            List<Match> matches = Query.select(parsed.segments(), start, budget);
+            List<byte[]> texts = new ArrayList<>(matches.size());
+            long bytes = 0;
+            for (Match match : matches) {
+                bytes += match.node.textLength();
+                budget.checkReply(bytes);
+                texts.add(match.node.toArray());
+            }
+            return texts;
+        } catch (Refusal refusal) {
+            throw new IllegalArgumentException(Errors.withoutCode(refusal.reply()), refusal);
+        }
     }
 
     @Override

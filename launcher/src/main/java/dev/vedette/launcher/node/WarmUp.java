@@ -69,7 +69,7 @@ final class WarmUp {
     private static final int DESCRIPTORS_MIN = 1024;
 
     private static final Path PROC = Path.of("/proc");
-    private static final int ROUNDS = 30;
+    static final int ROUNDS = 30;
 
     /** The longest total wait for spare CPU. Several servers that start together would saturate a small machine. */
     private static final Duration BUSY_WAIT_MAX = Duration.ofSeconds(TRAINING ? 0 : 90);
@@ -153,7 +153,7 @@ final class WarmUp {
                 }
                 progress.accept("running");
                 long began = System.nanoTime();
-                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, aof);
+                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, aof, ROUNDS);
                 progress.accept("done");
                 outcomeLog.log(
                         Level.DEBUG,
@@ -168,13 +168,13 @@ final class WarmUp {
     }
 
     /** Runs a complete warm-up. Blocks until its servers and files are gone. */
-    static void runOnce(Path temporary, SpareCpu cpu, Aof aof)
+    static void runOnce(Path temporary, SpareCpu cpu, Aof aof, int rounds)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         try (WarmUpDirectory directory = WarmUpDirectory.create(temporary)) {
             cpu.await();
             WarmUp warmUp = new WarmUp(directory.path(), cpu, aof);
             try {
-                warmUp.play();
+                warmUp.play(rounds);
             } catch (IOException failure) {
                 // An interrupt fails socket I/O and stays pending, which would also abort the cleanup.
                 if (Thread.interrupted()) {
@@ -218,7 +218,7 @@ final class WarmUp {
         return port;
     }
 
-    private void play()
+    private void play(int rounds)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         int masterPort = start("master", aof != Aof.NONE);
         int replicaPort = start("replica", false);
@@ -230,7 +230,7 @@ final class WarmUp {
         try (ClientPool master = new ClientPool(masterPort);
                 ClientPool replica = new ClientPool(replicaPort)) {
             fill(master);
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round < rounds; round++) {
                 if (aof == Aof.FSYNC_ALWAYS) {
                     master.ask(
                             "CONFIG SET appendfsync " + (round % ROUNDS_PER_FSYNC_ALWAYS == 0 ? "always" : "everysec"));
@@ -253,8 +253,8 @@ final class WarmUp {
                 });
                 throttled(ofReplica::play);
                 throttled(() -> runScripts(master));
-                int from = rows.size() * round / ROUNDS;
-                int end = rows.size() * (round + 1) / ROUNDS;
+                int from = rows.size() * round / rounds;
+                int end = rows.size() * (round + 1) / rounds;
                 throttled(() -> {
                     for (String row : rows.subList(from, end)) {
                         commands.play(row);

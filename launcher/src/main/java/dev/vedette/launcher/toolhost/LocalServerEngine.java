@@ -118,7 +118,12 @@ public final class LocalServerEngine implements ServerEngine {
 
     @Override
     public long convert(
-            RdbReader from, ServerVersion target, RdbSink to, Consumer<String> omitted, Consumer<String> notes)
+            RdbReader from,
+            ServerVersion target,
+            boolean keepsIndexes,
+            RdbSink to,
+            Consumer<String> omitted,
+            Consumer<String> notes)
             throws IOException {
         DumpConverter.Findings findings = new DumpConverter.Findings() {
             @Override
@@ -133,6 +138,9 @@ public final class LocalServerEngine implements ServerEngine {
         };
         DumpConverter converter =
                 new DumpConverter(ServerConfig.defaults(Path.of("")), target, to, findings, System.currentTimeMillis());
+        if (keepsIndexes) {
+            converter.keepDefinitions();
+        }
         from.read(converter);
         return converter.keys();
     }

@@ -66,8 +66,8 @@ record ParsedDirectives(ServerConfig config) implements ServerDirectives {
     }
 
     @Override
-    public @Nullable DumpProblem verifyDump(FileChannel file) throws IOException {
-        DumpVerifier.Problem problem = DumpVerifier.verify(file, config);
+    public @Nullable DumpProblem verifyDump(FileChannel file, long keys) throws IOException {
+        DumpVerifier.Problem problem = DumpVerifier.verify(file, keys, config);
         return problem == null ? null : new DumpProblem(problem.offset(), problem.reason(), problem.isDamage());
     }
 

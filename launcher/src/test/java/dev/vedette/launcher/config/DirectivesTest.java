@@ -79,6 +79,7 @@ class DirectivesTest {
         for (String module : List.of(
                 "store-verticle",
                 "extensions/probabilistic",
+                "extensions/search",
                 "launcher",
                 "libraries/tls",
                 "libraries/acl",

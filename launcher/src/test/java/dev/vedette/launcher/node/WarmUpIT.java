@@ -2,6 +2,7 @@ package dev.vedette.launcher.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.testkit.Round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +23,15 @@ class WarmUpIT {
     @TempDir
     Path temporary;
 
-    /** The warm-up throws if any of its steps fails. */
+    /** The warm-up throws if any of its steps fails. Two rounds include every step and every command. */
     @ParameterizedTest
     @EnumSource(names = {"NONE", "FSYNC_ALWAYS"})
     void comesToItsEndAndLeavesNothing(WarmUp.Aof aof) throws Exception {
         Path forgotten = Files.createDirectory(temporary.resolve("vedette-warm-up1"));
         Files.writeString(forgotten.resolve("log"), "of a process that was killed");
         Files.setLastModifiedTime(forgotten, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
-        WarmUp.runOnce(temporary, new SpareCpu(temporary, temporary, Duration.ZERO), aof);
+        WarmUp.runOnce(
+                temporary, new SpareCpu(temporary, temporary, Duration.ZERO), aof, Round.choose(2, WarmUp.ROUNDS));
         assertEquals(List.of(), files());
     }
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -244,11 +245,40 @@ class ComparisonIT {
         compare(file, vedette, Scope.MERGED).expect(1, "2 missing, 0 extra, 5 different", "library \"l\" is missing");
     }
 
+    @Test
+    void countsAndSnapshotsFindMissingAndExtraKeys() throws Exception {
+        Node redis = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+        for (FileMethod method : List.<FileMethod>of(CountComparison::run, SnapshotComparison::run)) {
+            run(redis, "FLUSHALL; MSET a 1 b 2; SAVE");
+            Path file = redis.file("dump.rdb");
+            compare(method, file, redis, Scope.EVERYTHING).expect(0, "2 keys");
+            run(redis, "SET c 3");
+            compare(method, file, redis, Scope.EVERYTHING).expect(1, "0 missing, 1 extra");
+            compare(method, file, redis, Scope.MERGED).expect(0);
+            run(redis, "DEL a c");
+            compare(method, file, redis, Scope.MERGED).expect(1, "1 missing, 0 extra");
+        }
+    }
+
+    private interface FileMethod {
+        Differences run(
+                Map<Path, SlotSet> files,
+                IntUnaryOperator databases,
+                DataComparison.Masters target,
+                Scope scope,
+                PrintWriter out)
+                throws ToolException;
+    }
+
     private static Run compare(Path file, Node node, Scope scope) throws ToolException {
+        return compare(FileComparison::run, file, node, scope);
+    }
+
+    private static Run compare(FileMethod method, Path file, Node node, Scope scope) throws ToolException {
         SlotSet all = SlotSet.of(0, SlotSet.SLOTS - 1);
         StringWriter output = new StringWriter();
         try (Connector connector = new Connector(new CredentialOptions())) {
-            Differences found = FileComparison.run(
+            Differences found = method.run(
                     Map.of(file, all),
                     database -> database,
                     new DataComparison.Masters(connector, Map.of(Endpoint.of("127.0.0.1", node.port()), all)),

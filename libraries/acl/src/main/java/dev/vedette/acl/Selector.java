@@ -195,6 +195,28 @@ final class Selector {
         return allKeys || (keys.getOrDefault("*", 0) & READ) != 0;
     }
 
+    /** Returns true if one pattern allows reading, or writing, every key of database 0 that starts with the prefix. */
+    boolean allowsPrefix(String prefix, boolean write) {
+        if (!databases.all() && !databases.numbers().contains(0)) {
+            return false;
+        }
+        int kind = write ? WRITE : READ;
+        return allKeys
+                || keys.entrySet().stream()
+                        .anyMatch(pattern -> (pattern.getValue() & kind) != 0 && covers(pattern.getKey(), prefix));
+    }
+
+    /** A pattern that ends with a wildcard star matches every extension of a text that it matches. */
+    private static boolean covers(String pattern, String prefix) {
+        // The last star is a literal after a backslash or in an unclosed class. A bracket after - or \ closes no class.
+        boolean endsWithWildcard = pattern.endsWith("*")
+                && !pattern.endsWith("\\*")
+                && pattern.lastIndexOf('[') <= pattern.lastIndexOf(']')
+                && !pattern.contains("-]")
+                && !pattern.contains("\\]");
+        return prefix.isEmpty() ? pattern.matches("\\*+") : endsWithWildcard && Glob.matches(pattern, prefix, false);
+    }
+
     private @Nullable Failure checkChannels(CommandSpec<?> command, Args args) {
         CommandSpec.Channels which = command.channels();
         if (which == CommandSpec.Channels.NONE) {

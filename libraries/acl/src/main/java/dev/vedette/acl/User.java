@@ -144,6 +144,13 @@ public final class User {
                         selector.readsAllKeys() && selector.check(command, args, database, databaseCount) == null);
     }
 
+    /** Returns true if a selector that allows the command also allows reading, or writing, all keys with the prefix. */
+    public boolean allowsPrefix(CommandSpec<?> command, Args args, int database, String prefix, boolean write) {
+        return selectors.stream()
+                .anyMatch(selector -> selector.allowsPrefix(prefix, write)
+                        && selector.check(command, args, database, databaseCount) == null);
+    }
+
     /** Returns true if each of the client's subscriptions is allowed by some selector. */
     boolean allowsSubscriptions(AclClient client) {
         return allowsChannels(client.channels(), false) && allowsChannels(client.patterns(), true);

@@ -80,6 +80,10 @@ final class LaterDirectives {
             integer("cf-expansion-factor", 1, 0, 32_768),
             integer("cf-max-expansions", 32, 1, 65_535),
 
+            // Redis's search module.
+            integer("search-default-dialect", 1, 1, 4),
+            integer("search-timeout", 30_000, 0, LONG_MAX),
+
             // Specific to Vedette, but only needed with TLS and therefore hidden.
             choice("tls-library", "auto", List.of("auto", "boringssl", "jdk"), HIDDEN),
 

@@ -26,6 +26,7 @@ public final class Database {
     private KeyTable table;
     private final boolean bySlot;
     private BitSet hiddenSlots = new BitSet();
+    private @Nullable KeyObserver observer;
 
     /** A database's storage. Its identity follows the data when databases are swapped. */
     static final class Content {
@@ -97,6 +98,46 @@ public final class Database {
 
     public Keyspace keyspace() {
         return keyspace;
+    }
+
+    // ------------------------------------------------------------------ observer
+
+    /** Sets the observer, or none. It stays with this database number when the content is swapped or replaced. */
+    public void setObserver(@Nullable KeyObserver next) {
+        observer = next;
+    }
+
+    /** Must be called before the slot's key, value or TTL changes. */
+    void observeChange(Segment segment, int slot) {
+        if (observer != null) {
+            notifyObserver(observer, segment, slot);
+        }
+    }
+
+    private void notifyObserver(KeyObserver to, Segment segment, int slot) {
+        int cellId = segment.cellId(slot);
+        if (cellId == 0) {
+            if (to.observes(segment.object(slot).value.type())) {
+                to.beforeChange(segment.object(slot));
+            }
+        } else if (to.observes(PackedCollection.type(content.cells.address(cellId)))) {
+            // A view from the cells could overwrite one that the running command still uses.
+            PackedString view = new PackedString(content.open::value);
+            view.pointAt(content.cells.address(cellId), cellId);
+            to.beforeChange(view);
+        }
+    }
+
+    private void observeStore(byte[] key, int offset, int length, Value value) {
+        if (observer != null && observer.observes(value.type())) {
+            observer.beforeStore(key, offset, length);
+        }
+    }
+
+    void observeReplacement() {
+        if (observer != null) {
+            observer.beforeReplacement();
+        }
     }
 
     // ------------------------------------------------------------------ reading
@@ -196,6 +237,7 @@ public final class Database {
             return null;
         }
         keyspace.beforeChange(content, segment);
+        observeChange(segment, slot);
         if (segment.cellId(slot) == 0) {
             prepareForWrite(segment.object(slot));
         } else if (isPackedCollection(segment, slot) && !open(hash, segment.cellId(slot), true)) {
@@ -277,6 +319,7 @@ public final class Database {
         long hash = hash(key, keyOffset, keyLength);
         Segment segment = segment(hash);
         int slot = findForSet(hash, segment, key, keyOffset, keyLength);
+        observeStore(key, keyOffset, keyLength, value);
         if (value instanceof PackableValue collection) {
             collection.detach();
             int flags = PackedCollection.flags(collection);
@@ -309,6 +352,7 @@ public final class Database {
         Segment segment = segment(hash);
         int slot = findForSet(hash, segment, key, keyOffset, keyLength);
         if (entry instanceof Entry object) {
+            observeStore(key, keyOffset, keyLength, object.value);
             Entry moved = entry(key, keyOffset, keyLength, object.value, expireAt);
             store(hash, segment, slot, moved);
             moved.access = access;
@@ -341,10 +385,14 @@ public final class Database {
     int findForSet(long hash, Segment segment, byte[] key, int offset, int length) {
         keyspace.beforeChange(content, segment);
         int slot = segment.find(hash, key, offset, length);
-        if (slot >= 0 && Expiry.isExpired(this, segment, slot) && keyspace.expiryMode() == ExpiryMode.DELETE) {
+        if (slot < 0) {
+            return slot;
+        }
+        if (Expiry.isExpired(this, segment, slot) && keyspace.expiryMode() == ExpiryMode.DELETE) {
             Expiry.expire(this, segment, slot);
             return -1;
         }
+        observeChange(segment, slot);
         return slot;
     }
 
@@ -525,6 +573,7 @@ public final class Database {
     }
 
     void removeAt(Segment segment, int slot) {
+        observeChange(segment, slot);
         table.countExpiry(segment, segment.expireAt(slot) >= 0, -1);
         release(segment, slot);
         table.remove(segment, slot);
@@ -537,12 +586,15 @@ public final class Database {
 
     /** Like {@link #clear()}, but hands the old table to the active snapshots of the given keyspace. */
     void clear(Keyspace snapshotOwner) {
+        observeReplacement();
         snapshotOwner.discardTable(content, table);
         content = new Content(keyspace);
         setTable(bySlot ? new SlotTable(content.cells) : new SingleTable(content.cells, keyspace.snapshotNumber()));
     }
 
     void exchangeContent(Database other) {
+        observeReplacement();
+        other.observeReplacement();
         Content otherContent = other.content;
         KeyTable otherTable = other.table;
         other.content = content;
@@ -695,6 +747,11 @@ public final class Database {
      */
     public long scan(long cursor, long count, Consumer<Object> action) {
         return table.scan(cursor, count, action);
+    }
+
+    /** Like {@link #scan}, including the keys of hidden slots. */
+    public long scanAll(long cursor, long count, Consumer<Object> action) {
+        return table instanceof SlotTable slots ? slots.scan(cursor, count, true, action) : scan(cursor, count, action);
     }
 
     /** Returns a random entry, which may have expired, or null if the database is empty. */

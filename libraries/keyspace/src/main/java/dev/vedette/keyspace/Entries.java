@@ -126,6 +126,12 @@ public final class Entries {
         return ((Entry) entry).value;
     }
 
+    /** Like {@link #value}, but copies a packed collection, so that the result can be {@linkplain Value#pin pinned}. */
+    public static @Nullable Value pinnableValue(Object entry) {
+        Value value = value(entry);
+        return value != null && entry instanceof PackedString ? value.copy() : value;
+    }
+
     /** Returns whether the entry is a string, packed or not. */
     public static boolean isString(Object entry) {
         return entry instanceof PackedString packed

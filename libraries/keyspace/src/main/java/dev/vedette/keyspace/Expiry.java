@@ -53,6 +53,7 @@ final class Expiry {
      */
     static boolean expireFields(Database db, Segment segment, int slot, int max) {
         db.keyspace().beforeChange(db.content(), segment);
+        db.observeChange(segment, slot);
         Entry entry = segment.object(slot);
         db.prepareForWrite(entry);
         List<byte[]> fields = entry.value.expireFields(db.keyspace().nowMillis(), max);
@@ -93,6 +94,7 @@ final class Expiry {
         if (slot < 0) {
             return false;
         }
+        db.observeChange(segment, slot);
         boolean had = segment.expireAt(slot) >= 0;
         if (segment.cellId(slot) == 0) {
             segment.object(slot).expireAtMillis = expireAt;

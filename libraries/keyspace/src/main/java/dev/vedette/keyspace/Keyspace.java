@@ -131,6 +131,7 @@ public final class Keyspace {
     public void merge(Keyspace loaded) {
         for (Database from : loaded.databases) {
             Database into = databases[from.number()];
+            into.observeReplacement();
             List<byte[]> moved = new ArrayList<>();
             from.forEach(entry -> {
                 byte[] key = Entries.key(entry);

@@ -186,21 +186,29 @@ final class SlotTable extends KeyTable {
 
     @Override
     long scan(long cursor, long count, Consumer<Object> action) {
+        return scan(cursor, count, false, action);
+    }
+
+    long scan(long cursor, long count, boolean withHidden, Consumer<Object> action) {
         long position = cursor << HashDirectory.CURSOR_SHIFT;
         long[] visited = {0};
         Consumer<Object> counting = entry -> {
             visited[0]++;
             action.accept(entry);
         };
-        int slot = nextVisible(keys, slotAt(position));
+        int slot = nextToScan(slotAt(position), withHidden);
         long inSlot = slot == slotAt(position) ? position << HashSlot.BITS >>> HashDirectory.CURSOR_SHIFT : 0;
         while (slot >= 0 && visited[0] < count) {
             inSlot = scanSlot(slot, inSlot, count - visited[0], counting);
             if (inSlot == 0) {
-                slot = nextVisible(keys, slot + 1);
+                slot = nextToScan(slot + 1, withHidden);
             }
         }
         return slot < 0 ? 0 : start(slot) >>> HashDirectory.CURSOR_SHIFT | inSlot >>> HashSlot.BITS;
+    }
+
+    private int nextToScan(int from, boolean withHidden) {
+        return withHidden ? keys.next(from) : nextVisible(keys, from);
     }
 
     @Override

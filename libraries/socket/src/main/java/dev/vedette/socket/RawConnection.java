@@ -202,11 +202,21 @@ public final class RawConnection implements AutoCloseable {
 
     /** Returns the next reply, which may be an error. Skips the newlines that a master sends as keepalives. */
     public Frame reply() throws IOException {
-        for (ByteBuffer next = in.filled(); next.get(next.position()) == '\n'; next = in.filled()) {
-            next.get();
+        while (skipKeepalive()) {
+            // Each keepalive restarts the timeout.
         }
         in.allow(replyBytesMax);
         return Frame.read(in);
+    }
+
+    /** Waits for the next byte. If it is a keepalive newline, consumes it and returns true. */
+    public boolean skipKeepalive() throws IOException {
+        ByteBuffer next = in.filled();
+        if (next.get(next.position()) != '\n') {
+            return false;
+        }
+        next.get();
+        return true;
     }
 
     /** Returns at least one of the bytes that follow the last reply. Throws at the end of the stream. */

@@ -21,23 +21,26 @@ public final class ClientSockets {
     private static final Pattern LISTED_CLASS = Pattern.compile("`((?:[a-z0-9]+\\.)+[A-Z]\\w+)`");
 
     /** For each type and its subtypes, a pattern for the members that open a client socket. */
-    private static final Map<String, String> SOCKETS = Map.ofEntries(
-            entry("java.net.Socket", "<init>|connect"),
-            entry("java.net.URL", "openConnection"),
-            entry("java.net.http.HttpClient", "newHttpClient|newBuilder"),
-            entry("java.nio.channels.SocketChannel", "open|connect"),
-            entry("java.nio.channels.AsynchronousSocketChannel", "open|connect"),
-            entry("java.nio.channels.spi.SelectorProvider", "openSocketChannel"),
-            entry("javax.net.SocketFactory", "createSocket"),
-            entry("io.netty.bootstrap.Bootstrap", "<init>|connect"),
-            entry("io.netty.channel.Channel", "connect"),
-            entry("io.vertx.core.Vertx", "create\\w+Client|\\w+ClientBuilder"),
-            entry("io.vertx.core.net.NetClient", "<init>|connect\\w*"),
-            entry("io.vertx.redis.client.Redis", "<init>|create\\w*Client|connect"));
+    private static final Map<String, Pattern> SOCKETS = Map.ofEntries(
+            entry("java.net.Socket", Pattern.compile("<init>|connect")),
+            entry("java.net.URL", Pattern.compile("openConnection")),
+            entry("java.net.http.HttpClient", Pattern.compile("newHttpClient|newBuilder")),
+            entry("java.nio.channels.SocketChannel", Pattern.compile("open|connect")),
+            entry("java.nio.channels.AsynchronousSocketChannel", Pattern.compile("open|connect")),
+            entry("java.nio.channels.spi.SelectorProvider", Pattern.compile("openSocketChannel")),
+            entry("javax.net.SocketFactory", Pattern.compile("createSocket")),
+            entry("io.netty.bootstrap.Bootstrap", Pattern.compile("<init>|connect")),
+            entry("io.netty.channel.Channel", Pattern.compile("connect")),
+            entry("io.vertx.core.Vertx", Pattern.compile("create\\w+Client|\\w+ClientBuilder")),
+            entry("io.vertx.core.net.NetClient", Pattern.compile("<init>|connect\\w*")),
+            entry("io.vertx.redis.client.Redis", Pattern.compile("<init>|create\\w*Client|connect")));
 
     /** The same for Vedette's own ways to get a raw byte stream. */
-    private static final Map<String, String> RAW_STREAMS =
-            Map.of("dev.vedette.socket.RawConnection", "open|loopback|unix", "dev.vedette.client.Client", "openSocket");
+    private static final Map<String, Pattern> RAW_STREAMS = Map.of(
+            "dev.vedette.socket.RawConnection",
+            Pattern.compile("open|loopback|unix"),
+            "dev.vedette.client.Client",
+            Pattern.compile("openSocket"));
 
     private ClientSockets() {}
 
@@ -56,10 +59,11 @@ public final class ClientSockets {
                 .check(classes);
     }
 
-    private static boolean violates(JavaAccess<?> access, Map<String, String> openers, List<String> exempt) {
+    private static boolean violates(JavaAccess<?> access, Map<String, Pattern> openers, List<String> exempt) {
         return openers.entrySet().stream()
-                        .anyMatch(opener -> access.getTargetOwner().isAssignableTo(opener.getKey())
-                                && access.getName().matches(opener.getValue()))
+                        .anyMatch(opener ->
+                                opener.getValue().matcher(access.getName()).matches()
+                                        && access.getTargetOwner().isAssignableTo(opener.getKey()))
                 && !exempt.contains(access.getOriginOwner().getName().replaceFirst("\\$.*", ""));
     }
 

@@ -28,7 +28,18 @@ public final class Ports {
 
     private static final int RANGES_END = 32_768;
 
+    private static final int CLUSTER_PORT_OFFSET = 10_000;
+
+    /**
+     * Above the demo's Hazelcast and event bus ports, and below those of {@code FamilyPlan.onFreePorts}. The cluster
+     * ports then end just below {@link #RANGES_START}.
+     */
+    private static final int CLUSTER_NODES_START = 19_950;
+
+    private static final int CLUSTER_NODES_END = RANGES_START - CLUSTER_PORT_OFFSET;
+
     private static int nextRange = RANGES_START;
+    private static int nextClusterNode = CLUSTER_NODES_START;
 
     private Ports() {}
 
@@ -42,6 +53,20 @@ public final class Ports {
             }
         }
         throw new IllegalStateException("No range of " + count + " ports is free");
+    }
+
+    /**
+     * Returns a free port whose default cluster port, 10000 higher, is also free. Neither is an ephemeral port, and no
+     * other caller in this JVM gets them. Where a test can set {@code cluster-port}, use {@link #reserve} instead.
+     */
+    public static synchronized int withClusterPort() {
+        while (nextClusterNode < CLUSTER_NODES_END) {
+            int port = nextClusterNode++;
+            if (isFree(port) && isFree(port + CLUSTER_PORT_OFFSET)) {
+                return port;
+            }
+        }
+        throw new IllegalStateException("No port with a free cluster port is left");
     }
 
     private static boolean isFree(int port) {

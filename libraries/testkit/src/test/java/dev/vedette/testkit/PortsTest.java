@@ -31,6 +31,16 @@ class PortsTest {
     }
 
     @Test
+    void aPortIsSkippedIfItsClusterPortIsInUse() throws Exception {
+        int first = Ports.withClusterPort();
+        try (ServerSocket _ = new ServerSocket(first + 1 + 10_000)) {
+            int second = Ports.withClusterPort();
+            assertTrue(second > first + 1, "port " + second + " was not skipped");
+            assertTrue(second + 10_000 < 30_000, "the cluster port is ephemeral or belongs to Ports.range");
+        }
+    }
+
+    @Test
     void nobodyGetsAPortTwice() throws Exception {
         Set<Integer> ports = new HashSet<>();
         for (int i = 0; i < 200; i++) {

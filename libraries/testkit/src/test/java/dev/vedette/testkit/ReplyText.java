@@ -4,10 +4,14 @@ import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Replies as redis-cli prints them on a terminal. */
 public final class ReplyText {
+
+    private static final HexFormat HEX = HexFormat.of();
 
     private ReplyText() {}
 
@@ -59,7 +63,7 @@ public final class ReplyText {
     private static List<String> numbered(List<List<String>> parts, String sign, boolean sorted) {
         List<List<String>> ordered = new ArrayList<>(parts);
         if (sorted) {
-            ordered.sort((a, b) -> String.join("\n", a).compareTo(String.join("\n", b)));
+            ordered.sort(Comparator.comparing(part -> part.size() == 1 ? part.getFirst() : String.join("\n", part)));
         }
         List<String> lines = new ArrayList<>();
         int width = Integer.toString(ordered.size()).length();
@@ -87,7 +91,7 @@ public final class ReplyText {
                     if (c >= 0x20 && c < 0x7f) {
                         text.append((char) c);
                     } else {
-                        text.append(String.format("\\x%02x", c));
+                        text.append("\\x").append(HEX.toHighHexDigit(c)).append(HEX.toLowHexDigit(c));
                     }
                 }
             }

@@ -153,7 +153,7 @@ final class Compatibility {
                         + "); assuming " + version);
         // A wrong guess about a Vedette loses no data: it stops at an unknown command, and does not acknowledge it.
         boolean hasModules = version.equals(ServerVersion.VEDETTE) || version.isAtLeast(BundledModule.INCLUDED_SINCE);
-        return new Abilities(version, hasModules ? BundledModule.ALL : Set.of());
+        return new Abilities(version, hasModules ? BundledModule.PROBED : Set.of());
     }
 
     private static String describe(ServedReplica replica) {

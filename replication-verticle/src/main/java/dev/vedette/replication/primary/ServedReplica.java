@@ -122,6 +122,7 @@ final class ServedReplica {
     /** True while {@link StreamSender#send} is running; prevents re-entry from write callbacks. */
     boolean pumping;
 
+    private final boolean hasSearch;
     private final NetSocket socket;
     private final Channel channel;
     private final Context context;
@@ -145,8 +146,10 @@ final class ServedReplica {
         ServerVersion announced = link.profile().announced();
         this.version = announced == null && tool ? ServerVersion.VEDETTE : announced;
         if (ServerVersion.VEDETTE.equals(version) && (tool || link.profile().allModules())) {
-            this.modules = BundledModule.ALL;
+            this.modules = BundledModule.PROBED;
         }
+        this.hasSearch =
+                ServerVersion.VEDETTE.equals(version) && (tool || link.profile().search());
         this.sinceMillis = nowMillis;
         this.lastSentMillis = nowMillis;
         this.name = link.host() + ":" + (link.listeningPort() == 0 ? "<unknown-replica-port>" : link.listeningPort());
@@ -154,6 +157,9 @@ final class ServedReplica {
 
     /** Returns true if the replica is known to have the feature. */
     boolean meets(Requirement requirement) {
+        if (requirement.module() == BundledModule.SEARCH) {
+            return hasSearch;
+        }
         if (requirement.module() != null) {
             return modules != null && modules.contains(requirement.module());
         }
@@ -162,12 +168,15 @@ final class ServedReplica {
 
     /** Returns true if {@link #meets} is false only because the replica has not been probed. */
     boolean needsProbeFor(Requirement requirement) {
-        return requirement.module() != null ? modules == null : version == null;
+        // For search, the probe only supplies the version that the refusal names.
+        return requirement.module() == null || requirement.module() == BundledModule.SEARCH
+                ? version == null
+                : modules == null;
     }
 
     /** Returns true if the replica is known to meet every requirement, so that its stream needs no gate. */
     boolean meetsAll() {
-        return ServerVersion.VEDETTE.equals(version) && BundledModule.ALL.equals(modules);
+        return hasSearch && BundledModule.PROBED.equals(modules);
     }
 
     State state() {

@@ -36,7 +36,7 @@ final class VersionProbe {
     static List<List<String>> commands() {
         return Stream.concat(
                         STEPS.stream().map(Step::command),
-                        Stream.of(BundledModule.values()).map(BundledModule::probe))
+                        BundledModule.PROBED.stream().map(BundledModule::probe))
                 .map(List::of)
                 .toList();
     }
@@ -45,7 +45,7 @@ final class VersionProbe {
     static Set<BundledModule> modules(List<Reply> replies) {
         Set<BundledModule> modules = EnumSet.noneOf(BundledModule.class);
         int next = STEPS.size();
-        for (BundledModule module : BundledModule.values()) {
+        for (BundledModule module : BundledModule.PROBED) {
             // A module checks the arity itself, after authentication, so any other error also proves the command.
             if (!(replies.get(next++) instanceof Reply.Error(String text) && text.startsWith(UNKNOWN))) {
                 modules.add(module);

@@ -179,7 +179,9 @@ final class Handshake {
                 "capa",
                 ReplicaProfile.CAPABILITY,
                 "capa",
-                ReplicaProfile.MODULES_CAPABILITY));
+                ReplicaProfile.MODULES_CAPABILITY,
+                "capa",
+                ReplicaProfile.SEARCH_CAPABILITY));
         words.appendBuffer(command("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION));
         expecting = password == null ? Expecting.PORT : Expecting.AUTH;
         return new Step.Send(words);

@@ -30,7 +30,18 @@ class HandshakeTest {
     }
 
     private static String capabilities() {
-        return resp("REPLCONF", "capa", "eof", "capa", "psync2", "capa", "vedette", "capa", "vedette-modules")
+        return resp(
+                        "REPLCONF",
+                        "capa",
+                        "eof",
+                        "capa",
+                        "psync2",
+                        "capa",
+                        "vedette",
+                        "capa",
+                        "vedette-modules",
+                        "capa",
+                        "vedette-search")
                 + resp("REPLCONF", "version", "9.1.0");
     }
 

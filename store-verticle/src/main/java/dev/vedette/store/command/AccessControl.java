@@ -26,6 +26,9 @@ public interface AccessControl {
      */
     boolean readsAllKeys(Session session, Command command, Args args);
 
+    /** Returns whether the client's user may read, or modify, every key that starts with the prefix, with this command. */
+    boolean allowsPrefix(Session session, Command command, Args args, byte[] prefix, boolean write);
+
     /**
      * Checks a command called by a script. {@code session} is the script's own, which has its own selected database.
      *

@@ -6,6 +6,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.keyspace.ValueType;
+import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.HeldSlots;
 import dev.vedette.store.state.client.KeyWaits;
@@ -22,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -190,6 +192,30 @@ public final class BlockedClients {
         }
         endWait(session);
         afterCommand();
+    }
+
+    /** Writes the reply of an extension's command and unblocks its client. May be called during any command. */
+    void complete(DeferredCall call, Consumer<ReplyWriter> reply, long nanos) {
+        Session session = call.session;
+        if (session.waiting() != call) {
+            return;
+        }
+        if (runner.isRunningFor(session)) {
+            // The handler has not returned, so the dispatcher treats this like an immediate reply.
+            reply.accept(session.replies());
+            cancel(session, call);
+        } else if (commits.isEnabled() && pauses.freezesStream()) {
+            // The reply would need another commit.
+            clock.after(PAUSED_RETRY_MILLIS, () -> complete(call, reply, nanos));
+        } else {
+            long errors = session.replies().errors();
+            runner.writeLateReply(session, call.command, reply);
+            recorder.served(session, call.command, call.args, nanos, errors);
+            if (commits.isEnabled()) {
+                call.awaitCommit();
+            }
+            endWait(session);
+        }
     }
 
     private void endUnit(Session session, long sequenceBefore) {

@@ -9,6 +9,8 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueType;
+import dev.vedette.store.extension.DeferredReply;
+import dev.vedette.store.extension.ExtensionState;
 import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
@@ -164,6 +166,16 @@ public final class Call extends Request {
         prefetchedTo = i + count * step;
     }
 
+    @Override
+    public int databaseNumber() {
+        return database.number();
+    }
+
+    @Override
+    public ExtensionState state(String extension) {
+        return dataset.extensions.state(extension);
+    }
+
     /** Returns the database with the given index. */
     public Database db(int number) {
         return dataset.keyspace.database(number);
@@ -180,10 +192,7 @@ public final class Call extends Request {
         return inTransaction;
     }
 
-    /**
-     * Returns whether the command may block the client: false inside EXEC or a script, and for commands from the
-     * master.
-     */
+    @Override
     public boolean mayBlock() {
         return !inTransaction && session.kind() == Session.Kind.NORMAL;
     }
@@ -282,6 +291,11 @@ public final class Call extends Request {
     /** Returns whether the client may read keys that no argument names, as SORT's BY and GET patterns do. */
     public boolean mayReadAllKeys() {
         return fromMaster() || dispatcher.accessControl().readsAllKeys(session, command(), args);
+    }
+
+    @Override
+    public boolean mayAccessPrefix(byte[] prefix, boolean write) {
+        return fromMaster() || dispatcher.accessControl().allowsPrefix(session, command(), args, prefix, write);
     }
 
     // ------------------------------------------------------------------ reading keys
@@ -506,6 +520,19 @@ public final class Call extends Request {
         }
     }
 
+    @Override
+    public void definitionsChanged() {
+        changes++;
+    }
+
+    @Override
+    public void deleteKey(byte[] key) {
+        if (db(0).removeLive(key, 0, key.length)) {
+            modified(0, key, NotifyClass.GENERIC, "del");
+            propagation.additionalDeletion(0, key);
+        }
+    }
+
     /** Adds to the change count. INFO rdb_changes_since_last_save counts modified elements, not keys. */
     public void addChanges(long count) {
         changes += count;
@@ -559,6 +586,16 @@ public final class Call extends Request {
     /** Retries the client, which is blocked on keys, after the delay even if no key changes. Replaces an earlier delay. */
     public void retryAfter(long delayMillis) {
         dispatcher.blocked().retryAfter(session, delayMillis);
+    }
+
+    @Override
+    public DeferredReply defer() {
+        if (!mayBlock() || session.waiting() != null) {
+            throw new IllegalStateException("the reply of '" + commandName() + "' cannot be deferred here");
+        }
+        DeferredCall deferred = new DeferredCall(this);
+        waitFor(deferred);
+        return deferred;
     }
 
     /** Blocks the client on a condition other than keys. */

@@ -7,6 +7,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.keyspace.ExpiryMode;
+import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Tracking;
 import dev.vedette.store.state.dataset.Dataset;
@@ -16,6 +17,7 @@ import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,11 @@ public final class CommandRunner {
     /** Returns whether a handler is running and has not been suspended by {@link #runNested}. */
     boolean isRunning() {
         return depth > suspendedDepth;
+    }
+
+    /** Returns whether the innermost running handler is that of this client's command. */
+    boolean isRunningFor(Session session) {
+        return isRunning() && calls.get(depth - 1).session() == session;
     }
 
     /**
@@ -245,6 +252,18 @@ public final class CommandRunner {
         }
         endReply(session, command);
         return served;
+    }
+
+    /** Writes the reply of a command whose handler has returned. */
+    void writeLateReply(Session session, Command command, Consumer<ReplyWriter> reply) {
+        int before = session.replies().length();
+        session.replies().beginReply();
+        try {
+            reply.accept(session.replies());
+        } catch (RuntimeException | OutOfMemoryError bug) {
+            crashed(session, command, bug, before);
+        }
+        session.replies().endReply();
     }
 
     /** Records the client as a reader of the command's keys, for CLIENT TRACKING. */

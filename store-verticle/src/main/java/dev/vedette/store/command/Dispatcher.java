@@ -44,6 +44,7 @@ public final class Dispatcher {
     private final ReplicaWrites replicaWrites;
     private final CommandChecks checks;
     private final CommandAdmission admission;
+    private final WriteBackpressure backpressure;
     private final CommandRunner runner;
     private final BlockedClients blocked;
     private @Nullable ClientWatch watch;
@@ -71,6 +72,7 @@ public final class Dispatcher {
         this.replicaWrites = replicaWrites;
         checks = new CommandChecks(instance, dataset, clients.tracking, memory.headroom, scripts, eviction);
         admission = new CommandAdmission(instance, clients, stats, accessControl, checks);
+        backpressure = new WriteBackpressure(dataset.extensions, commands);
         runner = new CommandRunner(
                 instance, dataset, clients, memory, commands, accessControl, checks, recorder, this::newCall);
         blocked = new BlockedClients(
@@ -194,7 +196,7 @@ public final class Dispatcher {
         if (!admission.admit(session, command, args, bytes, anyFlags, commonFlags)) {
             return true;
         }
-        if (admission.postpones(session, command, args, anyFlags)) {
+        if (admission.postpones(session, command, args, anyFlags) || backpressure.postpones(session, command, args)) {
             session.traffic.postponed(
                     CommandChecks.writes(anyFlags) || runsScripts && CommandChecks.mayReplicate(anyFlags));
             session.postpone();
@@ -231,7 +233,8 @@ public final class Dispatcher {
         return true;
     }
 
-    private void awaitCommit(Session session, long anyFlags) {
+    /** Makes the client's reply wait for a commit round. Requires quorum mode. */
+    void awaitCommit(Session session, long anyFlags) {
         if (instance.settings().relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
             clients.commits.awaitChanges(session, dataset.changes.offset());
         } else {

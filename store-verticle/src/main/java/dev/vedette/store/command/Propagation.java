@@ -104,6 +104,13 @@ public final class Propagation {
         begin(2, lazily ? UNLINK : DEL, 1);
     }
 
+    /** Propagates the deletion of a key in addition to the original command or its replacement. */
+    void additionalDeletion(int inDatabase, byte[] key) {
+        if (propagates()) {
+            changes.add(inDatabase, DEL, key);
+        }
+    }
+
     /** Appends an argument to the command started by {@link #begin}. */
     public void arg(byte[] arg) {
         if (propagates()) {

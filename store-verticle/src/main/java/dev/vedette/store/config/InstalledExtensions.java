@@ -39,7 +39,7 @@ public final class InstalledExtensions {
                 : installOnce(ServiceLoader.load(Extension.class, Extension.class.getClassLoader()));
     }
 
-    /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh accepts the same names. */
+    /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh accepts only the JSON and Bloom names. */
     static boolean replace(String path) {
         Matcher file = Pattern.compile("(?:.*/)?(?:lib)?([^/]+)\\.(?:so|dylib)").matcher(path);
         return file.matches() && all().stream().anyMatch(extension -> extension.replaces(file.group(1)));

@@ -12,7 +12,8 @@ import io.netty.util.UncheckedBooleanSupplier;
 @SuppressWarnings("deprecation") // Netty's Handle is deprecated, but newHandle() must return it
 final class ReadSizes extends AdaptiveRecvByteBufAllocator {
 
-    static final int LARGE_BYTES = 1024 * 1024;
+    /** Other clients wait while every readable socket fills one such buffer. */
+    static final int LARGE_BYTES = 256 * 1024;
 
     private static final int LONG_COMMAND_BYTES = 8 * 1024;
 

@@ -17,6 +17,16 @@ public interface Extension {
     /** Returns the data types. Called once, when the first server starts. */
     List<ModuleType<?>> types();
 
+    /** Returns the commands that belong to no data type. */
+    default List<ModuleCommand> commands() {
+        return List.of();
+    }
+
+    /** Creates this extension's state in one server. Called for the first {@link ModuleCall#state} or the first loaded definition. */
+    default ExtensionState newState(ExtensionHost host) {
+        throw new UnsupportedOperationException(name() + " keeps no state");
+    }
+
     /**
      * Returns whether this extension replaces the library of a {@code loadmodule} directive.
      *

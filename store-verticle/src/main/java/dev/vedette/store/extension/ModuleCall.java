@@ -94,6 +94,27 @@ public interface ModuleCall {
     /** Returns whether the command comes from this node's master and must therefore not be rejected. */
     boolean fromMaster();
 
+    /** Returns the state of the {@linkplain Extension#name named} extension in this server, and creates it if necessary. */
+    ExtensionState state(String extension);
+
+    /** Returns the number of the client's selected database. */
+    int databaseNumber();
+
+    /** Returns whether {@link #defer} is allowed: false inside EXEC or a script, and for commands from the master. */
+    boolean mayBlock();
+
+    /** Blocks the client until the result is completed. The handler must not write a reply. */
+    DeferredReply defer();
+
+    /** Returns whether the client may read, or modify, every key of database 0 that starts with the prefix. */
+    boolean mayAccessPrefix(byte[] prefix, boolean write);
+
+    /** Reports a change of the {@link ExtensionState#definitions}. Counts towards the save points and propagates the command. */
+    void definitionsChanged();
+
+    /** Deletes a key of database 0 that no argument names, as DEL does, and propagates a DEL in addition to the command. */
+    void deleteKey(byte[] key);
+
     /** Returns whether the heap has space for temporary objects of this size. */
     boolean hasRoomFor(long bytes);
 

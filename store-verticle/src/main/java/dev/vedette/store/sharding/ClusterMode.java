@@ -5,7 +5,10 @@ import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.SlotSteps;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.extension.Shards;
+import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.client.HeldSlots;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.topology.ClusterMap;
@@ -35,6 +38,8 @@ public final class ClusterMode {
     private final Dispatcher dispatcher;
     private final SlotJournal journal;
     private final LostSlots lostSlots;
+    private final HeldSlots heldSlots;
+    private final Executor betweenCommands;
 
     /** The nodes that have recently left the map, each with the time at which it did. */
     private final Map<String, Long> forgotten = new HashMap<>();
@@ -55,6 +60,8 @@ public final class ClusterMode {
         this.dispatcher = dispatcher;
         this.agent = agent;
         this.controlPlane = controlPlane;
+        this.betweenCommands = betweenCommands;
+        heldSlots = clients.heldSlots;
         steps = new SlotSteps(agent, slot -> dataset.keyspace.database(0).slotSize(slot) > 0);
         journal = new SlotJournal(instance, agent, steps.hasKeys(), betweenCommands);
         state = new ClusterState(instance, dataset.replication, agent, journal);
@@ -75,6 +82,15 @@ public final class ClusterMode {
         });
         instance.config.afterChange(state::update, "cluster-require-full-coverage");
         instance.clock.after(CHECK_MILLIS, this::check);
+    }
+
+    /** Creates the extensions' view of the cluster. Call once, after {@link #start}. */
+    public Shards shards(PeerLink.Dialer dialer) {
+        PeerRequests requests =
+                new PeerRequests(instance, nodeId -> PeerRequests.reachable(state, nodeId), dialer, betweenCommands);
+        agent.onMap(map -> requests.mapChanged());
+        return new ClusterShards(
+                state, heldSlots, () -> !dataset.replication.isReplica() && !dataset.persistence.isLoading(), requests);
     }
 
     private void check() {

@@ -97,6 +97,12 @@ public final class SlotLayout {
         return settled.get(slot);
     }
 
+    boolean areSettledHere(BitSet slots) {
+        BitSet others = BitSet.valueOf(slots.toLongArray());
+        others.andNot(settled);
+        return others.isEmpty();
+    }
+
     /** Returns this shard's MIGRATING or IMPORTING mark for the slot. */
     @Nullable
     SlotMark mark(int slot) {

@@ -9,6 +9,7 @@ import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.extension.Extension;
+import dev.vedette.store.extension.ModuleCommand;
 import dev.vedette.store.extension.ModuleType;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.type.hash.HashType;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The registry of data types: the core types, and those of the installed extensions. */
@@ -81,22 +83,25 @@ public final class DataTypes {
         return BY_NAME.get(name) instanceof ExtensionType<?> type ? type : null;
     }
 
-    /** Returns the command families of all types. */
+    /** Returns the command families of all types, and the other commands of the extensions. */
     public static List<List<Command>> commands() {
         List<List<Command>> families = new ArrayList<>();
         for (DataType<?> type : ALL) {
             families.addAll(type.commands());
         }
+        for (Extension extension : InstalledExtensions.all()) {
+            families.add(extension.commands().stream().map(Command::of).toList());
+        }
         return families;
     }
 
-    /** Returns the lower-case names of the module types' commands. */
+    /** Returns the lower-case names of the extensions' commands. */
     public static Set<String> moduleCommands() {
-        return ALL.stream()
-                .filter(ExtensionType.class::isInstance)
-                .flatMap(type -> type.commands().stream())
-                .flatMap(List::stream)
-                .map(Command::name)
+        return InstalledExtensions.all().stream()
+                .flatMap(extension -> Stream.concat(
+                        extension.commands().stream(),
+                        extension.types().stream().flatMap(type -> type.commands().stream())))
+                .map(ModuleCommand::name)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

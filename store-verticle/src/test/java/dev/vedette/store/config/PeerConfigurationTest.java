@@ -147,7 +147,7 @@ class PeerConfigurationTest {
 
     @Test
     void aRewriteKeepsModuleSettingsAndDropsAlldbs() throws Exception {
-        String old = "search-timeout 9\nmine.size 3\nuser default on nopass sanitize-payload ~* &* alldbs +@all\n";
+        String old = "search-workers 9\nmine.size 3\nuser default on nopass sanitize-payload ~* &* alldbs +@all\n";
         String text = ConfigRewriter.rewritten(
                 old, ServerConfig.of(directory, old), new MemoryServer(old).store.users.describeForRewrite(), false);
         assertTrue(text.startsWith(old.replace(" alldbs", "")), text);

@@ -2,6 +2,7 @@ package dev.vedette.store.transcript;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.extension.DeferredReply;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.buffer.Buffer;
@@ -57,7 +58,10 @@ public class TranscriptTest {
 
         @Override
         public Optional<Reply> command(String client, List<byte[]> words, boolean waits) {
-            return Optional.ofNullable(client(client).command(words.toArray(new byte[0][])));
+            MemoryClient sender = client(client);
+            Reply reply = sender.command(words.toArray(new byte[0][]));
+            boolean deferred = reply == null && sender.session().waiting() instanceof DeferredReply;
+            return Optional.ofNullable(deferred ? sender.awaitNext() : reply);
         }
 
         @Override

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store finds both extensions on its class path, and reports them as Redis's modules. */
+/** The store finds the extensions on its class path, and reports them as Redis's modules. */
 class BundledExtensionsTest {
 
     @TempDir
@@ -51,6 +51,7 @@ class BundledExtensionsTest {
                 "/usr/local/lib/redis/modules/rejson.so",
                 "librejson.so",
                 "./redisbloom.so",
+                "redisearch.so",
                 "/usr/lib/valkey/libjson.so",
                 "libvalkey_bloom.so",
                 "redisbloom.Linux-x86_64.2.8.so",
@@ -61,7 +62,7 @@ class BundledExtensionsTest {
         assertEquals(
                 List.of("Module " + path + " is not needed: its commands are built in"),
                 InstalledExtensions.notices(
-                        ServerConfig.of(directory, "loadmodule " + path, "loadmodule /json/redisearch.so")));
+                        ServerConfig.of(directory, "loadmodule " + path, "loadmodule /json/redistimeseries.so")));
         assertEquals(List.of("The arguments"), findings("loadmodule " + path + " INITIAL_SIZE 400"));
     }
 

@@ -48,7 +48,8 @@ class CommandNamesTest {
 
     @Test
     void everyCommandCanBeRenamedAway() throws IOException {
-        String[] lines = Stream.concat(names().stream(), Stream.of("control"))
+        String[] lines = Stream.concat(
+                        names().stream(), Stream.of("control", "ft.cursor", "ft.drop", "_ft.shard", "_ft.define"))
                 .filter(name -> !name.contains("|"))
                 .map(name -> "rename-command " + name.toUpperCase(Locale.ROOT) + " \"\"")
                 .toArray(String[]::new);
@@ -63,7 +64,7 @@ class CommandNamesTest {
         assertTrue(commands(client, "eight").contains("+waitaof"), () -> commands(client, "eight"));
         assertEquals(OK, client.command("AUTH", "eight", "any"));
         assertTrue(client.command("GET", "k") instanceof Reply.Null, "may read");
-        Reply unknown = Objects.requireNonNull(client.command("FT.SEARCH", "i", "x"));
+        Reply unknown = Objects.requireNonNull(client.command("FT.SPELLCHECK", "i", "x"));
         assertTrue(unknown.toString().contains("unknown command"), unknown::toString);
     }
 }

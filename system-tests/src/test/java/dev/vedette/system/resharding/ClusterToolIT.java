@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.RunningProgram;
@@ -88,6 +89,36 @@ class ClusterToolIT {
     }
 
     @Test
+    void slotsMoveAtTheCostOfKeysOnlyInACacheOrOnRequest() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.start(2, "maxmemory-policy allkeys-lru", "repl-backlog-size 16kb");
+            Node target = nodes.getFirst();
+            Node source = nodes.getLast();
+            cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
+            try (RedisClusterClient client = cluster.client(target)) {
+                fill(client, KEYS, 1000);
+                IntStream.range(0, 60).forEach(i -> client.set("{a}" + i, "x".repeat(100_000)));
+            }
+            long limit = usedMemory(target) + Long.parseLong(source.info("memory", "used_memory_dataset")) * 7 / 10;
+            assertEquals("OK", cluster.text(target, "CONFIG", "SET", "maxmemory", Long.toString(limit)));
+
+            cluster.expect(4, "or pass --allow-eviction", "remove-shard", target, source);
+            cluster.expect(4, "or pass --allow-eviction", "rebalance", "--weight", address(source) + "=0", target);
+            cluster.expect(0, "would evict keys", "remove-shard", "--allow-eviction", "--dry-run", target, source);
+            assertEquals(KEYS + 60, cluster.keys(nodes));
+
+            // Half of the source's keys fit by the estimate, but this half has all the large ones.
+            cluster.expect(3, "during the moves", "rebalance", "--weight", address(target) + "=3", target);
+            // The target is now a cache that evicts.
+            cluster.expect(0, "during the moves", "remove-shard", "--batch", 2048, target, source);
+        }
+    }
+
+    private static long usedMemory(Node node) throws IOException {
+        return Long.parseLong(node.info("memory", "used_memory"));
+    }
+
+    @Test
     void reportsAWriteQuorumWithoutASpareCopy() throws Exception {
         try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
             List<Node> nodes = cluster.start(2, "write-quorum majority");
@@ -103,6 +134,7 @@ class ClusterToolIT {
     }
 
     @Test
+    @LongRound("LiveCopyIT, InterruptedTransfersIT")
     void importsARedisClusterAndASingleServerWhileTheyAreWritten() throws Exception {
         try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
             List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);
@@ -189,6 +221,7 @@ class ClusterToolIT {
     }
 
     @Test
+    @LongRound("LiveCopyIT, InterruptedTransfersIT")
     void anImportContinuesAfterFailoversAndAnExportBringsTheDataBack() throws Exception {
         try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
             List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);

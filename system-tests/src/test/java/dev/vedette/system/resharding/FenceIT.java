@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -148,6 +149,29 @@ class FenceIT {
                 assertContains(transfer(1, () -> run(target, "INCRBY hot 1000000000"), unfenced), "1 different");
             }
         }
+    }
+
+    @Test
+    void theUndoCommandSurvivesTheLossOfStandardOutput() throws Exception {
+        Node master = source(Maker.REDIS);
+        String[] fenced = {"import", "--replace", "--fence", "--from", address(master)};
+        String output = transfer(0, () -> {}, fenced);
+        undo(output.substring(0, output.indexOf("[2/5]")));
+        assertUnfenced(master);
+
+        Program.Result result = Program.shell(
+                        "exec \"$@\" >/dev/full",
+                        Checkout.bin("vedette"),
+                        "cluster",
+                        fenced,
+                        "--no-backup",
+                        address(target))
+                .in(directory)
+                .run();
+        assertEquals(0, result.status(), result.err());
+        assertContains(result.err(), "Source: fenced.");
+        undo(result.err());
+        assertUnfenced(master);
     }
 
     private static Node source(Maker maker, String... config) throws IOException {

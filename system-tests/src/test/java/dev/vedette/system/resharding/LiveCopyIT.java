@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.shards.ClusterCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,6 +137,7 @@ class LiveCopyIT {
     }
 
     @Test
+    @LongRound("the other methods, InterruptedTransfersIT")
     void anExportFollowsATargetThatHangsRestartsAndRefusesCommandsAndLargeValues() throws Exception {
         List<Node> shards = create(cluster.start(1));
         Node source = shards.getFirst();
@@ -175,6 +180,7 @@ class LiveCopyIT {
     }
 
     @Test
+    @LongRound("the other methods, InterruptedTransfersIT")
     void bothSidesAreReshardedAndOneShardIsFlushed() throws Exception {
         List<Node> source = create(cluster.start(2));
         List<Node> target = create(cluster.start(2));
@@ -201,6 +207,34 @@ class LiveCopyIT {
                     List.of(),
                     cluster.call(target.getLast(), "FUNCTION", "LIST").elements());
         }
+    }
+
+    @Test
+    void theTargetIsEmptiedOnlyAfterTheSnapshotHasArrived() throws Exception {
+        Node target = create(cluster.start(1)).getFirst();
+        Node source = redis();
+        run(target, "SET old 1");
+        StringWriter output = new StringWriter();
+        PrintWriter watcher = new PrintWriter(output) {
+            @Override
+            public void println(String line) {
+                super.println(line);
+                if (line.endsWith("] Copy")) {
+                    TestClient.text(source.port(), "ACL", "SETUSER", "default", "-psync", "-sync");
+                }
+            }
+        };
+        List<String> arguments = List.of(
+                "import",
+                "--replace",
+                "--no-backup",
+                "--spool-dir=" + directory,
+                "--from=" + ManagedCluster.address(source),
+                ManagedCluster.address(target));
+
+        assertEquals(3, ClusterCommand.execute(arguments, watcher), output::toString);
+        assertTrue(output.toString().contains("Target: unchanged."), output::toString);
+        assertEquals("1", cluster.text(target, "GET", "old"));
     }
 
     private void moveSlots(List<Node> shards) throws IOException {

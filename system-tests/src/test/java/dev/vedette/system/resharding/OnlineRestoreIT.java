@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
@@ -75,6 +76,7 @@ class OnlineRestoreIT {
     }
 
     @Test
+    @LongRound("the other method, InterruptedTransfersIT")
     void waitsForADisconnectedReplicaOfASentinelGroupAndFailsForOneThatIsDown() throws IOException {
         try (Servers servers = new Servers(directory);
                 Node sentinel =

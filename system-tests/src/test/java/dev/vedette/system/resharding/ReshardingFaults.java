@@ -223,7 +223,7 @@ class ReshardingFaults {
                     part,
                     Files.readString(part, StandardCharsets.ISO_8859_1).replace("some", "SOME"),
                     StandardCharsets.ISO_8859_1);
-            cluster.expect(1, "is damaged", "restore", "--merge", seed, backup);
+            cluster.expect(1, "shard-1.rdb: damaged", "restore", "--merge", seed, backup);
             assertEquals("some value", cluster.text(seed, "GET", "k"));
 
             cluster.call(single, "SET", "a", "1");

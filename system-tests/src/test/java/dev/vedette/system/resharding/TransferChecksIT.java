@@ -8,6 +8,7 @@ import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
@@ -18,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,29 @@ class TransferChecksIT {
                 Eventually.equal("the keys after the crash", "500", () -> send(target, "DBSIZE"));
             }
         }
+    }
+
+    @Test
+    void aTargetThatRefusesToSaveFailsTheRestoreOnlyIfItPersists() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "SET k v");
+        Node target = servers.start(Maker.REDIS, "user app on >s3cret ~* +@all -config -bgsave -save");
+        Object[] arguments = {dump(source), "-p", target.port(), "--yes", "--user", "app", "-a", "s3cret"};
+        assertContains(restore(0, arguments), "not saved to disk");
+
+        // An empty target is restored in place, and the flush saves an empty dump.
+        send(target, "FLUSHALL");
+        TestClient.text(target.port(), "CONFIG", "SET", "save", "3600 1");
+        assertContains(restore(3, arguments), "a crash would lose it", "To save the data once", " BGSAVE\n");
+        assertEquals("v", send(target, "GET k"));
+
+        // A staged restore saves nothing, but this target has loaded a dump.
+        send(target, "SAVE");
+        target.signal("KILL");
+        target.awaitExit();
+        target.start();
+        target.awaitServing();
+        assertContains(restore(3, arguments), "Staging in database", "a crash would lose it");
     }
 
     @Test
@@ -181,8 +206,40 @@ class TransferChecksIT {
         assertContains(run(0, new ClusterCommand(), export), "a snapshot of the target", "Compared 2 keys");
     }
 
+    @Test
+    void aWriteOnlyTargetIsCountedUnlessAComparisonIsDemanded() throws IOException {
+        Node source = oneShard();
+        send(source, "CONFIG SET repl-diskless-sync-delay 0", "SET k v EX 9999", "HSET h f v");
+        Node target = servers.start(Maker.REDIS);
+        send(target, "ACL SETUSER default -@read -psync +dbsize");
+        Object[] export = {"export", address(source), "--to", address(target), "--spool-dir", directory, "--compare"};
+
+        assertContains(run(4, new ClusterCommand(), export), "cannot verify the copy");
+        assertContains(
+                run(0, new ClusterCommand(), Arrays.copyOf(export, export.length - 1)),
+                "Counted 2 keys",
+                "NOT COMPARED");
+    }
+
+    @Test
+    void anImportNamesTheSearchIndexesThatItDoesNotCopy() throws IOException {
+        // The two numbers in the reply to TIME stand for index names.
+        Node source = servers.start(Maker.REDIS, "rename-command TIME FT._LIST");
+        Object[] dryRun = {
+            "import", address(oneShard()), "--from", address(source), "--spool-dir", directory, "--dry-run"
+        };
+        String warning = "search indexes are not copied: \"";
+
+        assertContains(run(0, new ClusterCommand(), dryRun), warning);
+        String output = run(0, new ClusterCommand(), Arrays.copyOf(dryRun, dryRun.length - 1));
+        assertContains(output.substring(output.lastIndexOf("Target: ")), warning);
+
+        send(source, "ACL SETUSER default -time");
+        assertContains(run(0, new ClusterCommand(), dryRun), "refuses FT._LIST");
+    }
+
     private Node oneShard() throws IOException {
-        Node node = servers.start(Maker.VEDETTE, "cluster-enabled yes");
+        Node node = servers.start(Maker.VEDETTE, "cluster-enabled yes", "cluster-port " + Ports.reserve());
         Eventually.equal("the slots", "OK", () -> send(node, "CLUSTER ADDSLOTSRANGE 0 16383"));
         Eventually.equal("a write", "0", () -> send(node, "DEL k"));
         return node;

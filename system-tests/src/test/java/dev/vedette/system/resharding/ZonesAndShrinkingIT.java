@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
@@ -43,6 +44,7 @@ class ZonesAndShrinkingIT {
     }
 
     @Test
+    @LongRound("QuorumOperationsIT, ControllerSimulationTest")
     void aClusterLosesAZoneWithItsVolumesAndThenShrinks() throws Exception {
         try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
             List<Node> a = cluster.startProcesses(Maker.VEDETTE, SHARDS, inZone("a"));

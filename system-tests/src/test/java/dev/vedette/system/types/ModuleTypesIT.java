@@ -103,7 +103,7 @@ class ModuleTypesIT {
     void clientsFindTheModules() throws IOException {
         Reply modules = client.call("MODULE", "LIST");
         assertEquals(
-                List.of("ReJSON", "bf"),
+                List.of("ReJSON", "bf", "search"),
                 modules.elements().stream()
                         .map(module -> String.valueOf(module.elements().get(1).text()))
                         .sorted()

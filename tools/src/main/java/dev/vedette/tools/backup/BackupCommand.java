@@ -53,7 +53,7 @@ public final class BackupCommand extends Tool {
                 RawConnection server = connector.openForSync()) {
             Path partial = staging.file("partial");
             SlotSet owned = ShardMark.slotsOf(server);
-            SnapshotDownload snapshot = SnapshotDownload.to(partial, server, false);
+            SnapshotDownload snapshot = SnapshotDownload.to(partial, server, connector.saveWatch(out));
             long keys = snapshot.keys();
             SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;
             boolean oneShard = ShardMark.write(snapshot, slots);

@@ -106,7 +106,7 @@ final class CommandScan {
         String name = originalNames.getOrDefault(lower, lower);
         if (!ServerEngine.get().hasCommand(name)) {
             String advice = name.matches("_?ft\\..*")
-                    ? "Vedette has no search module; drop the indexes on the source and run BGREWRITEAOF there"
+                    ? "Vedette lacks this search command; drop the indexes on the source and run BGREWRITEAOF there"
                     : "for a renamed command, pass --config";
             return new Damage(
                     Kind.UNSUPPORTED, offset, "unknown command " + Quoting.quote(written) + " (" + advice + ")");

@@ -14,6 +14,7 @@ import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,6 +156,16 @@ public final class Connector implements AutoCloseable {
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect", failure);
         }
+    }
+
+    /** Returns a watch for a snapshot from this server. Thread-safe. */
+    public SaveWatch saveWatch(Endpoint server, PrintWriter out) {
+        return new SaveWatch(() -> openForSync(server), options.access.timeoutSeconds, out);
+    }
+
+    /** Returns a watch for a snapshot from the selected server. */
+    SaveWatch saveWatch(PrintWriter out) {
+        return new SaveWatch(this::openForSync, options.access.timeoutSeconds, out);
     }
 
     /** Returns the fields of each replica that a sentinel knows, or nothing if the master is not selected through sentinels. */

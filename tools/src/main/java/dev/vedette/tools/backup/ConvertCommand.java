@@ -105,7 +105,7 @@ public final class ConvertCommand extends Tool {
             ServerDirectives config = ServerEngine.get().defaults(DurableFiles.parent(partial));
             RdbReader reader = new RdbReader(RdbSource.of(from));
             RdbSink sink = (array, offset, length) -> DurableFiles.write(to, ByteBuffer.wrap(array, offset, length));
-            long keys = ServerEngine.get().convert(reader, target, sink, omissions, notes);
+            long keys = ServerEngine.get().convert(reader, target, false, sink, omissions, notes);
             if (Verification.isPreamble(input, reader.position(), config)) {
                 throw ToolException.refused(input + " continues after the RDB data, at offset " + reader.position()
                         + "; if it is an AOF, make a dump of it with 'vedette restore' first");

@@ -61,7 +61,7 @@ public final class Differences {
         return uncompared > 0 ? ToolException.FAILED : 0;
     }
 
-    void countKeys(int count) {
+    void countKeys(long count) {
         keys += count;
     }
 
@@ -76,6 +76,14 @@ public final class Differences {
 
     void addExtraKey(String key, int database, ComparedServer target) {
         add(describe(key, database), false, true, "", target);
+    }
+
+    void addKeyCount(int database, long expected, long actual, ComparedServer target) {
+        missing += Math.max(0, expected - actual);
+        extra += Math.max(0, actual - expected);
+        StatusLine.println(
+                out,
+                "database " + database + " has " + actual + " instead of " + expected + " keys on " + target.address());
     }
 
     void addLibrary(String name, boolean onSource, boolean onTarget, ComparedServer target) {

@@ -87,8 +87,9 @@ public final class OfflineRestore {
                 checkDirectory();
             }
             data.deleteLeftovers();
-            staging = Staging.in(target, "restore");
-            rdb = RestoreSource.toRdb(reports, config, staging);
+            Staging created = Staging.in(target, "restore");
+            staging = created;
+            rdb = RestoreSource.toRdb(reports, config, () -> created);
             rdb.copyWithoutReplicationId(stagedFile());
         } catch (IOException failure) {
             throw failed(failure);

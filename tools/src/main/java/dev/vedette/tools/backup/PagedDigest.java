@@ -15,13 +15,14 @@ import java.util.function.Function;
 /**
  * Hashes one large value with many small commands, because DUMP would block its server. It covers the same content as {@code
  * PayloadDigest}, but the two results are not comparable.
+ *
+ * <p>Clients may add to a value faster than this reads it, so each loop first reads its bound.
  */
 final class PagedDigest {
 
     private static final int PAGE = 500;
     private static final String COUNT = Integer.toString(PAGE);
     private static final int STRING_PAGE_BYTES = 1 << 20;
-    private static final String LAST_STREAM_ID = "18446744073709551615-18446744073709551615";
 
     private final ComparedServer server;
     private final String key;
@@ -47,8 +48,8 @@ final class PagedDigest {
             case "string" -> digest.string();
             case "list" -> digest.list();
             case "zset" -> digest.sortedSet();
-            case "set" -> digest.scan("SSCAN", 1);
-            case "hash" -> digest.scan("HSCAN", 2);
+            case "set" -> digest.scan("SCARD", "SSCAN", 1);
+            case "hash" -> digest.scan("HLEN", "HSCAN", 2);
             case "stream" -> digest.stream();
             default -> {
                 return server.requestStates(List.of(key), true).collect().getFirst();
@@ -86,17 +87,14 @@ final class PagedDigest {
     }
 
     private void string() throws ToolException {
-        for (long at = 0; ; at += STRING_PAGE_BYTES) {
-            String page = text(read("GETRANGE", key, Long.toString(at), Long.toString(at + STRING_PAGE_BYTES - 1)));
-            hash.putString(page);
-            if (page.length() < STRING_PAGE_BYTES) {
-                return;
-            }
+        long length = ComparedServer.number(read("STRLEN", key));
+        for (long at = 0; at < length; at += STRING_PAGE_BYTES) {
+            String last = Long.toString(Math.min(length, at + STRING_PAGE_BYTES) - 1);
+            hash.putString(text(read("GETRANGE", key, Long.toString(at), last)));
         }
     }
 
     private void list() throws ToolException {
-        // Clients may push faster than this reads.
         long length = ComparedServer.number(read("LLEN", key));
         for (long at = 0; at < length; at += PAGE) {
             Reply page = read("LRANGE", key, Long.toString(at), Long.toString(at + PAGE - 1));
@@ -108,9 +106,11 @@ final class PagedDigest {
     }
 
     private void sortedSet() throws ToolException {
-        for (long at = 0; ; at += PAGE) {
-            List<Reply> page = read("ZRANGE", key, Long.toString(at), Long.toString(at + PAGE - 1), "WITHSCORES")
-                    .elements();
+        long size = ComparedServer.number(read("ZCARD", key));
+        for (long at = 0; at < size; at += PAGE) {
+            String last = Long.toString(Math.min(size, at + PAGE) - 1);
+            List<Reply> page =
+                    read("ZRANGE", key, Long.toString(at), last, "WITHSCORES").elements();
             for (int i = 0; i < page.size(); i += 2) {
                 elements.member(
                         bytes(page.get(i)),
@@ -123,7 +123,9 @@ final class PagedDigest {
     }
 
     /** @param width the replies per element: 1 for a set, 2 for a hash */
-    private void scan(String command, int width) throws ToolException {
+    private void scan(String sizeCommand, String command, int width) throws ToolException {
+        // A cursor has no known end, and a scan may return an element twice.
+        long elementsLeft = 2 * ComparedServer.number(read(sizeCommand, key)) + PAGE;
         String cursor = "0";
         do {
             List<Reply> reply = read(command, key, cursor, "COUNT", COUNT).elements();
@@ -141,7 +143,8 @@ final class PagedDigest {
                     elements.field(bytes(page.get(i)), bytes(page.get(i + 1)), expiry);
                 }
             }
-        } while (!cursor.equals("0"));
+            elementsLeft -= page.size() / width;
+        } while (!cursor.equals("0") && elementsLeft > 0);
     }
 
     private List<Reply> fieldExpiries(List<Reply> pairs) throws ToolException {
@@ -157,19 +160,27 @@ final class PagedDigest {
     }
 
     private void stream() throws ToolException {
-        byId(from -> new String[] {"XRANGE", key, from, "+", "COUNT", COUNT});
-        hash.putString(field(read("XINFO", "STREAM", key), "last-generated-id"));
+        String lastId = field(read("XINFO", "STREAM", key), "last-generated-id");
+        byId(lastId, from -> new String[] {"XRANGE", key, from, lastId, "COUNT", COUNT});
+        hash.putString(lastId);
         for (Reply group : read("XINFO", "GROUPS", key).elements()) {
             String name = field(group, "name");
             hash.putString(name).putString(field(group, "last-delivered-id"));
-            byId(from -> new String[] {"XPENDING", key, name, from, "+", COUNT});
+            // The third field of the summary is the greatest pending ID.
+            List<Reply> summary = read("XPENDING", key, name).elements();
+            String lastPending = summary.size() > 2 ? text(summary.get(2)) : "";
+            byId(lastPending, from -> new String[] {"XPENDING", key, name, from, lastPending, COUNT});
         }
     }
 
-    /** Hashes the first two parts of each item: an ID with its fields, or with its owner. */
-    private void byId(Function<String, String[]> pageFrom) throws ToolException {
+    /**
+     * Hashes the first two parts of each item: an ID with its fields, or with its owner.
+     *
+     * @param lastId the ID at which the pages end, or an empty string if there are no items
+     */
+    private void byId(String lastId, Function<String, String[]> pageFrom) throws ToolException {
         String from = "-";
-        while (!from.endsWith(LAST_STREAM_ID)) {
+        while (!lastId.isEmpty() && !from.equals("(" + lastId)) {
             List<Reply> page = read(pageFrom.apply(from)).elements();
             page.forEach(item -> item.elements().subList(0, 2).forEach(this::put));
             if (page.size() < PAGE) {

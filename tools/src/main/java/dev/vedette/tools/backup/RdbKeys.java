@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the keys of an RDB file one at a time, as commands that recreate them on a running server. */
@@ -34,6 +35,9 @@ public final class RdbKeys extends RdbScan {
 
         /** Receives the source of a function library. */
         void library(byte[] code) throws ToolException;
+
+        /** Receives the commands that recreate the search indexes. */
+        default void indexes(List<byte[][]> definitions) {}
     }
 
     private static final int LARGE_BYTES = 512 * 1024;
@@ -44,6 +48,7 @@ public final class RdbKeys extends RdbScan {
     private byte @Nullable [] key;
     private byte @Nullable [] string;
     private byte @Nullable [] library;
+    private @Nullable List<byte[][]> indexes;
     private long expireAtMillis;
     private boolean divisible;
 
@@ -70,6 +75,8 @@ public final class RdbKeys extends RdbScan {
         for (long from = 0; reader.next(this); from = reader.position()) {
             if (library != null) {
                 receiver.library(library);
+            } else if (indexes != null) {
+                receiver.indexes(indexes);
             } else if (key != null && string != null) {
                 receiver.key(database, set(key, string));
             } else if (key != null) {
@@ -87,6 +94,7 @@ public final class RdbKeys extends RdbScan {
             key = null;
             string = null;
             library = null;
+            indexes = null;
         }
     }
 
@@ -142,6 +150,11 @@ public final class RdbKeys extends RdbScan {
     @Override
     public void function(byte[] code) {
         library = code;
+    }
+
+    @Override
+    public void definitions(List<byte[][]> commands) {
+        indexes = commands;
     }
 
     @Override

@@ -15,6 +15,12 @@ import picocli.CommandLine.Parameters;
 /** The options that select the data to restore, and its verification. */
 public final class RestoreSource {
 
+    /** Provides the directory in which an AOF is replayed. It is not requested for an RDB file. */
+    @FunctionalInterface
+    public interface ReplaySpace {
+        Staging get() throws ToolException;
+    }
+
     @Parameters(
             paramLabel = "SOURCE",
             description =
@@ -39,14 +45,21 @@ public final class RestoreSource {
     /** Creates the options for picocli to fill. */
     public RestoreSource() {}
 
+    /** Selects all data at this path, with the default settings. */
+    public static RestoreSource of(Path path) {
+        RestoreSource whole = new RestoreSource();
+        whole.source = path;
+        return whole;
+    }
+
     public Path path() {
         return source;
     }
 
-    /** Verifies one data set and returns it as an RDB file. An AOF is replayed in the staging directory. */
-    public Path verifiedRdb(Path path, Staging staging, PrintWriter out) throws IOException, ToolException {
+    /** Verifies one data set and returns it as an RDB file. */
+    public Path verifiedRdb(Path path, ReplaySpace space, PrintWriter out) throws IOException, ToolException {
         ServerDirectives config = settings.read();
-        return toRdb(verify(files(path, config), timeline(), config, out), config, staging)
+        return toRdb(verify(files(path, config), timeline(), config, out), config, space)
                 .path();
     }
 
@@ -54,7 +67,7 @@ public final class RestoreSource {
         return new Timeline(until == null ? Timeline.END : Timeline.parse(until));
     }
 
-    static VerifiedRdb toRdb(List<FileReport> reports, ServerDirectives config, Staging staging)
+    static VerifiedRdb toRdb(List<FileReport> reports, ServerDirectives config, ReplaySpace space)
             throws IOException, ToolException {
         VerifiedRdb rdb = reports.getFirst().rdb();
         return rdb == null
@@ -62,7 +75,7 @@ public final class RestoreSource {
                                 .anyMatch(report -> report.commands() > 0
                                         || (report.rdb() != null
                                                 && !report.part().isBase()))
-                ? RdbScan.read(AofReplay.toRdb(reports, config, staging.file("replay")))
+                ? RdbScan.read(AofReplay.toRdb(reports, config, space.get().file("replay")))
                 : rdb;
     }
 

@@ -66,12 +66,17 @@ public final class SnapshotComparison {
                 Path file = staging.file("target.rdb");
                 long keys;
                 try (RawConnection server = target.connector().openForSync(shard.getKey())) {
-                    keys = SnapshotDownload.to(file, server, false).keys();
+                    keys = SnapshotDownload.to(file, server, target.connector().saveWatch(shard.getKey(), out))
+                            .keys();
                 }
                 Dataset copy = new Dataset(Map.of(file, shard.getValue()), IntUnaryOperator.identity());
                 SnapshotComparison comparison = new SnapshotComparison(master, shard.getValue(), scope, found);
+                long keysBefore = found.keys();
                 comparison.findUnmatched(source, copy, keys, staging);
-                comparison.findExtraKeys(source, copy, staging);
+                // If every source key has a copy, equal counts prove that there are no others.
+                if (scope != Scope.MERGED && (found.total() > 0 || found.keys() - keysBefore != keys)) {
+                    comparison.findExtraKeys(source, copy, staging);
+                }
             } catch (IOException failure) {
                 throw ToolException.failed("cannot compare a snapshot of " + master.address() + " in TMPDIR", failure);
             }
@@ -141,7 +146,7 @@ public final class SnapshotComparison {
                 public void key(int database, byte[][] command) throws ToolException {
                     if (valid.contains(HashSlot.of(command[1]))) {
                         KeyState state = ReadBack.stateAfter(command, master);
-                        if (state.exists() && (state.expireAtMillis() < 0 || state.expireAtMillis() >= horizonMillis)) {
+                        if (state.existsUntil(horizonMillis)) {
                             receiver.accept(dataset.databases().applyAsInt(database), command[1], state);
                         }
                     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Receives a point-in-time snapshot from a server through the replication protocol, and verifies it. */
 public final class SnapshotDownload implements TransferDecoder.Sink {
 
+    private final SaveWatch watch;
     private final List<Buffer> decoded = new ArrayList<>();
 
     /** The replication offset of the snapshot, or -1 if the server did not report it. */
@@ -31,31 +32,33 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     private @Nullable VerifiedRdb verified;
     private String replicationId = "";
 
-    private SnapshotDownload() {}
+    private SnapshotDownload(SaveWatch watch) {
+        this.watch = watch;
+    }
 
     /**
      * Writes the snapshot to a new file that only its owner can read, verifies it and adds a missing checksum.
      *
-     * @param follow whether the server should send its replication stream afterwards
      * @throws ToolException if the server or the connection fails
      * @throws IOException if the file cannot be written
      */
-    public static SnapshotDownload to(Path file, RawConnection server, boolean follow)
+    public static SnapshotDownload to(Path file, RawConnection server, SaveWatch watch)
             throws IOException, ToolException {
-        SnapshotDownload download = toNewFile(file, server, follow);
+        SnapshotDownload download = toNewFile(file, server, watch, false);
         download.verified = verify(file, server);
         download.verified().addChecksum();
         return download;
     }
 
-    /** Like {@link #to} with {@code follow}, for a caller that verifies the file itself. */
-    public static SnapshotDownload unverified(Path file, RawConnection server) throws IOException, ToolException {
-        return toNewFile(file, server, true);
+    /** Like {@link #to}, for a caller that verifies the file itself. The server sends its replication stream afterwards. */
+    public static SnapshotDownload unverified(Path file, RawConnection server, SaveWatch watch)
+            throws IOException, ToolException {
+        return toNewFile(file, server, watch, true);
     }
 
-    private static SnapshotDownload toNewFile(Path file, RawConnection server, boolean follow)
+    private static SnapshotDownload toNewFile(Path file, RawConnection server, SaveWatch watch, boolean follow)
             throws IOException, ToolException {
-        SnapshotDownload download = new SnapshotDownload();
+        SnapshotDownload download = new SnapshotDownload(watch);
         try (FileChannel channel = FileChannel.open(
                         file,
                         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -67,9 +70,9 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     }
 
     /** Writes the snapshot to the file without verifying it. Throws like {@link #to}. */
-    static void run(RawConnection server, FileChannel file) throws IOException, ToolException {
+    static void run(RawConnection server, FileChannel file, SaveWatch watch) throws IOException, ToolException {
         try (StatusLine _ = StatusLine.ofTransfer(server, file)) {
-            new SnapshotDownload().receive(server, file, false);
+            new SnapshotDownload(watch).receive(server, file, false);
         }
     }
 
@@ -138,18 +141,20 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             }
             server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
             server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
-            Frame reply = server.call("PSYNC", "?", "-1");
+            server.send(List.of("PSYNC", "?", "-1"));
+            watch.awaitData(server);
+            Frame reply = server.reply();
             if (!reply.isError()) {
                 String[] fullResync = reply.text().split(" ", -1);
                 offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
                 replicationId = fullResync.length == 3 ? fullResync[1] : "";
-                return Buffer.buffer(server.read());
-            }
-            // Users that were set up for redis-cli --rdb may run only SYNC.
-            if (!reply.text().startsWith("NOPERM") && !reply.text().startsWith("ERR unknown command")) {
+            } else if (reply.text().startsWith("NOPERM") || reply.text().startsWith("ERR unknown command")) {
+                // Users that were set up for redis-cli --rdb may run only SYNC.
+                server.send(List.of("SYNC"));
+            } else {
                 throw ToolException.failed(server.address() + " sent no snapshot: " + reply.text());
             }
-            server.send(List.of("SYNC"));
+            watch.awaitData(server);
             return Buffer.buffer(server.read());
         } catch (IOException failure) {
             throw noReply(server, failure);

@@ -65,7 +65,7 @@ final class SourceCheck {
                 vedette.start();
                 MigrationReport report = new MigrationReport(out);
                 new SourceCheck(source, vedette, staging.file(""), report)
-                        .checkAll(connector, staging.file("snapshot"));
+                        .checkAll(connector, staging.file("snapshot"), out);
                 return report.finish(source.address());
             }
         } catch (IOException failure) {
@@ -75,7 +75,7 @@ final class SourceCheck {
         }
     }
 
-    private void checkAll(Connector connector, Path snapshot) throws IOException, ToolException {
+    private void checkAll(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
         if (source.call("PING") instanceof Reply.Error(String error) && error.startsWith("NOAUTH")) {
             throw ToolException.failed(
                     source.address() + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
@@ -85,7 +85,7 @@ final class SourceCheck {
         commands();
         directives();
         users();
-        data(connector, snapshot);
+        data(connector, snapshot, out);
     }
 
     /** Returns the source's reply. If it is an error, reports the part as not checked and returns an empty array. */
@@ -211,10 +211,10 @@ final class SourceCheck {
         }
     }
 
-    private void data(Connector connector, Path snapshot) throws IOException {
+    private void data(Connector connector, Path snapshot, PrintWriter out) throws IOException {
         try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 RawConnection stream = connector.openForSync()) {
-            SnapshotDownload.run(stream, file);
+            SnapshotDownload.run(stream, file, connector.saveWatch(out));
         } catch (ToolException refused) {
             report.unchecked("data", refused.getMessage() + ". A migration by replication needs this snapshot too");
             return;

@@ -55,6 +55,15 @@ public abstract class Tool implements Callable<Integer> {
         return failure.status();
     }
 
+    /** Prints the text to standard output, and also to standard error if the former has failed, as a closed pipe does. */
+    public final void printReliably(PrintWriter out, String text) {
+        out.println(text);
+        // picocli's writer does not see the errors of System.out, which swallows them.
+        if (out.checkError() || System.out.checkError()) {
+            spec().commandLine().getErr().println(text);
+        }
+    }
+
     /** Returns the command's name as typed after {@code vedette}. */
     public String commandName() {
         return spec().name();

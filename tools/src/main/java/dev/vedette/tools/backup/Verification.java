@@ -127,7 +127,7 @@ final class Verification {
     private static @Nullable Damage loaderRefusal(VerifiedRdb rdb, ServerDirectives config) throws IOException {
         try (FileChannel channel = FileChannel.open(rdb.path());
                 StatusLine _ = StatusLine.ofFile("Verifying", rdb.path(), channel)) {
-            ServerDirectives.DumpProblem problem = config.verifyDump(channel);
+            ServerDirectives.DumpProblem problem = config.verifyDump(channel, rdb.keys());
             if (problem != null) {
                 return new Damage(
                         problem.isDamage() ? Kind.UNREPAIRABLE : Kind.UNLOADABLE, problem.offset(), problem.reason());

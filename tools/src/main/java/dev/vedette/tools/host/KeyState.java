@@ -46,4 +46,9 @@ public record KeyState(String type, long digest, long expireAtMillis) {
     private String expiry() {
         return expireAtMillis < 0 ? "never" : "at " + Instant.ofEpochMilli(expireAtMillis);
     }
+
+    /** Returns whether the key exists and does not expire before this Unix time. */
+    public boolean existsUntil(long timeMillis) {
+        return exists() && (expireAtMillis < 0 || expireAtMillis >= timeMillis);
+    }
 }

@@ -45,7 +45,7 @@ public interface ServerDirectives {
 
     /** Applies the loader's checks, except for the checksum. Returns the first problem, or null. */
     @Nullable
-    DumpProblem verifyDump(FileChannel file) throws IOException;
+    DumpProblem verifyDump(FileChannel file, long keys) throws IOException;
 
     /** Creates a server without starting it. Its warnings go to the log file. */
     TemporaryServer newServer(Path logFile) throws IOException;

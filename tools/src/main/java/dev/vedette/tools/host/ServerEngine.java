@@ -68,10 +68,17 @@ public interface ServerEngine {
     /**
      * Rewrites a dump for another server, and returns the number of keys written.
      *
+     * @param keepsIndexes whether to keep the index definitions for any target, because a tool will send them as commands
      * @param omitted receives a description of each part that the target cannot hold
      * @param notes receives a description of other parts that need attention
      */
-    long convert(RdbReader from, ServerVersion target, RdbSink to, Consumer<String> omitted, Consumer<String> notes)
+    long convert(
+            RdbReader from,
+            ServerVersion target,
+            boolean keepsIndexes,
+            RdbSink to,
+            Consumer<String> omitted,
+            Consumer<String> notes)
             throws IOException;
 
     /** Hashes the content of DUMP payloads, which different servers encode differently. Not thread-safe. */

@@ -5,6 +5,7 @@ import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.SaveWatch;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
@@ -97,6 +98,11 @@ public final class NodeConnections implements AutoCloseable {
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect to " + failure.getMessage());
         }
+    }
+
+    /** Returns a watch for a snapshot from this node. Thread-safe. */
+    public SaveWatch saveWatch(NodeAddress node) {
+        return connector.saveWatch(node.endpoint(), out);
     }
 
     /** Returns the reply, which may be an error. */

@@ -70,7 +70,8 @@ final class ClusterBackupCommand extends ClusterTool {
             Path file = directory.resolve("shard-" + (downloads.size() + 1) + ".rdb");
             downloads.add(new Background<>(() -> {
                 try (RawConnection server = nodes.openForSync(master.address())) {
-                    ShardMark.write(SnapshotDownload.to(file, server, false), master.slots());
+                    ShardMark.write(
+                            SnapshotDownload.to(file, server, nodes.saveWatch(master.address())), master.slots());
                 }
                 Fsync.path(file);
                 return new BackupManifest.Part(file, master.slots(), Files.size(file));

@@ -1,7 +1,7 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.Pipeline;
@@ -20,13 +20,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description =
-                "Loads a cluster backup, or one server's RDB file, into a running cluster with any number of shards.")
+                "Loads a cluster backup, or one server's RDB file or AOF, into a running cluster with any number of shards.")
 final class ClusterRestoreCommand extends ClusterTool {
 
     @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
     private String seed = "";
 
-    @Parameters(index = "1", paramLabel = "SOURCE", description = "A directory from 'cluster backup', or an RDB file.")
+    @Parameters(
+            index = "1",
+            paramLabel = "SOURCE",
+            description = "A directory from 'cluster backup', an RDB file or an AOF.")
     private Path source = Path.of("");
 
     @Option(names = "--merge", description = "Allow a cluster that has keys. Keys of the same name are replaced.")
@@ -44,9 +47,10 @@ final class ClusterRestoreCommand extends ClusterTool {
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
         Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
-        RestoreRequest request = new RestoreRequest(
-                () -> BackupManifest.read(source).parts(), WriteMode.of(merge, replace), true, allowPartial);
-        new Pipeline(this, options, out).requiringClusterMode(cluster).restore(request, cluster);
+        try (RestoreFiles files = new RestoreFiles(RestoreSource.of(source), out)) {
+            RestoreRequest request = new RestoreRequest(files, WriteMode.of(merge, replace), true, allowPartial);
+            new Pipeline(this, options, out).requiringClusterMode(cluster).restore(request, cluster);
+        }
         return 0;
     }
 }

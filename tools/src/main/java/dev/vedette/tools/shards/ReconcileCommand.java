@@ -89,7 +89,7 @@ final class ReconcileCommand extends ClusterTool {
         form(nodes, seed, servers, shards, out);
         if (!withoutMoves && pending.isDue()) {
             Resharding resharding = new Resharding(nodes, nodes.layout(seed), options, out, reporters.apply(out));
-            resharding.perform(resharding.plan(resharding.shares(Map.of()), Map.of()));
+            resharding.perform(plan(resharding));
             pending.finish();
         } else if (!withoutMoves) {
             out.println(
@@ -98,6 +98,15 @@ final class ReconcileCommand extends ClusterTool {
         out.println("The cluster has " + Table.count(shards.size(), "shard") + " on "
                 + Table.count(views.size(), "node") + ".");
         return 0;
+    }
+
+    /** A refusal would promise that nothing was changed, but the servers have joined by now. */
+    private static List<Rebalancing.Move> plan(Resharding resharding) throws ToolException {
+        try {
+            return resharding.plan(resharding.shares(Map.of()), Map.of());
+        } catch (ToolException failure) {
+            throw ToolException.failed("the servers have joined, but no slot has moved: " + failure.getMessage());
+        }
     }
 
     /** A member without slots is no new shard, because an operator may have emptied it. */

@@ -14,6 +14,7 @@ import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,15 +34,23 @@ final class Resharding {
                 paramLabel = "SLOTS",
                 description = "Slots per atomic migration. Default: ${DEFAULT-VALUE}")
         int batchSlots = 4096;
+
+        @Option(
+                names = "--allow-eviction",
+                description = "Move slots even if their target must evict keys. Implied for shards that already evict.")
+        boolean allowEviction;
     }
 
     private static final int ATTEMPTS_MAX = 3;
     private static final long POLL_MILLIS = 20;
+    private static final String EVICTING = "the target has reached maxmemory and evicts keys";
 
     private final NodeConnections nodes;
     private final Options options;
     private final PrintWriter out;
     private final Reporter reporter;
+    private final MemoryEstimate memory;
+    private final EvictionWatch evictions;
     private Layout layout;
     private int slotsMoved;
     private int slotsTotal;
@@ -55,6 +64,8 @@ final class Resharding {
         this.options = options;
         this.out = out;
         this.reporter = reporter;
+        memory = new MemoryEstimate(nodes, options.allowEviction, out);
+        evictions = new EvictionWatch(nodes);
         StableCluster.require(nodes, layout);
     }
 
@@ -68,7 +79,7 @@ final class Resharding {
     }
 
     /**
-     * Plans the moves and reports them.
+     * Plans the moves and reports them. Refuses them if they would make a target evict keys.
      *
      * @param outsiders the addresses, by node id, of masters that have not joined yet
      */
@@ -83,20 +94,28 @@ final class Resharding {
             return moves;
         }
         List<PlannedTransfer> transfers = new ArrayList<>();
+        Map<String, NodeAddress> targets = new LinkedHashMap<>();
         for (Rebalancing.Move move : moves) {
             NodeAddress source = layout.masterOf(move.sourceId()).address();
             NodeAddress outsider = outsiders.get(move.targetId());
             NodeAddress target =
                     outsider == null ? layout.masterOf(move.targetId()).address() : outsider;
+            long keys = nodes.keysIn(source, move.slots());
             transfers.add(new PlannedTransfer(
-                    source.toString(),
-                    target.toString(),
-                    move.slots().size(),
-                    nodes.keysIn(source, move.slots()),
-                    Table.slots(move.slots())));
+                    source.toString(), target.toString(), move.slots().size(), keys, Table.slots(move.slots())));
+            memory.add(move.targetId(), source, keys);
+            targets.put(move.targetId(), target);
         }
         reporter.plan(transfers);
+        for (Map.Entry<String, NodeAddress> target : targets.entrySet()) {
+            memory.check(target.getKey(), target.getValue(), target.getValue(), false);
+        }
         return moves;
+    }
+
+    /** Refuses unless the node can hold the data that this master will have after the planned moves, or may evict. */
+    void requireMemory(Member master, NodeAddress node) throws ToolException {
+        memory.check(master.id(), master.address(), node, true);
     }
 
     /** Returns true for a dry run, and reports its end. */
@@ -118,11 +137,17 @@ final class Resharding {
             for (Rebalancing.Move move : moves) {
                 perform(move);
                 slotsMoved += move.slots().size();
+                requireNoUnexpectedEviction();
             }
             show(0);
+            moves.stream().map(Rebalancing.Move::targetId).distinct().forEach(this::observeAfterMoves);
+            requireNoUnexpectedEviction();
         } catch (ToolException failure) {
-            throw ToolException.failed(failure.getMessage() + System.lineSeparator() + slotsMoved + " of " + slotsTotal
-                    + " slots have moved, and none is half moved. Run the command again to continue.");
+            String next = evictions.hasUnexpected()
+                    ? "Raise maxmemory before you run the command again, or it will evict more keys."
+                    : "Run the command again to continue.";
+            throw ToolException.failed(failure.getMessage() + System.lineSeparator() + evictions.report() + slotsMoved
+                    + " of " + slotsTotal + " slots have moved, and none is half moved. " + next);
         } finally {
             reporter.progressEnded();
         }
@@ -131,6 +156,23 @@ final class Resharding {
                 "Moved %s in %.1f s.%n",
                 Table.count(slotsTotal, "slot"),
                 (System.nanoTime() - startNanos) / 1e9);
+        out.print(evictions.report());
+        out.flush();
+    }
+
+    private void requireNoUnexpectedEviction() throws ToolException {
+        if (evictions.hasUnexpected()) {
+            throw ToolException.failed(EVICTING);
+        }
+    }
+
+    /** A target that is above its limit keeps evicting after a migration has completed. */
+    private void observeAfterMoves(String targetId) {
+        try {
+            evictions.observe(layout.masterOf(targetId).address(), memory.mayEvict(targetId));
+        } catch (ToolException failure) {
+            out.println("Warning: cannot count the evicted keys: " + failure.getMessage());
+        }
     }
 
     /** Tries again if a node was lost, because a failover aborts the migration. */
@@ -144,7 +186,8 @@ final class Resharding {
             Member source = layout.masterOf(move.sourceId());
             FunctionLibraries.of(nodes, source.address())
                     .copyTo(nodes, target.address(), target.slots().isEmpty(), out);
-            String failure = migrate(source.address(), target.address(), move.slots());
+            String failure =
+                    migrate(source.address(), target.address(), move.slots(), memory.mayEvict(move.targetId()));
             if (failure == null) {
                 return;
             }
@@ -179,12 +222,14 @@ final class Resharding {
     }
 
     /** Returns null on success, or else the cause. */
-    private @Nullable String migrate(NodeAddress source, NodeAddress target, SlotSet slots) {
+    private @Nullable String migrate(NodeAddress source, NodeAddress target, SlotSet slots, boolean mayEvict) {
         try {
+            evictions.observe(target, mayEvict);
             String id = nodes.text(target, NodeConnections.withRanges(slots, "CLUSTER", "MIGRATION", "IMPORT"));
             while (true) {
                 Map<String, String> atTarget = status(target, id);
                 Map<String, String> atSource = status(source, id);
+                evictions.observe(target, mayEvict);
                 String state = atTarget.getOrDefault("state", "failed");
                 if (state.equals("completed")) {
                     return null;
@@ -193,6 +238,11 @@ final class Resharding {
                     String error = atTarget.getOrDefault("last_error", "the target has restarted");
                     String other = atSource.getOrDefault("last_error", "");
                     return other.isEmpty() || state.equals("canceled") ? error : other;
+                }
+                if (evictions.hasUnexpected()) {
+                    nodes.call(target, "CLUSTER", "MIGRATION", "CANCEL", "ID", id);
+                    evictions.observe(target, mayEvict);
+                    return EVICTING;
                 }
                 long keys = InfoFields.whole(atSource.getOrDefault("keys_total", ""), 0);
                 long copied = Math.min(keys, InfoFields.whole(atSource.getOrDefault("keys_copied", ""), 0));

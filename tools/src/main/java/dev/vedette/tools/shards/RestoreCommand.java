@@ -7,10 +7,8 @@ import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.OfflineRestore;
 import dev.vedette.tools.backup.RestoreSource;
-import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.Pipeline;
@@ -18,12 +16,8 @@ import dev.vedette.tools.transfer.RestoreRequest;
 import dev.vedette.tools.transfer.TransferOptions;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.WriteMode;
-import dev.vedette.tools.transfer.keep.SafetyBackup;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Stack;
 import org.jspecify.annotations.Nullable;
@@ -88,14 +82,11 @@ public final class RestoreCommand extends Tool {
         CredentialOptions.require(directory == null, "specify either --dir or a running deployment");
         Connector connector = new Connector(target);
         try (NodeConnections nodes = new NodeConnections(connector, out);
-                Staging staging = Staging.in(Path.of(System.getProperty("java.io.tmpdir")), "restore")) {
-            RestoreRequest request =
-                    new RestoreRequest(() -> verify(staging, out), WriteMode.REPLACE_ALL, confirmed, allowPartial);
+                RestoreFiles files = new RestoreFiles(source, out)) {
+            RestoreRequest request = new RestoreRequest(files, WriteMode.REPLACE_ALL, confirmed, allowPartial);
             Pipeline pipeline = new Pipeline(this, options, out);
             pipeline.restore(request, new Side(nodes, pipeline.lookUp(() -> address(connector)), connector.access()));
             return 0;
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot create a temporary directory", failure);
         }
     }
 
@@ -104,26 +95,6 @@ public final class RestoreCommand extends Tool {
             return server.endpoint() instanceof Endpoint.Unix
                     ? new NodeAddress(server.address(), NodeAddress.UNIX_SOCKET)
                     : NodeAddress.parse(server.address());
-        }
-    }
-
-    private List<BackupManifest.Part> verify(Staging staging, PrintWriter out) throws ToolException {
-        try {
-            if (!Files.exists(source.path().resolve(BackupManifest.FILE_NAME))) {
-                return BackupManifest.read(source.verifiedRdb(source.path(), staging, out))
-                        .parts();
-            }
-            BackupManifest manifest = BackupManifest.read(source.path());
-            // A Vedette server need not be able to load a target's own data, in which SCAN may also have repeated a
-            // key.
-            if (!Files.exists(source.path().resolve(SafetyBackup.NOTE_FILE))) {
-                for (BackupManifest.Part part : manifest.parts()) {
-                    source.verifiedRdb(part.file(), staging, out);
-                }
-            }
-            return manifest.parts();
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot read " + source.path(), failure);
         }
     }
 

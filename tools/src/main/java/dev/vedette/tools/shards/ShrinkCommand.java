@@ -1,6 +1,5 @@
 package dev.vedette.tools.shards;
 
-import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Layout;
@@ -10,7 +9,6 @@ import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -56,7 +54,10 @@ final class ShrinkCommand extends ClusterTool {
         requireQuorum(plan, quorum, out);
         zones.warnOfCluster(plan.shards(), quorum, out);
         List<Rebalancing.Move> moves = plan.shares().isEmpty() ? List.of() : resharding.plan(plan.shares(), Map.of());
-        requireMemory(nodes, layout, plan, moves);
+        for (Map.Entry<Member, Placement.Group> shard : plan.kept().entrySet()) {
+            resharding.requireMemory(shard.getKey(), shard.getKey().address());
+            resharding.requireMemory(shard.getKey(), shard.getValue().master());
+        }
         if (resharding.stopsAfterPlan()) {
             return 0;
         }
@@ -91,35 +92,5 @@ final class ShrinkCommand extends ClusterTool {
                 out.println("Warning: " + margin.describe());
             }
         }
-    }
-
-    /** A master above its limit would evict keys. The estimate assumes that a shard's keys have equal sizes. */
-    private static void requireMemory(
-            NodeConnections nodes, Layout layout, ShrinkPlan plan, List<Rebalancing.Move> moves) throws ToolException {
-        Map<String, Long> addedBytes = new HashMap<>();
-        for (Rebalancing.Move move : moves) {
-            NodeAddress source = layout.masterOf(move.sourceId()).address();
-            InfoFields info = nodes.info(source);
-            double share = (double) nodes.keysIn(source, move.slots())
-                    / NodeConnections.keysByDatabase(info).getOrDefault("db0", 1L);
-            addedBytes.merge(move.targetId(), (long) (share * countedBytes(info)), Long::sum);
-        }
-        for (Map.Entry<Member, Placement.Group> shard : plan.kept().entrySet()) {
-            Member master = shard.getKey();
-            long added = addedBytes.getOrDefault(master.id(), 0L);
-            InfoFields current = nodes.info(master.address());
-            for (NodeAddress node : List.of(master.address(), shard.getValue().master())) {
-                long limit = nodes.info(node).number("maxmemory", 0);
-                long needed = countedBytes(current) + added;
-                if (limit > 0 && needed > limit && (added > 0 || limit != current.number("maxmemory", 0))) {
-                    throw ToolException.refused(node + " would need about " + needed + " bytes, and its maxmemory is "
-                            + limit + "; raise maxmemory, delete keys or keep more shards");
-                }
-            }
-        }
-    }
-
-    private static long countedBytes(InfoFields info) {
-        return info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0);
     }
 }

@@ -191,6 +191,7 @@ final class Destination {
 
     void beginWrites() throws ToolException {
         target.locate();
+        durability.beginWrites();
         continuity.beginWrites();
         replicas.record();
         state = State.INCOMPLETE;
@@ -246,6 +247,7 @@ final class Destination {
             report.target("has received the data, but it is not confirmed as final"
                     + (state == State.DURABLE ? "." : ", replicated or saved."));
         }
+        durability.advise(report);
         importMode.finish(side, report);
         copies.forEach(copy -> report.command(PUT_COPY_BACK, restoreCommand(copy)));
         putBack().ifPresent(command -> report.command(PUT_BACK, command));

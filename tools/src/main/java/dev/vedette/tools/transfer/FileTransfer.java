@@ -6,6 +6,7 @@ import dev.vedette.tools.nodes.ConnectedReplicas;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.PartialBackup;
 import dev.vedette.tools.transfer.copy.FileCopy;
+import dev.vedette.tools.transfer.copy.IndexCopy;
 import dev.vedette.tools.transfer.destination.Conversion;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -36,6 +37,7 @@ final class FileTransfer implements Transfer {
     private final Destination destination;
     private final TransferTarget target;
     private final FileVerification verification;
+    private final IndexCopy indexes;
     private final PrintWriter out;
     private final Conversion conversion = new Conversion();
     private Demands demands = new Demands();
@@ -48,6 +50,7 @@ final class FileTransfer implements Transfer {
         this.destination = destination;
         this.target = destination.target();
         this.verification = new FileVerification(target, out);
+        this.indexes = new IndexCopy(target, out);
         this.out = out;
     }
 
@@ -64,6 +67,7 @@ final class FileTransfer implements Transfer {
             staged = StagedDatabases.plan(target, demands);
         }
         destination.check(demands, findings);
+        findings.attempt(() -> indexes.check(demands.indexes(), true, findings));
         destination.checkBackup(staged != null, findings);
         destination.importMode().checkLeftOn(target, request.mode().deletes(), findings);
         verification.check(findings);
@@ -148,6 +152,7 @@ final class FileTransfer implements Transfer {
             verification.run(demands.parts(), spare::of, true, false);
             spare.swap(destination.continuity());
         }
+        indexes.apply(demands.indexes());
         destination.makeDurable();
         if (spare == null) {
             verification.requireNoLaterFlush();
@@ -167,7 +172,7 @@ final class FileTransfer implements Transfer {
     @Override
     public void finish(boolean succeeded, ClosingReport report) {
         conversion.close();
-        destination.finish(succeeded, verification.caveat(), report);
+        destination.finish(succeeded, verification.caveat() + indexes.caveat(), report);
         StagedDatabases spare = staged;
         if (spare != null && !spare.isSwapped() && hasWritten()) {
             report.target(

@@ -25,8 +25,10 @@ public final class LiveOptions {
     @Nullable
     Integer pauseSeconds;
 
-    @Option(names = "--compare", description = "No effect: both sides are always compared at the end.")
-    boolean compare;
+    @Option(
+            names = "--compare",
+            description = "Refuse a target whose values cannot be read. Any other is always compared.")
+    private boolean compare;
 
     @Option(names = "--merge", description = "Allow a target that has keys. Keys of the same name are replaced.")
     private boolean merge;
@@ -50,6 +52,10 @@ public final class LiveOptions {
 
     boolean fences() {
         return fence || pauseSeconds != null;
+    }
+
+    boolean demandsComparison() {
+        return compare || fence;
     }
 
     WriteMode mode() throws ToolException {

@@ -2,9 +2,12 @@ package dev.vedette.tools.transfer;
 
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.SourceSurvey;
+import dev.vedette.tools.transfer.copy.IndexCopy;
 import dev.vedette.tools.transfer.copy.LiveCopy;
+import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -30,6 +33,7 @@ final class LiveTransfer implements Transfer {
     private final BinaryOperator<String> summary;
     private final PrintWriter out;
     private final LiveCopy copy;
+    private final IndexCopy indexes;
     private final Fence fence;
     private final LiveVerification verification;
     private @Nullable Staging spool;
@@ -51,6 +55,7 @@ final class LiveTransfer implements Transfer {
         this.out = out;
         boolean merge = options.mode() == WriteMode.MERGE;
         copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
+        indexes = new IndexCopy(target, out);
         fence = new Fence(source, copy, out);
         verification = new LiveVerification(source, copy, target, merge, out);
     }
@@ -84,11 +89,12 @@ final class LiveTransfer implements Transfer {
     private Demands checkSource(Findings findings) throws ToolException {
         SourceSurvey survey = new SourceSurvey(source, copy.shards(), target, out);
         survey.requireDistinct();
-        findings.attempt(() -> copy.check(findings));
+        copy.check(findings);
+        findings.attempt(() -> indexes.check(copy.indexes(), false, findings));
         if (options.fences()) {
             findings.attempt(() -> fence.check(findings));
         }
-        findings.attempt(() -> verification.check(findings));
+        findings.attempt(() -> verification.check(options.demandsComparison(), findings));
         findings.attempt(() -> survey.checkWriteCommands(findings));
         return spool == null ? new Demands() : survey.demands(spool, findings);
     }
@@ -101,14 +107,40 @@ final class LiveTransfer implements Transfer {
     @Override
     public void copy() throws ToolException {
         Staging snapshots = createSpool();
-        destination.beginWrites();
-        destination.importMode().announce(target, out);
-        destination.deleteReplacedData();
+        if (options.mode().deletes()) {
+            copy.deferWrites(this::prepareTarget);
+        } else {
+            prepareTarget();
+        }
         copy.start(snapshots);
         if (options.follow) {
+            // The target can then build its indexes before the cutover.
+            copyIndexes();
             follow();
         }
         copy.catchUp();
+    }
+
+    private void copyIndexes() throws ToolException {
+        Retries retries = new Retries(source, out);
+        while (true) {
+            SearchIndexes current;
+            try {
+                current = copy.indexes();
+            } catch (ToolException failure) {
+                retries.failed(String.valueOf(failure.getMessage()));
+                copy.poll();
+                continue;
+            }
+            indexes.apply(current);
+            return;
+        }
+    }
+
+    private void prepareTarget() throws ToolException {
+        destination.beginWrites();
+        destination.importMode().announce(target, out);
+        destination.deleteReplacedData();
     }
 
     private void follow() throws ToolException {
@@ -139,6 +171,7 @@ final class LiveTransfer implements Transfer {
     @Override
     public void verify() throws ToolException {
         destination.endWrites();
+        copyIndexes();
         long reloads = copy.reloads();
         verification.run(options.fences());
         if (options.fences()) {
@@ -179,7 +212,7 @@ final class LiveTransfer implements Transfer {
         } else if (succeeded) {
             report.source("unchanged. It still accepts writes, and later ones are not copied.");
         }
-        destination.finish(succeeded, "", report);
+        destination.finish(succeeded, verification.caveat() + indexes.caveat() + copy.caveat(), report);
         if (spool != null) {
             spool.close();
         }

@@ -3,13 +3,11 @@ package dev.vedette.tools.transfer;
 import dev.vedette.tools.backup.OfflineRestore;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.function.BinaryOperator;
@@ -23,6 +21,13 @@ public final class Pipeline {
         void run() throws ToolException;
     }
 
+    /** Finds a node's address. */
+    @FunctionalInterface
+    public interface Lookup {
+        NodeAddress run() throws ToolException;
+    }
+
+    private final Tool command;
     private final Invocation invocation;
     private final TransferOptions options;
     private final PrintWriter out;
@@ -31,6 +36,7 @@ public final class Pipeline {
 
     /** Takes over the command's signals. The transfer must run on the calling thread. */
     public Pipeline(Tool command, TransferOptions options, PrintWriter out) {
+        this.command = command;
         this.invocation = Invocation.of(command);
         this.options = options;
         this.out = out;
@@ -44,7 +50,7 @@ public final class Pipeline {
     }
 
     /** Finds the target's address before the first step. A failure ends with a closing report too. */
-    public NodeAddress lookUp(Background.Task<NodeAddress> lookup) throws ToolException, IOException {
+    public NodeAddress lookUp(Lookup lookup) throws ToolException {
         try {
             return lookup.run();
         } catch (ToolException failure) {
@@ -80,8 +86,7 @@ public final class Pipeline {
         ClosingReport report = new ClosingReport();
         transfer.finish(failure == null && !options.dryRun, report);
         if (failure == null) {
-            out.println(options.dryRun ? "Dry run: nothing was changed." : report.toString());
-            out.flush();
+            command.printReliably(out, options.dryRun ? "Dry run: nothing was changed." : report.toString());
             return;
         }
         if (signal != null) {

@@ -2,6 +2,7 @@ package dev.vedette.vertx.impl;
 
 import dev.vedette.json.JsonExtension;
 import dev.vedette.probabilistic.ProbabilisticExtension;
+import dev.vedette.search.SearchExtension;
 import dev.vedette.store.config.InstalledExtensions;
 import java.util.List;
 
@@ -12,6 +13,7 @@ final class BundledExtensions {
 
     /** Must run before any other use of the store. */
     static void install() {
-        InstalledExtensions.installOnce(List.of(new JsonExtension(), new ProbabilisticExtension()));
+        InstalledExtensions.installOnce(
+                List.of(new JsonExtension(), new ProbabilisticExtension(), new SearchExtension()));
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the simulation finds bugs: compiles a production class without one safeguard, and requires a seed that then fails. */
-@Tag("mutation")
+@Tag("long-round") // The same as @LongRound of the test kit. ControllerSimulationTest guards the controller itself.
 class MutationTest {
     private static final int SEEDS = Integer.getInteger("vedette.mutation.seeds", 10_000);
     private static final String CLASS_PATH = System.getProperty("java.class.path");

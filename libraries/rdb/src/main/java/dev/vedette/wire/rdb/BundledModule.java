@@ -1,5 +1,8 @@
 package dev.vedette.wire.rdb;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -14,28 +17,32 @@ public enum BundledModule {
     BLOOM("Redis's bloom module", "TDIGEST.MAX"),
     JSON("a JSON module", "JSON.GET"),
     /** Valkey's JSON module lacks this command. */
-    JSON_MERGE("Redis's JSON module", "JSON.MERGE");
+    JSON_MERGE("Redis's JSON module", "JSON.MERGE"),
+    /** Redis has the same commands, but cannot load a {@link DefinitionRecord}. So a replica must announce this one. */
+    SEARCH("Vedette with search", null);
 
     /** The oldest server whose official builds include these modules. */
     public static final ServerVersion INCLUDED_SINCE = ServerVersion.redis(8, 0);
 
-    public static final Set<BundledModule> ALL = Set.of(values());
+    /** The modules that Redis's can replace, and that a {@link #probe} therefore finds. */
+    public static final Set<BundledModule> PROBED =
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(SEARCH)));
 
     private final String description;
-    private final String probe;
+    private final @Nullable String probe;
 
-    BundledModule(String description, String probe) {
+    BundledModule(String description, @Nullable String probe) {
         this.description = description;
         this.probe = probe;
     }
 
-    /** Returns a command that a server has only if it has the module. */
+    /** Returns a command that a server has only if it has the module. Only for {@link #PROBED} modules. */
     public String probe() {
-        return probe;
+        return Objects.requireNonNull(probe);
     }
 
     public Requirement requirement(String subject) {
-        return new Requirement(subject, INCLUDED_SINCE, null, this);
+        return new Requirement(subject, this == SEARCH ? null : INCLUDED_SINCE, null, this);
     }
 
     /** Returns the module that provides a command, named in upper case, or null. */
@@ -47,6 +54,7 @@ public enum BundledModule {
         return switch (name.substring(0, dot)) {
             case "BF", "CF", "CMS", "TOPK", "TDIGEST" -> BLOOM;
             case "JSON" -> name.equals(JSON_MERGE.probe) ? JSON_MERGE : JSON;
+            case "FT", "_FT" -> SEARCH;
             default -> null;
         };
     }

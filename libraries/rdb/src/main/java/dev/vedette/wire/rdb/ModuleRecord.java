@@ -35,13 +35,19 @@ public record ModuleRecord(String typeName, Content content, long count, List<St
     private static final int NAMES_MAX = 5;
     private static final int NAME_BYTES_MAX = 200;
 
-    /** Reads a record after its opcode. */
-    static ModuleRecord read(RdbInput in) throws IOException {
-        String typeName = OpaqueData.moduleName(in);
+    /** Reads the type ID and the position that follow a record's opcode, and returns the type ID. */
+    static long readHeader(RdbInput in) throws IOException {
+        long typeId = in.count64();
         if (in.count64() != MODULE_UINT) {
             throw in.corrupt("bad when_opcode");
         }
         in.count64();
+        return typeId;
+    }
+
+    /** Reads the fields that follow a record's header. */
+    static ModuleRecord read(long typeId, RdbInput in) throws IOException {
+        String typeName = OpaqueData.moduleName(typeId);
         long opcode = in.count64();
         if (!typeName.equals(INDEXES_TYPE) && !typeName.equals(DICTIONARIES_TYPE)) {
             return unknown(typeName, opcode, in);

@@ -118,7 +118,7 @@ public final class RdbReader {
             case OPCODE_AUX -> visitor.aux(in.string(), in.string());
             case OPCODE_FUNCTION2 -> visitor.function(in.string());
             case OPCODE_FUNCTION_PRE_GA -> visitor.function(functionOfReleaseCandidate());
-            case OPCODE_MODULE_AUX -> visitor.moduleRecord(ModuleRecord.read(in));
+            case OPCODE_MODULE_AUX -> moduleRecord(visitor);
             case OPCODE_KEY_METADATA -> {
                 if (version == VERSION_VALKEY_9) {
                     slotImport(visitor);
@@ -188,6 +188,15 @@ public final class RdbReader {
                 throw in.corrupt("too many metadata classes for one key");
             }
             keyMetadata.add(OpaqueData.skipKeyMetadata(in));
+        }
+    }
+
+    private void moduleRecord(RdbVisitor visitor) throws IOException {
+        long typeId = ModuleRecord.readHeader(in);
+        if (typeId == DefinitionRecord.TYPE_ID) {
+            visitor.definitions(DefinitionRecord.read(in));
+        } else {
+            visitor.moduleRecord(ModuleRecord.read(typeId, in));
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -41,6 +42,12 @@ public interface RdbVisitor {
     @ApiStatus.Internal
     default void moduleRecord(ModuleRecord record) throws IOException {
         moduleAux(record.typeName());
+    }
+
+    /** Receives the commands of a {@link DefinitionRecord}. By default, calls {@link #moduleAux}. */
+    @ApiStatus.Internal
+    default void definitions(List<byte[][]> commands) throws IOException {
+        moduleAux(DefinitionRecord.TYPE_NAME);
     }
 
     /**

@@ -39,7 +39,7 @@ class ModuleRecordTest {
     /** Also asserts that the reader stops exactly at the end of the record. */
     private static ModuleRecord read(byte[] bytes) throws IOException {
         RdbInput in = new RdbInput((array, offset, length) -> -1, false, bytes, bytes.length);
-        ModuleRecord record = ModuleRecord.read(in);
+        ModuleRecord record = ModuleRecord.read(ModuleRecord.readHeader(in), in);
         assertEquals(bytes.length, in.position());
         return record;
     }

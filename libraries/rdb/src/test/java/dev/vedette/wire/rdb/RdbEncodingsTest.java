@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Round;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -480,7 +481,7 @@ class RdbEncodingsTest {
     void everyTruncationFails() throws IOException {
         for (int which = 0; which <= 4; which++) {
             byte[] dump = dump(which);
-            int step = 1 + dump.length / 3000;
+            int step = 1 + dump.length / Round.choose(500, 3000);
             for (int length = 0; length < dump.length; length += step) {
                 byte[] cut = Arrays.copyOf(dump, length);
                 assertThrows(RdbFormatException.class, () -> Transcript.of(cut));

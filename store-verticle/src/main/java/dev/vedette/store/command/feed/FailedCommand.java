@@ -31,18 +31,21 @@ public record FailedCommand(String name, String error, String explanation) {
 
     static FailedCommand of(Args args, String error) {
         String name = printable(args.latin(0));
-        boolean explained = args.count() > 1 && error.startsWith(UNKNOWN);
+        boolean explained = args.count() > 1 && (error.startsWith(UNKNOWN) || changesIndexes(name));
         return new FailedCommand(name, error, explained ? explain(name, printable(args.latin(1))) : "");
     }
 
+    /** The commands for suggestions are the only ones of the search module that write to a key. */
+    private static boolean changesIndexes(String name) {
+        return name.toUpperCase(Locale.ROOT).matches("_?FT\\.(?!SUG).*");
+    }
+
     private static String explain(String name, String subject) {
-        String command = name.toUpperCase(Locale.ROOT);
-        // The commands for suggestions are the only ones of the search module that write to a key.
-        if (command.matches("_?FT\\.(?!SUG).*")) {
-            return name + " changes '" + subject + "' in the search module. Vedette cannot keep search indexes or"
-                    + " dictionaries; to continue without them, remove them on the source with FT.DROPINDEX or FT.DICTDEL.";
+        if (changesIndexes(name)) {
+            return name + " changes '" + subject + "' in the search module. Vedette cannot apply this change; to"
+                    + " continue without the index or dictionary, remove it on the source with FT.DROPINDEX or FT.DICTDEL.";
         }
-        String type = unimplementedType(command);
+        String type = unimplementedType(name.toUpperCase(Locale.ROOT));
         return type == null
                 ? ""
                 : name + " writes to key '" + subject + "' of " + type
@@ -67,7 +70,8 @@ public record FailedCommand(String name, String error, String explanation) {
 
     /** Returns true if the command is valid here and failed only because of the data, as with WRONGTYPE. */
     public boolean isUnderstood() {
-        return !NOT_UNDERSTOOD.matcher(error).find();
+        // A skipped index definition would give wrong search results, with no other sign.
+        return !changesIndexes(name) && !NOT_UNDERSTOOD.matcher(error).find();
     }
 
     /** Returns true for a script. Redis 6 and earlier propagate whole scripts, including those that end in an error. */

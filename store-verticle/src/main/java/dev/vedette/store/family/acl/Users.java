@@ -158,4 +158,12 @@ public final class Users implements AccessControl {
         User user = session.account();
         return user == null || user.isUnrestricted() || user.readsAllKeys(command, args, session.database());
     }
+
+    @Override
+    public boolean allowsPrefix(Session session, Command command, Args args, byte[] prefix, boolean write) {
+        User user = session.account();
+        return user == null
+                || user.isUnrestricted()
+                || user.allowsPrefix(command, args, session.database(), ByteText.of(prefix), write);
+    }
 }

@@ -17,6 +17,9 @@ import dev.vedette.store.persistence.snapshot.Saving;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * DEBUG RELOAD: saves an RDB file and loads it again, so that tests can check that it holds all the data. Meanwhile the
@@ -105,8 +108,29 @@ public final class Reload {
             dump.keyspace().release();
             return false;
         }
+        List<byte[][]> definitions = union(dataset.persistence.definitions.current(), dump.definitions());
         dataset.keyspace.merge(dump.keyspace());
+        dataset.persistence.definitions.loaded(definitions);
         return true;
+    }
+
+    /** An existing index or alias takes precedence over a loaded one of the same name. */
+    private static List<byte[][]> union(List<byte[][]> existing, List<byte[][]> loaded) {
+        List<byte[][]> all = new ArrayList<>(existing);
+        for (byte[][] command : loaded) {
+            if (existing.stream()
+                    .noneMatch(other -> Arrays.equals(
+                            other,
+                            0,
+                            Math.min(2, other.length),
+                            command,
+                            0,
+                            Math.min(2, command.length),
+                            Arrays::compare))) {
+                all.add(command);
+            }
+        }
+        return all;
     }
 
     private static boolean overlaps(Keyspace there, Keyspace loaded) {

@@ -379,9 +379,14 @@ public final class ReplicationCommands {
         ReplicaProfile profile = new ReplicaProfile(
                 details.version(),
                 details.allModules(),
+                details.search(),
                 Objects.requireNonNull(ServerVersion.parse(config.getString("repl-assumed-replica-version"))),
                 DatasetFeatures.of(
-                        contents, dataset.keyspace, dataset.persistence.functionLibraries, call.nowMillis()));
+                        contents,
+                        dataset.keyspace,
+                        dataset.persistence.functionLibraries,
+                        dataset.persistence.definitions.current(),
+                        call.nowMillis()));
         outbox.tell(new ToReplication.ReplicaLink(
                 session.id(),
                 handed.socket(),

@@ -306,6 +306,7 @@ public final class InfoReport {
         field("mem_total_replication_buffers", metrics.backlog() + metrics.replicaBuffers());
         field("mem_replication_retained", metrics.retained());
         field("mem_large_values", dataset.keyspace.allocatedBlobBytes());
+        field("mem_search_indexes", dataset.extensions.memoryBytes());
         field("mem_clients_slaves", metrics.replicaBuffers());
         field("mem_clients_normal", metrics.clients());
         zeros("mem_cluster_links", "mem_aof_buffer");

@@ -134,6 +134,10 @@ public final class ServerCommands {
         call.stats().add(Counter.LAZY_FREED_OBJECTS, lazily ? removed : 0);
         dataset.keyChanges.emptied(database);
         database.clear();
+        if (database.number() == 0) {
+            call.addChanges(dataset.extensions.definitions().size());
+            dataset.extensions.flushed();
+        }
         return removed;
     }
 
@@ -156,6 +160,9 @@ public final class ServerCommands {
             clients.watches.databaseChanged(call.db(a), call.db(b));
             clients.watches.databaseChanged(call.db(b), call.db(a));
             call.keyspace().swap(a, b);
+            if (a == 0 || b == 0) {
+                dataset.extensions.swapped();
+            }
             clients.keyWaits.databaseChanged(a);
             clients.keyWaits.databaseChanged(b);
         }

@@ -231,6 +231,7 @@ record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
                 dataset.keyChanges.emptied(call.db());
                 call.addChanges(call.db().size() + 1);
                 call.db().clear();
+                dataset.extensions.flushed();
                 call.propagation().begin(1);
                 call.propagation().arg(FLUSHALL);
                 roles.abandonHistory(); // or the next sync would save this FLUSHALL as a lost write

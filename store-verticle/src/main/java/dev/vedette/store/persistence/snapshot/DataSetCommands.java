@@ -70,8 +70,19 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         }
     }
 
+    /** The index definitions come last, so that the indexes are built in the background and do not delay the load. */
     @Override
     public void end() throws IOException {
+        if (!style.definitions().isEmpty()) {
+            selectDb(0);
+        }
+        for (byte[][] definition : style.definitions()) {
+            command(definition);
+        }
+        flush();
+    }
+
+    void flush() throws IOException {
         output.flush();
     }
 

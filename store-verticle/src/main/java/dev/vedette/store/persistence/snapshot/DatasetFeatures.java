@@ -19,9 +19,13 @@ public final class DatasetFeatures {
 
     private DatasetFeatures() {}
 
-    /** Returns the features of the given contents, each with a description of one key or library that uses it. */
+    /** Returns the features of the given contents, each with a description of one key, library or index that uses it. */
     public static Map<DataFeature, String> of(
-            SnapshotContents contents, Keyspace keyspace, List<byte[]> libraries, long nowMillis) {
+            SnapshotContents contents,
+            Keyspace keyspace,
+            List<byte[]> libraries,
+            List<byte[][]> definitions,
+            long nowMillis) {
         Map<DataFeature, String> used = new EnumMap<>(DataFeature.class);
         if (contents.hasKeys()) {
             for (ValueFeature feature : ValueFeature.values()) {
@@ -34,6 +38,9 @@ public final class DatasetFeatures {
             }
             for (int number = 0; number < keyspace.databaseCount(); number++) {
                 addModules(keyspace.database(number), used);
+            }
+            if (!definitions.isEmpty()) {
+                used.put(DataFeature.SEARCH_INDEX, ModuleRecords.describe(definitions.getFirst()));
             }
         }
         if (contents != SnapshotContents.NOTHING) {

@@ -58,6 +58,8 @@ final class DumpCheck extends ValueInspector implements DumpReading.Pass {
     private final Map<Integer, KeyFingerprints> printsByDatabase = new HashMap<>();
     private KeyFingerprints prints = new KeyFingerprints();
     private int database;
+    private int partition;
+    private int partitions = 1;
 
     private final Set<Long> suspects;
     private final boolean comparesNames;
@@ -90,6 +92,12 @@ final class DumpCheck extends ValueInspector implements DumpReading.Pass {
         this.suspects = suspects;
         this.comparesNames = comparesNames;
         printsByDatabase.put(0, prints);
+    }
+
+    /** Looks for duplicate keys in only one of several hash partitions, which needs that much less memory. */
+    void selectPartition(int index, int count) {
+        partition = index;
+        partitions = count;
     }
 
     /** Returns whether a key may be duplicated, so that a second pass is needed. */
@@ -139,7 +147,9 @@ final class DumpCheck extends ValueInspector implements DumpReading.Pass {
     @Override
     public void resizeDb(long keys, long expires) {
         if (!comparesNames) {
-            prints.expect(Math.min(keys, EXPECTED_KEYS_MAX));
+            long share = Math.min(keys / partitions, EXPECTED_KEYS_MAX);
+            // Partitions differ slightly in size.
+            prints.expect(share + share / 100);
         }
     }
 
@@ -158,7 +168,7 @@ final class DumpCheck extends ValueInspector implements DumpReading.Pass {
     private void key(byte[] array, int offset, int length) throws IOException {
         long hash = KeyHash.of(array, offset, length);
         if (!comparesNames) {
-            if (prints.seen(hash)) {
+            if (Math.floorMod(hash, partitions) == partition && prints.seen(hash)) {
                 suspects.add(hash);
             }
         } else if (suspects.contains(hash)) {

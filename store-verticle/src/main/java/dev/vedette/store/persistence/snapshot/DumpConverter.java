@@ -8,6 +8,7 @@ import dev.vedette.store.type.ValueInspector;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
+import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbSink;
@@ -18,6 +19,7 @@ import dev.vedette.wire.rdb.Requirement;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -26,7 +28,7 @@ public final class DumpConverter extends ValueInspector {
 
     /** Receives a description of each part of the dump that needs attention. */
     public interface Findings {
-        /** The target cannot hold a key, a library or module data, and the output lacks it. */
+        /** The target cannot hold a key, a library, an index or module data, and the output lacks it. */
         void omitted(String description);
 
         /** The output has this part, or lacks only optional data. */
@@ -44,6 +46,7 @@ public final class DumpConverter extends ValueInspector {
     private int database;
     private long keys;
     private boolean omitNextKey;
+    private boolean keepsDefinitions;
 
     /** @param nowMillis decides which records of idempotent producers have expired */
     public DumpConverter(ServerConfig config, ServerVersion target, RdbSink sink, Findings findings, long nowMillis) {
@@ -52,6 +55,11 @@ public final class DumpConverter extends ValueInspector {
         this.out = new RdbWriter(sink, true, true);
         this.findings = findings;
         this.nowMillis = nowMillis;
+    }
+
+    /** Keeps the index definitions even if the target cannot load them. Call before reading. */
+    public void keepDefinitions() {
+        keepsDefinitions = true;
     }
 
     /** Returns the number of keys written. */
@@ -89,6 +97,16 @@ public final class DumpConverter extends ValueInspector {
             findings.omitted(DataNames.describeLibrary(code) + " has " + FUNCTIONS);
         } else if (fits(DataFeature.ofLibrary(code), () -> DataNames.describeLibrary(code))) {
             out.function(code);
+        }
+    }
+
+    @Override
+    public void definitions(List<byte[][]> commands) throws IOException {
+        if (keepsDefinitions || target.meets(DataFeature.SEARCH_INDEX.requirement())) {
+            DefinitionRecord.write(out, commands);
+        } else {
+            commands.forEach(
+                    command -> findings.omitted(ModuleRecords.describe(command) + ", which only Vedette can load"));
         }
     }
 

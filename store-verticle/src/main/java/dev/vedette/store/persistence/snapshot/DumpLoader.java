@@ -199,10 +199,11 @@ public final class DumpLoader {
         refusal = "";
     }
 
-    /** Replaces the keyspace's content and the function libraries with the dump's. */
+    /** Replaces the keyspace's content, the function libraries and the index definitions with the dump's. */
     public void adopt(LoadedDump dump, Keyspace keyspace) {
         keyspace.adopt(dump.keyspace());
         state.setFunctionLibraries(dump.functions());
+        state.definitions.loaded(dump.definitions());
     }
 
     private boolean usesChecksum() {
@@ -493,6 +494,7 @@ public final class DumpLoader {
                     builder.keysLoaded(),
                     builder.dropped(),
                     builder.functions(),
+                    builder.definitions(),
                     builder.point(),
                     builder.isAofBase(),
                     builder.hasExpiredKeys(),

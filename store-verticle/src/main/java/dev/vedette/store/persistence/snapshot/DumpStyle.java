@@ -4,6 +4,7 @@ import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.RdbWriter;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param commands whether to write RESP commands instead of RDB
  * @param stamped whether the commands start with a timestamp annotation
  * @param functions source code of the function libraries
+ * @param definitions the commands that recreate the search indexes
  * @param keyDelayMicros the pause after each key (rdb-key-save-delay); -n means one microsecond every n keys
  */
 record DumpStyle(
@@ -37,6 +39,7 @@ record DumpStyle(
         boolean commands,
         boolean stamped,
         List<byte[]> functions,
+        List<byte[][]> definitions,
         int keyDelayMicros) {
 
     /** The eviction metadata to write for each key, which depends on maxmemory-policy. */
@@ -71,12 +74,13 @@ record DumpStyle(
                 nowMillis,
                 environment.usedMemoryBytes().getAsLong(),
                 point,
-                RdbVersion.oldestFor(DatasetFeatures.of(SnapshotContents.ALL, keyspace, List.of(), nowMillis)
+                RdbVersion.oldestFor(DatasetFeatures.of(SnapshotContents.ALL, keyspace, List.of(), List.of(), nowMillis)
                         .keySet()),
                 aofBase,
                 aofBase && !config.getBool("aof-use-rdb-preamble"),
                 config.getBool("aof-timestamp-enabled"),
                 List.copyOf(state.functionLibraries),
+                state.definitions.current(),
                 config.getInt("rdb-key-save-delay"));
     }
 
@@ -99,6 +103,7 @@ record DumpStyle(
                 commands,
                 stamped,
                 contents == SnapshotContents.NOTHING ? List.of() : functions,
+                contents.hasKeys() ? definitions : List.of(),
                 keyDelayMicros);
     }
 
@@ -115,7 +120,7 @@ record DumpStyle(
         }
     }
 
-    /** Writes the RDB header, the auxiliary fields and the function libraries. */
+    /** Writes the RDB header, the auxiliary fields, the function libraries and the index definitions. */
     void begin(RdbWriter out) throws IOException {
         out.header(version);
         out.aux("redis-ver", RedisVersion.TEXT);
@@ -134,5 +139,6 @@ record DumpStyle(
         for (byte[] library : functions) {
             out.function(library);
         }
+        DefinitionRecord.write(out, definitions);
     }
 }

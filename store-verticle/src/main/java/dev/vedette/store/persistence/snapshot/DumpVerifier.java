@@ -23,15 +23,32 @@ public final class DumpVerifier {
     /** The file may be meant for a larger machine than this one. */
     private static final MemoryBounds UNBOUNDED = new MemoryBounds(Long.MAX_VALUE, Long.MAX_VALUE);
 
+    private static final long KEYS_PER_PASS = 2_000_000;
+
+    /** Keeps the time linear in the file's size. Beyond this, each pass takes more keys. */
+    private static final int PASSES_MAX = 8;
+
     private DumpVerifier() {}
 
-    /** Returns the first problem, or null if there is none. Does not verify the checksum. */
-    public static @Nullable Problem verify(FileChannel file, ServerConfig config) throws IOException {
+    /**
+     * Returns a problem, or null if there is none. Does not verify the checksum.
+     *
+     * @param keys the number of keys in the file. A file with many is read several times, to save memory.
+     */
+    public static @Nullable Problem verify(FileChannel file, long keys, ServerConfig config) throws IOException {
         System.Logger log = new SilentLog();
-        DumpCheck check =
-                new DumpCheck(config, UNBOUNDED, new DumpReading(DumpLoader.Purpose.FULL_SYNC, false, log), log);
-        Problem problem = read(file, check);
-        return problem == null && check.isUnsure() ? read(file, check.again()) : problem;
+        int passes = Math.clamp(Math.ceilDiv(keys, KEYS_PER_PASS), 1, PASSES_MAX);
+        Problem problem = null;
+        for (int pass = 0; pass < passes && problem == null; pass++) {
+            DumpCheck check =
+                    new DumpCheck(config, UNBOUNDED, new DumpReading(DumpLoader.Purpose.FULL_SYNC, false, log), log);
+            check.selectPartition(pass, passes);
+            problem = read(file, check);
+            if (problem == null && check.isUnsure()) {
+                problem = read(file, check.again());
+            }
+        }
+        return problem;
     }
 
     private static @Nullable Problem read(FileChannel file, DumpCheck check) throws IOException {

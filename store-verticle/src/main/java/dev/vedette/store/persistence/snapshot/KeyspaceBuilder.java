@@ -69,6 +69,7 @@ final class KeyspaceBuilder extends ValueBuilder {
 
     private final List<LoadedDump.DroppedKey> dropped = new ArrayList<>();
     private final List<byte[]> functions = new ArrayList<>();
+    private final List<byte[][]> definitions = new ArrayList<>();
     private final Set<String> skippedMetadata = new HashSet<>();
     private long keysLoaded;
     private long emptyKeys;
@@ -119,6 +120,10 @@ final class KeyspaceBuilder extends ValueBuilder {
 
     List<byte[]> functions() {
         return functions;
+    }
+
+    List<byte[][]> definitions() {
+        return definitions;
     }
 
     /** Returns the RDB's replication position, or null if any of its fields is missing. */
@@ -212,6 +217,11 @@ final class KeyspaceBuilder extends ValueBuilder {
     @Override
     public void function(byte[] code) {
         functions.add(code);
+    }
+
+    @Override
+    public void definitions(List<byte[][]> commands) {
+        definitions.addAll(commands);
     }
 
     @Override

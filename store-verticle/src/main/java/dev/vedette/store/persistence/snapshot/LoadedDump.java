@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyspace a private keyspace, to be passed to {@link Keyspace#adopt}
  * @param dropped expired keys that were skipped; a master propagates a DEL for each
  * @param functions source code of the function libraries
+ * @param definitions the commands that recreate the search indexes
  * @param point the RDB's replication position, or null if it has none
  * @param isAofBase whether it was written as the base of an AOF
  * @param hasExpiredKeys whether the file contains keys that had expired by the time of the load
@@ -21,6 +22,7 @@ public record LoadedDump(
         long keysLoaded,
         List<DroppedKey> dropped,
         List<byte[]> functions,
+        List<byte[][]> definitions,
         @Nullable ReplicationPoint point,
         boolean isAofBase,
         boolean hasExpiredKeys,

@@ -1,6 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
+import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.ModuleRecord;
 import java.util.stream.Collectors;
 
@@ -19,20 +21,26 @@ public final class ModuleRecords {
         };
     }
 
+    /** Names the index or alias that one command of a {@link DefinitionRecord} creates. */
+    public static String describe(byte[][] definition) {
+        boolean alias = ByteText.of(definition[0]).equalsIgnoreCase("FT.ALIASADD");
+        return (alias ? "the index alias " : "the search index ") + Quoting.quote(DefinitionRecord.name(definition));
+    }
+
     private static String names(ModuleRecord record) {
         long more = record.count() - record.names().size();
         return record.names().stream().map(Quoting::quote).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    /** Names content that Vedette cannot keep, and the ways to continue without it. */
+    /** Names content that Vedette cannot load, and the ways to continue without it. */
     public static String refusal(ModuleRecord record) {
         String onSource = switch (record.content()) {
             case SEARCH_INDEXES -> "run FT.DROPINDEX on the source for each index in FT._LIST, which keeps the keys";
             case SEARCH_DICTIONARIES -> "remove the terms on the source with FT.DICTDEL";
             case EMPTY, UNKNOWN -> "remove the module from the source";
         };
-        return "Vedette cannot keep " + describe(record) + ". To continue without it, " + onSource
+        return "Vedette cannot load " + describe(record) + ". To continue without it, " + onSource
                 + ", or rewrite the file with 'vedette convert --to vedette --skip-unsupported INPUT OUTPUT'";
     }
 }

@@ -31,7 +31,7 @@ final class SlotCommandWriter implements DataSetWriter {
         this.out = out;
     }
 
-    /** Writes nothing: function libraries belong to no slot. */
+    /** Writes nothing: function libraries and index definitions belong to no slot. */
     @Override
     public void begin() {}
 
@@ -77,6 +77,6 @@ final class SlotCommandWriter implements DataSetWriter {
     @Override
     public void end() throws IOException {
         endBatch();
-        out.end();
+        out.flush();
     }
 }

@@ -33,7 +33,8 @@ final class ReplacedData {
         ReplicationState replication = dataset.replication;
         Path file =
                 instance.config.resolve("replaced-" + replication.replid() + "-" + dataset.changes.offset() + ".rdb");
-        if (dataset.keyspace.size() == 0
+        if ((dataset.keyspace.size() == 0
+                        && dataset.persistence.definitions.current().isEmpty())
                 || !instance.config.getBool("replica-keep-replaced-data")
                 || !lineage.mustKeepData(tailSaved)
                 || file.toString().equals(replication.replacedDataFile())) {

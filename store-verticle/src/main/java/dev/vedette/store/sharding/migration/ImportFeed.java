@@ -5,6 +5,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class ImportFeed extends CommandFeed {
         this.guard = guard;
         session = new Session(sessionId, this, nowMillis);
         session.becomeMaster();
+        session.options.set(Flag.SLOT_IMPORT, true);
     }
 
     /** Buffers the next bytes, which may end inside a command. {@link #resume} applies them. */

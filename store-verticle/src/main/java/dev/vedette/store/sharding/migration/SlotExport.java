@@ -10,6 +10,7 @@ import dev.vedette.topology.MapJson;
 import dev.vedette.topology.Migration;
 import dev.vedette.topology.migration.SourceRules;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
@@ -41,6 +42,7 @@ final class SlotExport {
     private @Nullable PeerLink link;
     private @Nullable SlotSnapshot snapshot;
     private int awaitedReplies;
+    private int definitionsInFlight;
     private long bytesInFlight;
     private boolean sendScheduled;
     private boolean committed;
@@ -110,7 +112,10 @@ final class SlotExport {
 
     private void perform(SourceRules.Effect effect) {
         switch (effect) {
-            case SourceRules.SendSnapshot _ -> sendSnapshot();
+            case SourceRules.SendSnapshot _ -> {
+                sendDefinitions();
+                sendSnapshot();
+            }
             case SourceRules.SendChanges _ -> {
                 sendChanges();
                 awaitTarget();
@@ -135,6 +140,14 @@ final class SlotExport {
                 fail("this shard has not committed its last writes in time; check its replicas and its disk");
             }
         });
+    }
+
+    /** A new shard needs the search indexes before their keys. Later changes of the indexes go to every master anyway. */
+    private void sendDefinitions() {
+        for (byte[][] definition : host.dataset().persistence.definitions.current()) {
+            definitionsInFlight++;
+            sendData(RespEncoder.commandBytes(definition), () -> definitionsInFlight--);
+        }
     }
 
     private void sendSnapshot() {
@@ -303,11 +316,19 @@ final class SlotExport {
         awaitedReplies--;
         task.contactMillis = now();
         if (reply instanceof Reply.Error(String error)) {
-            boolean denied = error.startsWith("NOAUTH") || error.startsWith("WRONGPASS") || error.startsWith("NOPERM");
-            fail(target + " replied: " + error + (denied ? " (check masterauth and masteruser on the source)" : ""));
+            fail(target + " replied: " + error + remedy(error));
         } else {
             then.accept(reply);
         }
+    }
+
+    private String remedy(String error) {
+        if (error.startsWith("NOAUTH") || error.startsWith("WRONGPASS") || error.startsWith("NOPERM")) {
+            return " (check masterauth and masteruser on the source)";
+        }
+        return definitionsInFlight > 0 && error.endsWith(SlotImport.NOT_A_WRITE)
+                ? " (the target does not support search indexes; upgrade it, or drop the indexes)"
+                : "";
     }
 
     private long now() {

@@ -1,5 +1,6 @@
 package dev.vedette.store.sharding.migration;
 
+import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
@@ -22,6 +23,9 @@ final class SlotImport {
 
     /** Progress is reported by the reply gate. Polling covers the rest: a pause that ends, or a replica that leaves. */
     private static final long POLL_MILLIS = 10;
+
+    /** Versions without search also refuse an index definition with this error. */
+    static final String NOT_A_WRITE = "ERR not a write to keys";
 
     final MigrationTask task;
 
@@ -123,8 +127,12 @@ final class SlotImport {
                 && !command.has(CommandFlag.RUNS_SCRIPTS)
                 && command.takes(args.count());
         List<KeyPositions.Key> keys = command != null && writes ? KeyPositions.of(command, args) : null;
-        if (command == null || keys == null || keys.isEmpty()) {
-            return "ERR not a write to keys";
+        if (command == null || keys == null) {
+            return NOT_A_WRITE;
+        }
+        if (keys.isEmpty()) {
+            // The source sends its index definitions before the keys.
+            return command.categories().contains(AclCategory.SEARCH) ? null : NOT_A_WRITE;
         }
         for (KeyPositions.Key key : keys) {
             if (!slots.get(HashSlot.of(args.array(key.arg()), args.offset(key.arg()), args.length(key.arg())))) {

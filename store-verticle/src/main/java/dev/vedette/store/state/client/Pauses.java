@@ -168,7 +168,7 @@ public final class Pauses {
     }
 
     /** Resumes all postponed clients. Those whose command still cannot run are postponed again. */
-    void resumeClients() {
+    public void resumeClients() {
         List<Session> resumed = new ArrayList<>();
         for (Session session : clients.all()) {
             if (session.isPostponed()) {

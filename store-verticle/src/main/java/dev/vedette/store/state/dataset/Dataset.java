@@ -8,6 +8,7 @@ import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.disk.AppendOnlyState;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.extension.ExtensionStates;
 import dev.vedette.store.state.gate.ReplyGate;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.stats.ServerStats;
@@ -26,6 +27,7 @@ public final class Dataset {
     public final PersistenceState persistence = new PersistenceState();
 
     public final AppendOnlyState appendOnly = new AppendOnlyState();
+    public final ExtensionStates extensions;
 
     public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Instance instance, ServerStats stats) {
         this.keyspace = keyspace;
@@ -35,13 +37,16 @@ public final class Dataset {
         ackRequests = new AckRequests(replication, changes);
         keyChanges = new KeyChanges(clients, changes, instance, stats);
         keyspace.setListener(keyChanges);
+        extensions = new ExtensionStates(instance, keyspace.database(0), clients.pauses);
+        persistence.definitions.setOwner(extensions);
     }
 
-    /** Deletes all keys and notifies watching, tracking and blocked clients. */
+    /** Deletes all keys and the extensions' definitions, and notifies watching, tracking and blocked clients. */
     public void deleteAllKeys() {
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             keyChanges.reloaded(keyspace.database(i));
             keyspace.database(i).clear();
         }
+        extensions.flushed();
     }
 }

@@ -17,6 +17,8 @@ public final class PersistenceState {
     public final BackgroundJob bgsave = new BackgroundJob();
     public final LoadState load = new LoadState();
 
+    public final ExtensionDefinitions definitions = new ExtensionDefinitions();
+
     private final List<byte[]> libraries = new ArrayList<>();
 
     /** Source code of the function libraries, which is saved in and loaded from dumps. */

@@ -143,7 +143,7 @@ public final class Eviction {
         }
         long freed = before - database.dataBytes();
         dataset.keyChanges.evicted(database, key);
-        return freed;
+        return database.number() == 0 ? freed + dataset.extensions.evicted(key, freed, before) : freed;
     }
 
     /**

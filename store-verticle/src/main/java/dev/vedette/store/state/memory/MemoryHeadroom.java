@@ -75,7 +75,12 @@ public final class MemoryHeadroom {
 
     /** Like {@link #hasRoomForCopy}, for temporary objects on the heap. */
     public boolean hasRoomForTemporary(long bytes) {
-        return bytes < memory.bounds.leftBytes(memory.onHeapBytes(), memory.offHeapBytes());
+        return bytes < temporaryLeftBytes();
+    }
+
+    /** Returns the memory that is left for temporary objects on the heap. */
+    public long temporaryLeftBytes() {
+        return memory.bounds.leftBytes(memory.onHeapBytes(), memory.offHeapBytes());
     }
 
     /** Returns whether a single allocation of this size fits on the heap. */

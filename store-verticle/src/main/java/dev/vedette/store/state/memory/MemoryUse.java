@@ -37,7 +37,11 @@ public final class MemoryUse {
 
     /** Returns used_memory, and updates the peak. */
     public long usedBytes() {
-        long used = STARTUP_BYTES + dataset.keyspace.dataBytes() + clientBytes() + replicationBytes();
+        long used = STARTUP_BYTES
+                + dataset.keyspace.dataBytes()
+                + dataset.extensions.memoryBytes()
+                + clientBytes()
+                + replicationBytes();
         peakBytes = Math.max(peakBytes, used);
         return used;
     }
@@ -57,7 +61,9 @@ public final class MemoryUse {
             clients.measure();
             used = usedBytes();
         }
-        return Math.max(0, used - notCountedBytes() - clients.trackedOutput() - limit);
+        return Math.max(
+                0,
+                used - notCountedBytes() - clients.trackedOutput() - dataset.extensions.evictionCreditBytes() - limit);
     }
 
     /** Returns mem_not_counted_for_evict: used memory that does not count towards maxmemory. */
@@ -126,17 +132,20 @@ public final class MemoryUse {
             return left;
         }
         long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
-        return Math.min(left, bounds.heapLeftBytes(unpacked + clients.total()));
+        return Math.min(left, bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + clients.total()));
     }
 
-    /** Returns the heap bytes used by data, snapshots and clients. */
+    /** Returns the heap bytes used by data, snapshots, key views and clients. */
     long onHeapBytes() {
-        return heapDataBytes() + dataset.keyspace.heapCopyOnWriteBytes() + clients.total();
+        return heapDataBytes()
+                + dataset.keyspace.heapCopyOnWriteBytes()
+                + dataset.extensions.viewBytes()
+                + clients.total();
     }
 
-    /** Returns the heap bytes used by data. */
+    /** Returns the heap bytes used by data, including the extensions' state. */
     long heapDataBytes() {
-        return dataset.keyspace.dataBytes() - dataset.keyspace.offHeapBytes();
+        return dataset.keyspace.dataBytes() - dataset.keyspace.offHeapBytes() + dataset.extensions.memoryBytes();
     }
 
     /**

@@ -15,6 +15,8 @@ public final class ClientOptions {
         READS_FROM_REPLICA,
         /** CLIENT IMPORT-SOURCE: in import mode, the client sees expired keys. */
         IMPORT_SOURCE,
+        /** The session applies a slot migration. Unlike a master's stream, it can be slowed down. */
+        SLOT_IMPORT,
         /** CLIENT REPLY OFF: only out-of-band messages are sent. */
         REPLY_OFF,
         /** CLIENT REPLY SKIP: mute the next command's reply. */

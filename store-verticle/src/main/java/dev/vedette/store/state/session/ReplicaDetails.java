@@ -32,6 +32,7 @@ public final class ReplicaDetails {
     private boolean vedette;
 
     private boolean allModules;
+    private boolean search;
     /** The value of REPLCONF version, which only Valkey and Vedette send. */
     private @Nullable ServerVersion valkeyVersion;
 
@@ -57,6 +58,7 @@ public final class ReplicaDetails {
                 psync2 |= args.is(i + 1, "psync2");
                 vedette |= args.is(i + 1, ReplicaProfile.CAPABILITY);
                 allModules |= args.is(i + 1, ReplicaProfile.MODULES_CAPABILITY);
+                search |= args.is(i + 1, ReplicaProfile.SEARCH_CAPABILITY);
             }
             case "version" -> {
                 Matcher parts = VERSION.matcher(value);
@@ -118,6 +120,11 @@ public final class ReplicaDetails {
     /** Returns whether the client announced {@link ReplicaProfile#MODULES_CAPABILITY}. */
     public boolean allModules() {
         return allModules;
+    }
+
+    /** Returns whether the client announced {@link ReplicaProfile#SEARCH_CAPABILITY}. */
+    public boolean search() {
+        return search;
     }
 
     public int listeningPort() {

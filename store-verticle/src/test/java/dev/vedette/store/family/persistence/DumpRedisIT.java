@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.testkit.RealRedis;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.StreamInfoText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
@@ -21,7 +22,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A real redis-server loads our dump and has the same data, and vice versa. */
 class DumpRedisIT {
@@ -205,8 +206,12 @@ class DumpRedisIT {
         };
     }
 
+    static List<Long> seeds() {
+        return Round.choose(List.of(1L), List.of(1L, 2L, 3L));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void theSameDataThereAndBack(long seed) throws Exception {
         System.out.println("seed " + seed);
         Path theirs = Files.createDirectory(folder.resolve("theirs"));

@@ -9,6 +9,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.testkit.Round;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SandboxPropertyTest {
 
     private static final long SEED = Long.getLong("vedette.seed", 1);
-    private static final int RANDOM_CALLS = Integer.getInteger("vedette.calls", 100);
+    private static final int RANDOM_CALLS = Integer.getInteger("vedette.calls", Round.choose(25, 100));
 
     private static final String PRELUDE = """
             local function fill(n, v) local t = {} for i = 1, n do t[i] = v or n - i end return t end

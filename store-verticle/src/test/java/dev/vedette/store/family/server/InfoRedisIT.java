@@ -28,6 +28,7 @@ class InfoRedisIT {
             "aof_write_overdue",
             "mem_replication_retained",
             "mem_large_values",
+            "mem_search_indexes",
             "maxmemory_effective",
             "process_memory_limit",
             "jvm_heap_used",

@@ -15,6 +15,9 @@ import dev.vedette.store.type.list.ListValue;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -134,5 +137,24 @@ class DumpCheckTest {
                                 + " server can have"),
                 check(whole, new MemoryBounds(50, Long.MAX_VALUE)));
         assertInstanceOf(Outcome.Failed.class, check(whole, new MemoryBounds(Long.MAX_VALUE, 1000)));
+    }
+
+    @Test
+    void severalPassesFindADuplicateInAnyPartition() throws Exception {
+        int keys = 100;
+        for (int last = 0; last <= keys; last++) {
+            Path dump = folder.resolve("keys.rdb");
+            try (OutputStream out = Files.newOutputStream(dump)) {
+                out.write("REDIS0009".getBytes(StandardCharsets.US_ASCII));
+                for (int key = 0; key <= keys; key++) {
+                    // A string with a one-byte key and a one-byte value.
+                    out.write(new byte[] {0, 1, (byte) (key == keys ? last : key), 1, 'v'});
+                }
+                out.write(new byte[] {(byte) 0xff, 0, 0, 0, 0, 0, 0, 0, 0});
+            }
+            try (FileChannel file = FileChannel.open(dump)) {
+                assertEquals(last < keys, DumpVerifier.verify(file, 10_000_000, config) != null, "key " + last);
+            }
+        }
     }
 }

@@ -21,6 +21,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.type.DataTypes;
+import dev.vedette.testkit.Round;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A snapshot has the keyspace as of the snapshot point, despite concurrent changes. */
 class SnapshotTest {
@@ -124,8 +125,12 @@ class SnapshotTest {
                 .dump();
     }
 
+    static List<Long> seeds() {
+        return Round.choose(List.of(1L, 2L, 3L, 4L), List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @MethodSource("seeds")
     void isTheKeyspaceAtTheCutWhileEverythingChanges(long seed) throws Exception {
         System.out.println("seed " + seed);
         Random random = new Random(seed);

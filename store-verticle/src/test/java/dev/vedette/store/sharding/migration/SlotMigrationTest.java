@@ -14,6 +14,7 @@ import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.client.HeldSlots;
+import dev.vedette.store.state.disk.ExtensionDefinitions;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
@@ -302,6 +303,25 @@ class SlotMigrationTest {
         assertEquals(onSource ? "nil" : "1", shards.run(source, "GET k"));
         assertTrue(shards.task(onSource ? source : target).toString().contains("flushed"));
         shards.await(() -> stored(target) == 0);
+    }
+
+    @Test
+    void aTargetWithoutSearchFailsTheMigrationOfIndexedKeys() {
+        write("SET k 1");
+        source.store.dataset.persistence.definitions.setOwner(new ExtensionDefinitions.Owner() {
+            @Override
+            public List<byte[][]> definitions() {
+                return List.<byte[][]>of(ByteText.bytes(List.of("FT.CREATE", "idx", "SCHEMA", "a", "TAG")));
+            }
+
+            @Override
+            public void loaded(List<byte[][]> definitions) {}
+        });
+        shards.begin();
+        shards.awaitState(source, "failed");
+        String task = shards.task(source).toString();
+        assertTrue(task.contains("the target does not support search indexes"), task);
+        assertEquals("1", shards.run(source, "GET k"));
     }
 
     @Test

@@ -41,7 +41,9 @@ public record MasterCheck(
         }
         if (mode.deletes() && master.hasSearchIndexes()) {
             findings.warning(master.address()
-                    + " has search indexes. They are deleted and not backed up; create them again afterwards.");
+                    + " has search indexes. They are deleted"
+                    + (target.version().equals(ServerVersion.VEDETTE) ? "" : " and not backed up")
+                    + ", and only the source's are created.");
         }
         checkDatabases();
         checkMemory();

@@ -106,7 +106,7 @@ public record SourceSurvey(Side source, List<SourceShard> shards, TransferTarget
 
     private void download(NodeAddress master, Path file) throws ToolException {
         try (RawConnection server = source.nodes().openForSync(master)) {
-            SnapshotDownload.to(file, server, false);
+            SnapshotDownload.to(file, server, source.nodes().saveWatch(master));
         } catch (IOException failure) {
             throw ToolException.failed("cannot spool the snapshot of " + master + " (--spool-dir)", failure);
         }

@@ -6,6 +6,7 @@ import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import java.io.PrintWriter;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * @param targetHadKeys true if the target has keys of its own, which cannot be distinguished from copied ones
  * @param keepCopy backs up the target
+ * @param awaitTarget blocks until the feeds may write to the target
  * @param reloads counts the snapshots that have started to replace an earlier copy
+ * @param omissions sentences for the closing report, each with a leading space
  */
 record CopyContext(
         Side source,
@@ -22,7 +25,9 @@ record CopyContext(
         boolean targetHadKeys,
         CopiedLibraries libraries,
         Findings.Check keepCopy,
+        Runnable awaitTarget,
         AtomicLong reloads,
+        Set<String> omissions,
         PrintWriter out) {
 
     void report(String line) {

@@ -6,6 +6,7 @@ import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.nodes.ProgressBar;
+import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +47,13 @@ public final class LiveCopy implements AutoCloseable {
     private final MasterWatch watch;
     private final AtomicLong reloads = new AtomicLong();
     private final Map<SourceFeed, Background<Boolean>> feeds = new LinkedHashMap<>();
+    private final Set<String> omissions = new CopyOnWriteArraySet<>();
 
     /** The feeds' threads that wait for a backup of the target. */
     private final Queue<Thread> awaitingBackup = new ConcurrentLinkedQueue<>();
+
+    /** Non-null while the feeds must not write. */
+    private volatile Findings.@Nullable Check beforeWrites;
 
     private @Nullable CopyContext context;
     private Path spoolPrefix = Path.of("");
@@ -74,7 +81,23 @@ public final class LiveCopy implements AutoCloseable {
     }
 
     public void check(Findings findings) {
-        watch.view().masters().forEach(master -> new SourceChecks(source.nodes(), master, findings).run());
+        for (MasterWatch.Master master : watch.view().masters()) {
+            new SourceChecks(source.nodes(), master, findings).run();
+        }
+    }
+
+    /** Returns the source's current search indexes. */
+    public SearchIndexes indexes() throws ToolException {
+        SearchIndexes indexes = new SearchIndexes();
+        for (MasterWatch.Master master : watch.view().masters()) {
+            indexes.add(source.nodes(), master.address(), Retries::isTransient);
+        }
+        return indexes;
+    }
+
+    /** Returns the sentences for the closing report about data that is not copied, or an empty string. */
+    public String caveat() {
+        return String.join("", omissions);
     }
 
     public List<SourceFeed> feeds() {
@@ -92,6 +115,11 @@ public final class LiveCopy implements AutoCloseable {
         return reloads.get();
     }
 
+    /** Holds all writes until every shard's snapshot is verified and the action has run, on the command's thread. */
+    public void deferWrites(Findings.Check action) {
+        beforeWrites = action;
+    }
+
     /** Returns when the snapshots are loaded and the streams have caught up. */
     public void start(Staging spool) throws ToolException {
         boolean targetHadKeys = merge
@@ -99,7 +127,16 @@ public final class LiveCopy implements AutoCloseable {
                         .anyMatch(master ->
                                 !NodeConnections.keysByDatabase(master.info()).isEmpty());
         context = new CopyContext(
-                source, watch, target, targetHadKeys, new CopiedLibraries(), this::awaitBackup, reloads, out);
+                source,
+                watch,
+                target,
+                targetHadKeys,
+                new CopiedLibraries(),
+                this::awaitBackup,
+                this::awaitTarget,
+                reloads,
+                omissions,
+                out);
         spoolPrefix = spool.file("shard");
         bar = new ProgressBar(out);
         // The view from the Check step also reveals a restart before the first snapshot.
@@ -190,7 +227,18 @@ public final class LiveCopy implements AutoCloseable {
             keepCopy.run();
             awaitingBackup.removeAll(waiting);
         }
+        Findings.Check deferred = beforeWrites;
+        if (deferred != null && feeds.keySet().stream().allMatch(feed -> feed.keysTotal() >= 0)) {
+            deferred.run();
+            beforeWrites = null;
+        }
         showProgress();
+    }
+
+    private void awaitTarget() {
+        while (beforeWrites != null) {
+            source.nodes().pause(POLL_MILLIS);
+        }
     }
 
     private void awaitBackup() {

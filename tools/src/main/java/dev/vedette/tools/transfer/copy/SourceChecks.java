@@ -67,7 +67,7 @@ record SourceChecks(NodeConnections nodes, MasterWatch.Master master, Findings f
         List<String> unknown = statistics.sections().values().stream()
                 .flatMap(section -> section.keySet().stream())
                 .map(field -> ByteText.lower(field).replaceAll("^cmdstat_|\\|.*", ""))
-                .filter(name -> !ServerEngine.get().hasCommand(name))
+                .filter(name -> !ServerEngine.get().hasCommand(name) && !StreamCommand.isSearchState(name))
                 .toList();
         for (String name : unknown) {
             // The third field of an entry lists its flags.

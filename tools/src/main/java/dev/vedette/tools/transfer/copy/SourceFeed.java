@@ -172,7 +172,8 @@ final class SourceFeed {
             if (hasCopy) {
                 context.report("Continuing from " + master + " with a full sync.");
             }
-            SnapshotDownload snapshot = SnapshotDownload.unverified(file, connection);
+            SnapshotDownload snapshot = SnapshotDownload.unverified(
+                    file, connection, context.source().nodes().saveWatch(master));
             if (snapshot.offset() < 0) {
                 throw ToolException.failed("it does not allow PSYNC");
             }
@@ -195,6 +196,8 @@ final class SourceFeed {
             Background<String> receiver =
                     new Background<>(() -> link.run(sync.firstBytes().getBytes()));
             try {
+                verify(sync.session());
+                context.awaitTarget().run();
                 writer.startOver();
                 load(sync.session());
                 return follow(sync.session().start().offset(), link, receiver, spool, stale);
@@ -204,18 +207,23 @@ final class SourceFeed {
         } catch (FullSyncNeeded needed) {
             return String.valueOf(needed.getMessage());
         } catch (ToolException failure) {
-            if (!writer.hasLostWrites()) {
+            // Another full sync cannot fix an unusable snapshot.
+            if (keysTotal < 0 || !writer.hasLostWrites()) {
                 throw failure;
             }
             return String.valueOf(failure.getMessage());
         }
     }
 
-    /** Deletes an earlier copy only after the snapshot has been converted and verified. */
-    private void load(SourceLink.Session session) throws ToolException, IOException {
+    /** Converts the snapshot for the target, and counts its keys. */
+    private void verify(SourceLink.Session session) throws ToolException {
         context.target().convert(file);
         keysCopied.set(0);
         keysTotal = SnapshotLoad.count(file, session.master().toString(), slots);
+    }
+
+    /** Replaces any earlier copy with the verified snapshot. */
+    private void load(SourceLink.Session session) throws ToolException, IOException {
         if (hasCopy) {
             context.reloads().incrementAndGet();
             writer.clear(slots);
@@ -275,7 +283,7 @@ final class SourceFeed {
         return slots;
     }
 
-    /** Returns the number of keys in the snapshot, or -1 until it has been received. */
+    /** Returns the number of keys in the snapshot, or -1 until it has been received and verified. */
     long keysTotal() {
         return keysTotal;
     }

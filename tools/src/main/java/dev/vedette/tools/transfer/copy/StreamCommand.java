@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * returns no positions, and the target may lack the command. A command that is not listed has one key, its first argument.
  */
 final class StreamCommand {
+
+    private static final Pattern SEARCH_STATE =
+            Pattern.compile("_?ft\\._?(create|alter|drop|alias|define|syn|dict|config)");
 
     /** The name and the arguments. */
     final byte[][] arguments;
@@ -31,6 +35,11 @@ final class StreamCommand {
 
     static StreamCommand of(String name, byte[]... arguments) {
         return new StreamCommand(Write.command(name, arguments));
+    }
+
+    /** Returns whether the command, named in lower case, changes the search module's state outside of keys. */
+    static boolean isSearchState(String name) {
+        return SEARCH_STATE.matcher(name).lookingAt();
     }
 
     /** Returns an argument in lower case, or an empty string if there are fewer. */

@@ -16,6 +16,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -114,7 +115,30 @@ final class StreamRouter {
                 }
             }
             case "cluster", "sflush", "trimslots" -> throw fullSyncFor(command);
-            default -> routeByDatabase(command);
+            default -> {
+                if (command.name.startsWith("ft.") || command.name.startsWith("_ft.")) {
+                    routeSearch(command);
+                } else {
+                    routeByDatabase(command);
+                }
+            }
+        }
+    }
+
+    /** Changes of indexes are not forwarded, because {@link IndexCopy} copies the final definitions. */
+    private void routeSearch(StreamCommand command) throws ToolException, FullSyncNeeded {
+        if (!StreamCommand.isSearchState(command.name)) {
+            routeByDatabase(command);
+        } else if (command.name.matches(".*drop(ifx)?")
+                || (command.name.contains("drop") && command.option(2).equals("dd"))) {
+            // The stream may lack the deletions of the indexed keys.
+            throw fullSyncFor(command);
+        } else if (command.name.matches(".*(syn|dict|config).*")) {
+            context.omissions()
+                    .add(" Warning: the source ran " + command.name.toUpperCase(Locale.ROOT)
+                            + ", which is not copied.");
+        } else {
+            reportOnce("indexes", "The source ran " + command + ". Its search indexes are copied in the Verify step.");
         }
     }
 

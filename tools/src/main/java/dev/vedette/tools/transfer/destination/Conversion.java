@@ -59,7 +59,7 @@ public final class Conversion implements AutoCloseable {
         };
     }
 
-    /** Converts a file, possibly in place. Throws with the names of the first keys that the server cannot hold. */
+    /** Converts a file, possibly in place, and keeps its index definitions. Throws with the names of the first keys that the server cannot hold. */
     public static void rewrite(Path from, Path to, ServerVersion server) throws ToolException {
         List<String> named = new ArrayList<>();
         AtomicLong unsupported = new AtomicLong();
@@ -73,7 +73,7 @@ public final class Conversion implements AutoCloseable {
             try (FileChannel input = FileChannel.open(from);
                     OutputStream output = Files.newOutputStream(partial)) {
                 ServerEngine.get()
-                        .convert(new RdbReader(RdbSource.of(input)), server, output::write, omitted, note -> {});
+                        .convert(new RdbReader(RdbSource.of(input)), server, true, output::write, omitted, note -> {});
             }
             if (!named.isEmpty()) {
                 throw ToolException.refused("cannot convert the data for " + server + ", which cannot hold "

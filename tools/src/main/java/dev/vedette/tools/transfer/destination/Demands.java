@@ -5,6 +5,7 @@ import dev.vedette.tools.backup.LargeCollection;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.resp.HashSlot;
@@ -30,6 +31,7 @@ public final class Demands implements RdbKeys.Receiver {
     private final Set<Integer> payloadVersions = new TreeSet<>();
     private final Set<String> moduleTypes = new TreeSet<>();
     private final Set<String> libraries = new LinkedHashSet<>();
+    private final SearchIndexes indexes = new SearchIndexes();
     private final long nowMillis = System.currentTimeMillis();
     private int longestArgumentBytes;
     private long keys;
@@ -83,6 +85,15 @@ public final class Demands implements RdbKeys.Receiver {
     public void library(byte[] code) {
         libraries.add(ByteText.of(code));
         longestArgumentBytes = Math.max(longestArgumentBytes, code.length);
+    }
+
+    @Override
+    public void indexes(List<byte[][]> definitions) {
+        indexes.add(definitions);
+    }
+
+    public SearchIndexes indexes() {
+        return indexes;
     }
 
     public List<BackupManifest.Part> parts() {

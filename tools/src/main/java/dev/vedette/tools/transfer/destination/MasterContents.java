@@ -50,7 +50,7 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
     }
 
     public boolean hasData() {
-        return keys() > 0 || libraries > 0;
+        return keys() > 0 || libraries > 0 || hasSearchIndexes;
     }
 
     /** Returns the memory that counts towards {@code maxmemory}. */

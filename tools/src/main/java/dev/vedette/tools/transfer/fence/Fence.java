@@ -91,6 +91,8 @@ public final class Fence {
             }
         }
         out.println("After the transfer, the source stays fenced until you undo that. The fence does not expire.");
+        // The Ctrl-C that starts the cut-over also kills a reader such as tee, which loses all later output.
+        printUndo(planned);
         limits(planned).forEach(findings::warning);
         gaps.clear();
     }

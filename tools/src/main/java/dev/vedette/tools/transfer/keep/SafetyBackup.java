@@ -188,7 +188,7 @@ public final class SafetyBackup {
     /** Returns false if the master does not allow replication. */
     private boolean download(NodeAddress master, Path file) throws IOException, ToolException {
         try (RawConnection server = nodes.openForSync(master)) {
-            SnapshotDownload.to(file, server, false);
+            SnapshotDownload.to(file, server, nodes.saveWatch(master));
             return true;
         } catch (ToolException failure) {
             if (!String.valueOf(failure.getMessage()).matches(".*(NOPERM|ERR) .*")) {

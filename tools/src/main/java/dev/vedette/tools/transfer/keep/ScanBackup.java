@@ -7,8 +7,11 @@ import dev.vedette.tools.nodes.FunctionLibraries;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.RdbWriter;
 import dev.vedette.wire.resp.Reply;
@@ -60,6 +63,10 @@ final class ScanBackup {
                     rdb.function(ByteText.bytes(code));
                 }
             }
+            if (master.hasSearchIndexes()
+                    && !master.info().text("vedette_version").isEmpty()) {
+                DefinitionRecord.write(rdb, definitions(nodes, master.address()));
+            }
             boolean absolute = !(nodes.send(master.address(), "PEXPIRETIME", CommandProbe.unusedKey(master.master()))
                     instanceof Reply.Error);
             ScanBackup backup = new ScanBackup(master.address(), server, rdb, absolute ? "PEXPIRETIME" : "PTTL");
@@ -68,6 +75,16 @@ final class ScanBackup {
             }
             rdb.end();
         }
+    }
+
+    private static List<byte[][]> definitions(NodeConnections nodes, NodeAddress node) throws ToolException {
+        SearchIndexes indexes = new SearchIndexes();
+        indexes.add(nodes, node, Retries::isTransient);
+        if (!indexes.unreadable().isEmpty()) {
+            throw ToolException.failed(
+                    "cannot back up the search indexes of " + node + " (see --no-backup): " + indexes.unreadable());
+        }
+        return indexes.definitions();
     }
 
     private void writeDatabase(int database) throws IOException, ToolException {

@@ -8,13 +8,17 @@ import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +41,19 @@ public final class Durability {
     private final TransferTarget target;
     private final NodeConnections nodes;
     private final PrintWriter out;
+    private final SaveHistory history;
     private final List<String> unsaved = new ArrayList<>();
+
+    /** The masters that persist but refuse to save, with the command that would save each. */
+    private final Map<NodeAddress, String> refused = new LinkedHashMap<>();
+
     private long writtenNanos;
 
     public Durability(TransferTarget target, PrintWriter out) {
         this.target = target;
         this.nodes = target.side().nodes();
         this.out = out;
+        history = new SaveHistory(nodes);
     }
 
     /** {@code deletes} is true if the transfer flushes the target first, which can also empty its RDB file. */
@@ -55,6 +65,7 @@ public final class Durability {
                 findings.warning(
                         node + " has no persistence: after a restart it is empty, or has the data of its last SAVE.");
             } else if (persistence != Persistence.AOF) {
+                history.inspect(node);
                 checkSaves(node, deletes && persistence == Persistence.SAVE_POINTS, findings);
             }
         }
@@ -69,11 +80,21 @@ public final class Durability {
             findings.problem("cannot save the data on " + node + "; allow BGSAVE: " + refusal);
         } else if (refusal != null) {
             findings.warning(node + " refuses BGSAVE, so the transfer tries SAVE, which blocks its clients."
-                    + " If that is refused too, a crash before the next save loses the data.");
+                    + " If that is refused too, a crash before the next save loses the data,"
+                    + " and the transfer fails if the node is known to persist.");
         }
     }
 
-    /** Throws if a master fails to save. A node that cannot be made to save is named by {@link #describe}. */
+    /** Call this before the first write or flush. */
+    public void beginWrites() throws ToolException {
+        for (Member master : target.masters()) {
+            if (persistence(master.address()) == Persistence.UNKNOWN) {
+                history.beginWrites(master.address());
+            }
+        }
+    }
+
+    /** Throws if a master fails to save, or persists but refuses to. Any other unsaved node is named by {@link #describe}. */
     public void persist() throws ToolException {
         out.println("Saving the target's data.");
         out.flush();
@@ -81,9 +102,33 @@ public final class Durability {
         for (Member master : target.masters()) {
             if (!persist(master.address(), master)) {
                 unsaved.add(master.toString());
+                noteIfPersisting(master.address());
             }
             ConnectedReplicas.offsets(nodes.info(master.address())).keySet().forEach(this::persistReplica);
         }
+        if (!refused.isEmpty()) {
+            throw ToolException.failed("the data is verified, but a crash would lose it: the commands that save it are"
+                    + " disabled or not permitted on "
+                    + refused.keySet().stream().map(NodeAddress::toString).collect(Collectors.joining(", "))
+                    + ". Save it as a user who may, or wait for the server's next automatic save.");
+        }
+    }
+
+    private void noteIfPersisting(NodeAddress node) throws ToolException {
+        Persistence persistence = persistence(node);
+        if (persistence == Persistence.SAVE_POINTS || (persistence == Persistence.UNKNOWN && history.persists(node))) {
+            refused.put(node, "BGSAVE");
+        } else if (persistence == Persistence.AOF
+                && !nodes.setting(node, "appendfsync").isEmpty()) {
+            // With a hidden policy, the data is in the AOF and only its fsync cannot be observed.
+            refused.put(node, "BGREWRITEAOF");
+        }
+    }
+
+    /** Adds the commands that save the masters on which {@link #persist} was refused. */
+    public void advise(ClosingReport report) {
+        refused.forEach((node, command) -> report.command(
+                "save the data once that is allowed", target.side().cli(node, command)));
     }
 
     /** Returns false if the node has no persistence or refuses the command. {@code master} is null for a replica. */

@@ -4,9 +4,7 @@ import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.DataComparison;
 import dev.vedette.tools.backup.Differences;
-import dev.vedette.tools.backup.FileComparison;
 import dev.vedette.tools.backup.Scope;
-import dev.vedette.tools.backup.SnapshotComparison;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.Member;
@@ -53,7 +51,7 @@ public final class FileVerification {
     private long ownWritesBefore;
     private long expectedFlushes;
     private long flushesBeforeComparison;
-    private boolean targetIsReadable = true;
+    private TargetComparison targetComparison = TargetComparison.KEYS;
     private String caveat = "";
 
     public FileVerification(TransferTarget target, PrintWriter out) {
@@ -62,7 +60,7 @@ public final class FileVerification {
     }
 
     public void check(Findings findings) throws ToolException {
-        targetIsReadable = ReadAccess.check(target, findings);
+        targetComparison = ReadAccess.check(target, true, findings);
     }
 
     /** Call this just before a copy in place, with the number of flush commands that it sends to each master. */
@@ -86,12 +84,10 @@ public final class FileVerification {
         Differences found;
         try (Connector connector = new Connector(target.side().access())) {
             DataComparison.Masters masters = ReadAccess.masters(target, connector);
-            found = targetIsReadable
-                    ? FileComparison.run(files, databases, masters, scope, out)
-                    : SnapshotComparison.run(files, databases, masters, scope, out);
+            found = targetComparison.run(files, databases, masters, scope, out);
         }
         if (found.total() == 0) {
-            out.println("Compared " + Table.count(found.keys(), "key") + " and found no difference.");
+            out.println(targetComparison.describeSuccess(found));
             return;
         }
         Writes byOthers = staged || flushes() > expectedFlushes ? Writes.NONE : writesByOthers();
@@ -127,9 +123,9 @@ public final class FileVerification {
         return calls.get();
     }
 
-    /** Returns a sentence with a leading space on the keys that clients have written, or an empty string. */
+    /** Returns sentences with a leading space on what the comparison has not proved, or an empty string. */
     public String caveat() {
-        return caveat;
+        return caveat + targetComparison.caveat();
     }
 
     /** Returns none if a master was replaced, because its statistics are gone. */

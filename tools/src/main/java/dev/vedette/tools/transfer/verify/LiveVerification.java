@@ -4,14 +4,11 @@ import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.DataComparison;
 import dev.vedette.tools.backup.Differences;
-import dev.vedette.tools.backup.FileComparison;
 import dev.vedette.tools.backup.Scope;
-import dev.vedette.tools.backup.SnapshotComparison;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
-import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.copy.HeldFeeds;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -40,7 +37,7 @@ public final class LiveVerification {
     private final Scope scope;
     private final PrintWriter out;
     private boolean sourceIsReadable = true;
-    private boolean targetIsReadable = true;
+    private TargetComparison targetComparison = TargetComparison.KEYS;
 
     public LiveVerification(Side source, LiveCopy copy, TransferTarget target, boolean merge, PrintWriter out) {
         this.source = source;
@@ -50,8 +47,9 @@ public final class LiveVerification {
         this.out = out;
     }
 
-    public void check(Findings findings) throws ToolException {
-        targetIsReadable = ReadAccess.check(target, findings);
+    /** {@code compareValues} is true to refuse a target whose keys can only be counted. */
+    public void check(boolean compareValues, Findings findings) throws ToolException {
+        targetComparison = ReadAccess.check(target, !compareValues, findings);
         for (SourceShard shard : copy.shards()) {
             String refusal = ReadAccess.refusal(source.nodes(), shard.master(), true);
             if (refusal != null) {
@@ -62,13 +60,20 @@ public final class LiveVerification {
         }
     }
 
-    /** Throws unless every key was compared and is equal. */
+    /** Returns a sentence with a leading space on what was not compared, or an empty string. */
+    public String caveat() {
+        return targetComparison.caveat();
+    }
+
+    /** Throws unless the comparison is complete and has found no difference. */
     public void run(boolean fenced) throws ToolException {
         HeldFeeds feeds = new HeldFeeds(copy.feeds(), source.nodes());
         Differences found;
         try (Connector toTarget = new Connector(target.side().access())) {
             DataComparison.Masters targets = ReadAccess.masters(target, toTarget);
-            found = sourceIsReadable && targetIsReadable ? compareServers(targets, feeds, fenced) : null;
+            found = sourceIsReadable && targetComparison == TargetComparison.KEYS
+                    ? compareServers(targets, feeds, fenced)
+                    : null;
             if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
                 out.println("Comparing the target with a second snapshot of the source.");
                 out.flush();
@@ -79,7 +84,7 @@ public final class LiveVerification {
         if (found.total() > 0) {
             throw ToolException.damaged("the target differs from the source as listed above: " + found);
         }
-        out.println("Compared " + Table.count(found.keys(), "key") + " and found no difference.");
+        out.println(targetComparison.describeSuccess(found));
     }
 
     private Differences compareServers(DataComparison.Masters targets, HeldFeeds feeds, boolean fenced)
@@ -122,13 +127,12 @@ public final class LiveVerification {
                 try (RawConnection master = source.nodes().openForSync(shard.master())) {
                     feeds.advance(
                             shard.slots().first(),
-                            SnapshotDownload.to(file, master, false).offset());
+                            SnapshotDownload.to(file, master, source.nodes().saveWatch(shard.master()))
+                                    .offset());
                 }
                 files.put(file, shard.slots());
             }
-            return targetIsReadable
-                    ? FileComparison.run(files, IntUnaryOperator.identity(), targets, scope, out)
-                    : SnapshotComparison.run(files, IntUnaryOperator.identity(), targets, scope, out);
+            return targetComparison.run(files, IntUnaryOperator.identity(), targets, scope, out);
         } finally {
             feeds.resume();
         }

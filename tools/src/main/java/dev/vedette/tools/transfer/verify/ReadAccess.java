@@ -46,8 +46,13 @@ final class ReadAccess {
         return null;
     }
 
-    /** Returns whether the target's keys can be read. If not, the comparison needs its snapshots. */
-    static boolean check(TransferTarget target, Findings findings) throws ToolException {
+    /**
+     * Returns the best comparison that the target permits.
+     *
+     * @param countsSuffice false if the user has asked for a comparison of the values
+     */
+    static TargetComparison check(TransferTarget target, boolean countsSuffice, Findings findings)
+            throws ToolException {
         NodeConnections nodes = target.side().nodes();
         String refusal = null;
         for (Member master : target.masters()) {
@@ -56,16 +61,21 @@ final class ReadAccess {
             }
         }
         if (refusal == null) {
-            return true;
+            return TargetComparison.KEYS;
         }
         for (Member master : target.masters()) {
             if (!CommandProbe.permitsPsync(nodes, master.address())) {
-                findings.problem("cannot verify the copy: " + refusal + ". " + REMEDY + ", or +psync");
-                return false;
+                if (countsSuffice && !nodes.send(master.address(), "DBSIZE").isError()) {
+                    findings.warning(
+                            refusal + ", so only the numbers of keys can be compared. " + REMEDY + ", or +psync.");
+                } else {
+                    findings.problem("cannot verify the copy: " + refusal + ". " + REMEDY + ", or +psync");
+                }
+                return TargetComparison.COUNTS;
             }
         }
         findings.warning(refusal + ", so the comparison needs a snapshot of the target. " + REMEDY + " to avoid that.");
-        return false;
+        return TargetComparison.SNAPSHOT;
     }
 
     /** The ACL is checked before the invalid expiry time, which keeps this SET from writing. */

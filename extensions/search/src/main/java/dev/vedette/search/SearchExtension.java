@@ -1,0 +1,43 @@
+package dev.vedette.search;
+
+import dev.vedette.search.index.Catalog;
+import dev.vedette.store.extension.Extension;
+import dev.vedette.store.extension.ExtensionHost;
+import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.ModuleCommand;
+import dev.vedette.store.extension.ModuleType;
+import java.util.List;
+
+/** The counterpart of Redis's search module. */
+public final class SearchExtension implements Extension {
+
+    @Override
+    public String name() {
+        return Catalog.EXTENSION;
+    }
+
+    @Override
+    public int version() {
+        return 80_800;
+    }
+
+    @Override
+    public List<ModuleType<?>> types() {
+        return List.of();
+    }
+
+    @Override
+    public List<ModuleCommand> commands() {
+        return SearchCommands.FAMILY;
+    }
+
+    @Override
+    public ExtensionState newState(ExtensionHost host) {
+        return SearchHandlers.newState(host);
+    }
+
+    @Override
+    public boolean replaces(String library) {
+        return library.matches("(redi|valkey[-_]?)?search([.-].*)?");
+    }
+}

@@ -1,0 +1,66 @@
+package dev.vedette.search;
+
+import dev.vedette.search.admin.DefinitionHandlers;
+import dev.vedette.search.admin.ReportHandlers;
+import dev.vedette.search.aggregate.AggregateHandlers;
+import dev.vedette.search.cluster.ShardHandler;
+import dev.vedette.search.find.SearchHandler;
+import dev.vedette.search.index.Catalog;
+import dev.vedette.search.limits.SearchException;
+import dev.vedette.store.extension.ExtensionHost;
+import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.ModuleCall;
+import dev.vedette.syntax.ByteText;
+
+/** Routes each FT.* command to its handler. This class and all others load only with the first such command or index. */
+final class SearchHandlers {
+
+    private SearchHandlers() {}
+
+    static ExtensionState newState(ExtensionHost host) {
+        return new Catalog(host);
+    }
+
+    static void run(ModuleCall call) {
+        try {
+            route(call, Catalog.of(call));
+        } catch (SearchException refused) {
+            call.fail(ByteText.encode(refused.reply()));
+        }
+    }
+
+    private static void route(ModuleCall call, Catalog catalog) {
+        switch (call.commandName()) {
+            case "ft.search" -> SearchHandler.search(call, catalog.queries());
+            case "ft.aggregate" -> AggregateHandlers.aggregate(call, catalog.queries(), catalog.cursors());
+            case "ft.cursor|read" -> AggregateHandlers.readCursor(call, catalog.cursors());
+            case "ft.cursor|del" -> AggregateHandlers.deleteCursor(call, catalog.cursors());
+            case "ft._list" -> ReportHandlers.list(call);
+            case "ft.info" -> ReportHandlers.info(call);
+            case "ft.tagvals" -> ReportHandlers.tagValues(call);
+            case "_ft.shard" -> ShardHandler.serve(call, catalog.shardQueries());
+            case "_ft.define" -> catalog.clusterDefinitions().serve(call, SearchHandlers::define);
+            default -> {
+                if (catalog.host().shards() == null || call.fromMaster()) {
+                    define(call);
+                } else {
+                    catalog.clusterDefinitions().run(call, SearchHandlers::define);
+                }
+            }
+        }
+    }
+
+    /** Changes a definition in this server. */
+    private static void define(ModuleCall call) {
+        switch (call.commandName()) {
+            case "ft.create" -> DefinitionHandlers.create(call);
+            case "ft.alter" -> DefinitionHandlers.alter(call);
+            case "ft.dropindex" -> DefinitionHandlers.dropIndex(call);
+            case "ft.drop" -> DefinitionHandlers.drop(call);
+            case "ft.aliasadd" -> DefinitionHandlers.aliasAdd(call);
+            case "ft.aliasupdate" -> DefinitionHandlers.aliasUpdate(call);
+            case "ft.aliasdel" -> DefinitionHandlers.aliasDelete(call);
+            default -> throw new SearchException("ERR '" + call.commandName() + "' does not change a definition");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.vedette.search.aggregate;
+
+import dev.vedette.search.query.QueryText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parsed FT.AGGREGATE, which has not been checked against a schema yet.
+ *
+ * @param timeoutMillis -1 if not given
+ * @param cursor null without WITHCURSOR
+ */
+record Aggregation(
+        QueryText query,
+        String scorer,
+        long timeoutMillis,
+        boolean addsScores,
+        boolean loadsAll,
+        List<Load> loads,
+        List<Step> steps,
+        @Nullable CursorOptions cursor) {
+
+    /** @param source an attribute's name, a hash field, a JSON path or {@code __key} */
+    record Load(String source, String name) {}
+
+    record CursorOptions(int count, long idleMillisMax) {}
+}

@@ -1,0 +1,241 @@
+package dev.vedette.search.aggregate;
+
+import dev.vedette.commands.Args;
+import dev.vedette.search.aggregate.Aggregation.CursorOptions;
+import dev.vedette.search.aggregate.Aggregation.Load;
+import dev.vedette.search.arguments.ArgumentReader;
+import dev.vedette.search.expression.Expression;
+import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.options.QueryOptions;
+import dev.vedette.search.query.QueryText;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the arguments of FT.AGGREGATE. The result does not refer to the {@link Args}. */
+final class AggregationParser {
+
+    /** The steps, reducers and listed properties of one aggregation. */
+    static final int PARTS_MAX = 4096;
+
+    private static final int DEFAULT_SORTED_ROWS = 10;
+    private static final int DEFAULT_CURSOR_COUNT = 1000;
+
+    private final Args args;
+    private final ArgumentReader in;
+    private final QueryOptions options;
+    private final List<Load> loads = new ArrayList<>();
+
+    /** PARAMS may follow an expression, so each step is built from the parameters at the end. */
+    private final List<Function<Map<String, byte[]>, Step>> steps = new ArrayList<>();
+
+    private boolean loadsAll;
+    private boolean addsScores;
+    private boolean grouped;
+    private @Nullable CursorOptions cursor;
+    private int parts;
+    private long expressionBytes;
+
+    // The positions of steps since the last GROUPBY, or -1.
+    private int lastSort = -1;
+    private int lastLimit = -1;
+    private boolean sortHasMax;
+
+    private AggregationParser(Args args, int defaultDialect) {
+        this.args = args;
+        in = new ArgumentReader(args, 3);
+        options = new QueryOptions(defaultDialect);
+    }
+
+    /** @throws SearchException if an argument is invalid */
+    static Aggregation parse(Args args, int defaultDialect) {
+        return new AggregationParser(args, defaultDialect).parse();
+    }
+
+    private Aggregation parse() {
+        while (in.hasNext()) {
+            count(1);
+            if (!options.accept(in)) {
+                clause();
+            }
+        }
+        finishSorting();
+        QueryText query = options.text(args.text(2));
+        List<Step> built =
+                steps.stream().map(step -> step.apply(query.parameters())).toList();
+        return new Aggregation(
+                query, options.scorer(), options.timeoutMillis(), addsScores, loadsAll, loads, built, cursor);
+    }
+
+    private void clause() {
+        if (in.accept("load")) {
+            load();
+        } else if (in.accept("apply")) {
+            String text = in.byteText("APPLY");
+            String name = in.accept("as") ? in.byteText("AS") : text;
+            steps.add(parameters -> new Step.Apply(expression(text, parameters), name));
+        } else if (in.accept("filter")) {
+            String text = in.byteText("FILTER");
+            steps.add(parameters -> new Step.Filter(expression(text, parameters)));
+        } else if (in.accept("groupby")) {
+            group();
+        } else if (in.accept("sortby")) {
+            sort();
+        } else if (in.accept("limit")) {
+            limit();
+        } else if (in.accept("withcursor")) {
+            cursor();
+        } else if (in.accept("addscores")) {
+            addsScores = true;
+        } else if (in.accept("format")) {
+            if (!in.accept("string")) {
+                throw new SearchException(
+                        "FORMAT " + ArgumentReader.quoteBytes(in.byteText("FORMAT")) + " is not supported; use STRING");
+            }
+        } else if (!in.accept("withcount") && !in.accept("withoutcount")) { // the total is always exact
+            int position = in.position() - 2;
+            throw new SearchException("Unknown argument " + ArgumentReader.quoteBytes(in.byteText("")) + " at position "
+                    + position + " for <main>");
+        }
+    }
+
+    private Expression expression(String text, Map<String, byte[]> parameters) {
+        Expression expression = Expression.parseBytes(text, parameters);
+        expressionBytes += expression.length();
+        if (expressionBytes > Limits.QUERY_BYTES_MAX) {
+            throw new SearchException(
+                    "The expressions together are longer than the limit of " + Limits.QUERY_BYTES_MAX + " bytes");
+        }
+        return expression;
+    }
+
+    private void load() {
+        if (grouped) {
+            throw new SearchException("LOAD cannot be applied after projectors or reducers");
+        }
+        if (in.accept("*")) {
+            loadsAll = true;
+            return;
+        }
+        ArgumentReader list = counted("LOAD");
+        while (list.hasNext()) {
+            String source = list.property("LOAD");
+            loads.add(new Load(source, list.accept("as") ? list.byteText("LOAD") : source));
+        }
+    }
+
+    private void group() {
+        finishSorting();
+        grouped = true;
+        Set<String> names = new HashSet<>();
+        List<String> properties = new ArrayList<>();
+        ArgumentReader list = counted("GROUPBY");
+        while (list.hasNext()) {
+            String property = list.byteText("GROUPBY");
+            if (!property.startsWith("@")) {
+                throw ArgumentReader.badArguments(
+                        "GROUPBY",
+                        "Unknown property " + ArgumentReader.quoteBytes(property) + ". Did you mean "
+                                + ArgumentReader.quoteBytes("@" + property) + "?");
+            }
+            properties.add(unique(property.substring(1), names));
+        }
+        List<Reducer> reducers = new ArrayList<>();
+        while (in.accept("reduce")) {
+            count(1);
+            Reducer reducer = Reducer.parse(in);
+            unique(reducer.name(), names);
+            reducers.add(reducer);
+        }
+        add(new Step.Group(properties, reducers));
+    }
+
+    private static String unique(String name, Set<String> names) {
+        if (!names.add(name)) {
+            throw new SearchException("Property " + ArgumentReader.quoteBytes(name) + " specified more than once");
+        }
+        return name;
+    }
+
+    private void sort() {
+        List<SortKey> keys = new ArrayList<>();
+        ArgumentReader list = counted("SORTBY");
+        while (list.hasNext()) {
+            String property = list.byteText("SORTBY");
+            if (!property.startsWith("@") && !keys.isEmpty()) {
+                throw new SearchException(
+                        "MISSING ASC or DESC after sort field " + ArgumentReader.quoteBytes(property));
+            }
+            boolean ascending = list.accept("asc") || !list.accept("desc");
+            keys.add(new SortKey(property.startsWith("@") ? property.substring(1) : property, ascending));
+        }
+        // Redis sorts first if LIMIT precedes SORTBY, and the builders of clients allow both orders.
+        var earlierLimit = lastLimit >= 0 && lastSort < 0 ? steps.remove(lastLimit) : null;
+        lastSort = add(new Step.Sort(keys));
+        int max = in.accept("max") ? in.integer("MAX", 0, Limits.RESULTS_MAX) : 0;
+        sortHasMax = max > 0;
+        if (sortHasMax) {
+            add(new Step.Limit(0, max));
+        }
+        if (earlierLimit != null) {
+            lastLimit = steps.size();
+            steps.add(earlierLimit);
+        }
+    }
+
+    /** As in Redis, a SORTBY with neither MAX nor LIMIT keeps the first 10 rows. */
+    private void finishSorting() {
+        if (lastSort >= 0 && lastLimit < 0 && !sortHasMax) {
+            steps.add(lastSort + 1, _ -> new Step.Limit(0, DEFAULT_SORTED_ROWS));
+        }
+        lastSort = -1;
+        lastLimit = -1;
+    }
+
+    /** Clients pass a huge count to get all rows, so the limit on results applies to the rows that exist. */
+    private void limit() {
+        long offset = in.longInteger("LIMIT", 0, Limits.RESULTS_MAX);
+        long count = in.longInteger("LIMIT", 0, Long.MAX_VALUE);
+        lastLimit = add(new Step.Limit((int) offset, (int) Math.min(count, Limits.RESULTS_MAX + 1)));
+    }
+
+    private void cursor() {
+        long count = DEFAULT_CURSOR_COUNT;
+        long idleMillis = Cursors.IDLE_MILLIS_MAX;
+        while (true) {
+            if (in.accept("count")) {
+                count = in.longInteger("COUNT", 1, Long.MAX_VALUE);
+            } else if (in.accept("maxidle")) {
+                idleMillis = Math.min(in.longInteger("MAXIDLE", 1, Long.MAX_VALUE), Cursors.IDLE_MILLIS_MAX);
+            } else {
+                cursor = new CursorOptions((int) Math.min(count, Integer.MAX_VALUE), idleMillis);
+                return;
+            }
+        }
+    }
+
+    /** Returns the step's position. */
+    private int add(Step step) {
+        steps.add(_ -> step);
+        return steps.size() - 1;
+    }
+
+    private ArgumentReader counted(String clause) {
+        ArgumentReader list = in.counted(clause);
+        count(list.remaining());
+        return list;
+    }
+
+    private void count(int more) {
+        if (more > PARTS_MAX - parts) {
+            throw new SearchException(
+                    "The aggregation has more than the limit of " + PARTS_MAX + " steps, reducers and properties");
+        }
+        parts += more;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.vedette.search.engine;
+
+import dev.vedette.search.schema.Attribute;
+import dev.vedette.search.schema.IndexDefinition;
+
+/** Estimates the time and memory of the queued tasks, for backpressure. Not thread-safe, except {@link #isBackedUp}. */
+final class Backlog {
+
+    private static final long MICROS_MAX = 200_000;
+    private static final long BYTES_MAX = 32 << 20;
+
+    private static final int TASK_MICROS = 5;
+    private static final int TASK_BYTES = 48;
+    private static final int BYTES_PER_MICRO = 25;
+
+    /** An insertion into a graph has a fixed cost, and one that grows with the dimensions times EF_CONSTRUCTION. */
+    private static final int GRAPH_MICROS = 200;
+
+    private static final int GRAPH_ELEMENTS_PER_MICRO = 100;
+
+    private final long graphMicros;
+    private long micros;
+    private long bytes;
+    private volatile boolean backedUp;
+
+    Backlog(IndexDefinition definition) {
+        long sum = 0;
+        for (Attribute attribute : definition.attributes()) {
+            if (attribute.type() instanceof Attribute.Vector vector && vector.algorithm() == Attribute.Algorithm.HNSW) {
+                sum += GRAPH_MICROS + (long) vector.dimensions() * vector.efConstruction() / GRAPH_ELEMENTS_PER_MICRO;
+            }
+        }
+        graphMicros = sum;
+    }
+
+    void add(Task task) {
+        count(task, 1);
+        if (micros > MICROS_MAX || bytes > BYTES_MAX) {
+            backedUp = true;
+        }
+    }
+
+    /** Returns true if this ends a backed-up period: the backlog has fallen to half of both limits. */
+    boolean remove(Task task) {
+        count(task, -1);
+        if (backedUp && micros <= MICROS_MAX / 2 && bytes <= BYTES_MAX / 2) {
+            backedUp = false;
+            return true;
+        }
+        return false;
+    }
+
+    boolean isBackedUp() {
+        return backedUp;
+    }
+
+    private void count(Task task, int sign) {
+        long size = switch (task) {
+            case Task.Put put -> put.document().bytes();
+            case Task.Remove remove -> (long) TASK_BYTES + remove.key().length;
+            case Task.Barrier _, Task.Merged _ -> TASK_BYTES;
+        };
+        bytes += sign * size;
+        micros += sign * (TASK_MICROS + size / BYTES_PER_MICRO + (task instanceof Task.Put ? graphMicros : 0));
+    }
+}

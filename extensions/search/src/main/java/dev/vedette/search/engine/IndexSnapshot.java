@@ -1,0 +1,22 @@
+package dev.vedette.search.engine;
+
+import dev.vedette.search.schema.Attribute;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An index at one point in time. Its methods block, may run on any thread, and throw {@code SearchException}. */
+public interface IndexSnapshot extends AutoCloseable {
+
+    Hits search(HitRequest request);
+
+    /** Returns the distinct tags of the live documents, sorted. See {@link HitRequest} for the parameters. */
+    List<String> tagValues(Attribute field, @Nullable BitSet slots, long nowMillis);
+
+    long liveDocuments(@Nullable BitSet slots, long nowMillis);
+
+    IndexSizes sizes();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,114 @@
+package dev.vedette.search.engine;
+
+import dev.vedette.search.document.Document;
+import dev.vedette.search.engine.fields.DocumentFields;
+import dev.vedette.search.engine.fields.FieldNames;
+import dev.vedette.search.engine.fields.TermBytes;
+import dev.vedette.search.engine.storage.CompactingMergePolicy;
+import dev.vedette.search.engine.storage.Writers;
+import dev.vedette.search.schema.IndexDefinition;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexFileNames;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.SegmentReader;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.util.IOUtils;
+
+/** Lucene's writer and its latest reader. Thread: the indexing thread. */
+final class LuceneIndex implements Closeable {
+
+    private final IndexDefinition definition;
+    private final CompactingMergePolicy mergePolicy;
+    private final IndexWriter writer;
+    private DirectoryReader reader;
+
+    /** The callbacks run on a merge thread. The merged segments are freed only after a {@link #refresh}. */
+    LuceneIndex(IndexDefinition definition, Runnable merged, Consumer<Throwable> mergeFailed) throws IOException {
+        Writers.silenceLucene();
+        this.definition = definition;
+        this.mergePolicy = new CompactingMergePolicy();
+        this.writer = Writers.open(definition, mergePolicy, merged, mergeFailed);
+        this.reader = DirectoryReader.open(writer);
+    }
+
+    void put(Document document) throws IOException {
+        writer.updateDocument(term(document.key()), DocumentFields.of(definition, document));
+        mergePolicy.countWrite();
+    }
+
+    void remove(byte[] key) throws IOException {
+        writer.deleteDocuments(term(key));
+    }
+
+    /** Returns a snapshot of all changes so far, which the caller closes. */
+    ReaderSnapshot refresh() throws IOException {
+        DirectoryReader newer = DirectoryReader.openIfChanged(reader, writer);
+        if (newer != null) {
+            DirectoryReader older = reader;
+            reader = newer;
+            older.decRef();
+        }
+        return new ReaderSnapshot(definition, reader, fileBytes());
+    }
+
+    /** A snapshot cannot do this later, because it may outlive the directory. */
+    private IndexSizes.Bytes fileBytes() throws IOException {
+        long dictionaries = 0;
+        long postings = 0;
+        long positions = 0;
+        long documents = 0;
+        long vectors = 0;
+        for (LeafReaderContext leaf : reader.leaves()) {
+            for (String file :
+                    ((SegmentReader) leaf.reader()).getSegmentInfo().info.files()) {
+                long length = writer.getDirectory().fileLength(file);
+                switch (IndexFileNames.getExtension(file)) {
+                    case "tim", "tip" -> dictionaries += length;
+                    case "doc", "kdd", "kdi" -> postings += length;
+                    case "pos" -> positions += length;
+                    case "vec", "vex" -> vectors += length;
+                    default -> documents += length;
+                }
+            }
+        }
+        return new IndexSizes.Bytes(dictionaries, postings, positions, documents, vectors);
+    }
+
+    /** Starts merging towards one segment, unless a merge is in progress. */
+    void compact() throws IOException {
+        writer.maybeMerge();
+    }
+
+    long bufferBytes() {
+        return writer.ramBytesUsed();
+    }
+
+    /** Returns the live documents' share of the segments, as of the last refresh. */
+    long segmentBytes() throws IOException {
+        double bytes = 0;
+        for (LeafReaderContext leaf : reader.leaves()) {
+            SegmentReader segment = (SegmentReader) leaf.reader();
+            bytes += (double) segment.getSegmentInfo().sizeInBytes() * segment.numDocs() / segment.maxDoc();
+        }
+        return (long) bytes;
+    }
+
+    /** As of the last refresh. */
+    int documents() {
+        return reader.numDocs();
+    }
+
+    /** Aborts the merges and waits for their threads. Open snapshots stay usable. */
+    @Override
+    public void close() throws IOException {
+        IOUtils.close(reader::decRef, writer::rollback, writer.getDirectory());
+    }
+
+    private static Term term(byte[] key) {
+        return new Term(FieldNames.KEY, TermBytes.of(key));
+    }
+}

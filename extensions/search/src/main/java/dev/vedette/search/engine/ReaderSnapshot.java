@@ -1,0 +1,114 @@
+package dev.vedette.search.engine;
+
+import dev.vedette.search.engine.fields.FieldNames;
+import dev.vedette.search.engine.match.Dictionary;
+import dev.vedette.search.engine.match.Progress;
+import dev.vedette.search.engine.match.Visibility;
+import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.schema.Attribute;
+import dev.vedette.search.schema.IndexDefinition;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.util.IOFunction;
+import org.apache.lucene.util.IOSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Holds one reference to a Lucene reader. Closing it during a query is safe: the query has its own reference. */
+final class ReaderSnapshot implements IndexSnapshot {
+
+    private final IndexDefinition definition;
+    private final IndexReader reader;
+    private final IndexSizes.Bytes bytes;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Adds a reference to the reader, which must be open. */
+    ReaderSnapshot(IndexDefinition definition, IndexReader reader, IndexSizes.Bytes bytes) {
+        this.definition = definition;
+        this.reader = reader;
+        this.bytes = bytes;
+        reader.incRef();
+    }
+
+    /** Returns a snapshot of the same point that is closed separately. This one must be open. */
+    ReaderSnapshot share() {
+        return new ReaderSnapshot(definition, reader, bytes);
+    }
+
+    @Override
+    public Hits search(HitRequest request) {
+        return read(() -> new Search(definition, reader, request).run());
+    }
+
+    @Override
+    public List<String> tagValues(Attribute field, @Nullable BitSet slots, long nowMillis) {
+        Progress progress = unlimited();
+        return read(() ->
+                new Dictionary(reader, new Visibility(reader, slots, nowMillis, progress), progress).values(field));
+    }
+
+    @Override
+    public long liveDocuments(@Nullable BitSet slots, long nowMillis) {
+        return read(() -> new Visibility(reader, slots, nowMillis, unlimited()).count());
+    }
+
+    @Override
+    public IndexSizes sizes() {
+        return read(() -> new IndexSizes(
+                reader.maxDoc(),
+                sum(Attribute.Text.class, Terms::size),
+                sum(Attribute.Text.class, Terms::getSumDocFreq) + sum(Attribute.Tag.class, Terms::getSumDocFreq),
+                sum(Attribute.Text.class, Terms::getSumTotalTermFreq),
+                bytes));
+    }
+
+    @Override
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            release();
+        }
+    }
+
+    private long sum(Class<? extends Attribute.Type> type, IOFunction<Terms, Long> statistic) throws IOException {
+        long sum = 0;
+        for (Attribute attribute : definition.attributes()) {
+            for (LeafReaderContext leaf : reader.leaves()) {
+                Terms terms =
+                        type.isInstance(attribute.type()) ? leaf.reader().terms(FieldNames.indexed(attribute)) : null;
+                sum += terms == null ? 0 : statistic.apply(terms);
+            }
+        }
+        return sum;
+    }
+
+    private <T> T read(IOSupplier<T> reading) {
+        if (closed.get() || !reader.tryIncRef()) {
+            throw new SearchException("The snapshot of index " + definition.name() + " is closed");
+        }
+        try {
+            return reading.get();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            release();
+        }
+    }
+
+    private void release() {
+        try {
+            reader.decRef();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Progress unlimited() {
+        return new Progress(Deadline.afterMillis(0, () -> true));
+    }
+}

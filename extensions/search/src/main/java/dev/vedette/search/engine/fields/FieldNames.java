@@ -1,0 +1,48 @@
+package dev.vedette.search.engine.fields;
+
+import dev.vedette.search.schema.Attribute;
+
+/** The names of Lucene's fields. Only those of attributes contain a colon, so names never collide. */
+public final class FieldNames {
+
+    /** A term, and a binary value. */
+    public static final String KEY = "key";
+
+    /** A long point: the hash slot. */
+    public static final String SLOT = "slot";
+
+    /** A long point in milliseconds, only in documents that expire. */
+    public static final String EXPIRY = "expiry";
+
+    /** A numeric value with the bits of a double, only in documents whose score is not 1. */
+    public static final String SCORE = "score";
+
+    /** A numeric value: the number of indexed words in all attributes. */
+    public static final String LENGTH = "length";
+
+    /** A numeric value with the bits of a float: the weighted frequency of the most frequent word. */
+    public static final String TOP_FREQUENCY = "top";
+
+    /** Terms: the names of the INDEXMISSING attributes that have no value. */
+    public static final String MISSING = "missing";
+
+    /** Stored values: the words that are indexed as digests. */
+    public static final String LONG_TERMS = "long";
+
+    private FieldNames() {}
+
+    /** The attribute's terms, its points or its first vector. */
+    public static String indexed(Attribute attribute) {
+        return "i:" + attribute.name();
+    }
+
+    /** A binary value whose unsigned order is the sort order. */
+    public static String sorted(Attribute attribute) {
+        return "s:" + attribute.name();
+    }
+
+    /** A binary value with the vectors that Lucene does not index, as FLOAT32. */
+    public static String furtherVectors(Attribute attribute) {
+        return "v:" + attribute.name();
+    }
+}

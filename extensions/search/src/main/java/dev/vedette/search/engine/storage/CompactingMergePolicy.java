@@ -1,0 +1,81 @@
+package dev.vedette.search.engine.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.lucene.index.FilterMergePolicy;
+import org.apache.lucene.index.MergeTrigger;
+import org.apache.lucene.index.SegmentCommitInfo;
+import org.apache.lucene.index.SegmentInfos;
+import org.apache.lucene.index.TieredMergePolicy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tiered merges during writes, and a compaction on {@code IndexWriter.maybeMerge}. A KNN query searches every segment's graph, so
+ * few segments matter. A compaction rewrites a segment only if the changes amount to a sixteenth of it, which bounds the write
+ * amplification of occasional writes.
+ */
+public final class CompactingMergePolicy extends FilterMergePolicy {
+
+    private static final int REWRITE_RATIO = 16;
+
+    /** A merge temporarily needs up to twice its size in additional memory. */
+    private static final int MERGED_MEGABYTES_MAX = 1024;
+
+    private final AtomicLong writesSinceCompaction = new AtomicLong();
+
+    private record Segment(SegmentCommitInfo info, int live, int deleted, long liveBytes) {}
+
+    public CompactingMergePolicy() {
+        super(new TieredMergePolicy().setFloorSegmentMB(1).setMaxMergedSegmentMB(MERGED_MEGABYTES_MAX));
+        in.setNoCFSRatio(0);
+    }
+
+    /** Counts one added document, so that a bulk load ends in one segment. */
+    public void countWrite() {
+        writesSinceCompaction.incrementAndGet();
+    }
+
+    @Override
+    public @Nullable MergeSpecification findMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context)
+            throws IOException {
+        if (trigger != MergeTrigger.EXPLICIT || !context.getMergingSegments().isEmpty()) {
+            return super.findMerges(trigger, infos, context);
+        }
+        List<Segment> segments = new ArrayList<>();
+        for (SegmentCommitInfo info : infos) {
+            int deleted = context.numDeletesToMerge(info);
+            segments.add(new Segment(info, info.info.maxDoc() - deleted, deleted, size(info, context)));
+        }
+        segments.sort(Comparator.comparingInt(Segment::live));
+        int count = smallestToMerge(segments, writesSinceCompaction.getAndSet(0));
+        if (count == 0) {
+            return super.findMerges(trigger, infos, context);
+        }
+        MergeSpecification merges = new MergeSpecification();
+        merges.add(
+                new OneMerge(segments.stream().limit(count).map(Segment::info).toList()));
+        return merges;
+    }
+
+    private static int smallestToMerge(List<Segment> ascending, long writes) {
+        int count = 0;
+        long smaller = 0;
+        long bytes = 0;
+        for (int i = 0; i < ascending.size(); i++) {
+            Segment segment = ascending.get(i);
+            bytes += segment.liveBytes();
+            if (bytes > (long) MERGED_MEGABYTES_MAX << 20) {
+                break;
+            }
+            long changes = segment.deleted() + (i == 0 ? 0 : Math.max(smaller, writes));
+            if (changes > 0 && changes * REWRITE_RATIO >= segment.live()) {
+                count = i + 1;
+            }
+            smaller += segment.live();
+        }
+        return count;
+    }
+}

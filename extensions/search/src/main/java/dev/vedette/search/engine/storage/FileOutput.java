@@ -1,0 +1,88 @@
+package dev.vedette.search.engine.storage;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects a file's bytes, first on the heap and then in native chunks. Closing it joins them into one contiguous block. */
+final class FileOutput extends OutputStream {
+
+    /** Above glibc's largest mmap threshold, so that freed chunks return to the OS. */
+    private static final long CHUNK_BYTES_MAX = 33 << 20;
+
+    /** Lucene aligns vectors to cache lines, relative to the start of the file. */
+    private static final int ALIGNMENT = 64;
+
+    private final MemoryFile file;
+    private final int heapBytesMax;
+    private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+    private final List<MemorySegment> chunks = new ArrayList<>();
+    private @Nullable Arena chunkArena;
+    private long freeInLastChunk;
+    private long length;
+    private boolean closed;
+
+    FileOutput(MemoryFile file, int heapBytesMax) {
+        this.file = file;
+        this.heapBytesMax = heapBytesMax;
+    }
+
+    @Override
+    public void write(int value) {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int count) {
+        length += count;
+        if (length <= heapBytesMax) {
+            head.write(bytes, offset, count);
+            return;
+        }
+        if (chunkArena == null) {
+            chunkArena = Arena.ofShared();
+        }
+        for (int done = 0; done < count; ) {
+            if (freeInLastChunk == 0) {
+                chunks.add(chunkArena.allocate(Math.min(length, CHUNK_BYTES_MAX)));
+                freeInLastChunk = chunks.getLast().byteSize();
+            }
+            MemorySegment chunk = chunks.getLast();
+            int part = (int) Math.min(count - done, freeInLastChunk);
+            MemorySegment.copy(
+                    bytes, offset + done, chunk, ValueLayout.JAVA_BYTE, chunk.byteSize() - freeInLastChunk, part);
+            freeInLastChunk -= part;
+            done += part;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        try (Arena temporary = chunkArena) {
+            MemorySegment start = MemorySegment.ofArray(head.toByteArray());
+            if (temporary == null) {
+                file.fill(start, null);
+                return;
+            }
+            Arena arena = Arena.ofShared();
+            MemorySegment whole = arena.allocate(length, ALIGNMENT).copyFrom(start);
+            long at = start.byteSize();
+            for (MemorySegment chunk : chunks) {
+                MemorySegment.copy(chunk, 0, whole, at, Math.min(chunk.byteSize(), length - at));
+                at += chunk.byteSize();
+            }
+            file.fill(whole, arena);
+        } finally {
+            file.release();
+        }
+    }
+}

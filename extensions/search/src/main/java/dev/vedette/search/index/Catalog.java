@@ -1,0 +1,192 @@
+package dev.vedette.search.index;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.vedette.commands.Args;
+import dev.vedette.search.aggregate.Cursors;
+import dev.vedette.search.cluster.ClusterDefinitions;
+import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.rows.QueryRunner;
+import dev.vedette.search.rows.ShardQueries;
+import dev.vedette.search.schema.DefinitionParser;
+import dev.vedette.search.schema.DefinitionWriter;
+import dev.vedette.search.schema.IndexDefinition;
+import dev.vedette.store.extension.ExtensionHost;
+import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.ModuleCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** All of search's state in one server: indexes, aliases, cursors and running queries. Thread: the event loop. */
+public final class Catalog implements ExtensionState {
+
+    /** The name in MODULE LIST. */
+    public static final String EXTENSION = "search";
+
+    private final ExtensionHost host;
+    private final Indexes indexes;
+    private final Queries queries;
+    private final Cursors cursors;
+    private final ClusterDefinitions clusterDefinitions;
+
+    public Catalog(ExtensionHost host) {
+        this.host = host;
+        indexes = new Indexes(host, this::scanned);
+        queries = new Queries(host, indexes);
+        cursors = new Cursors(host);
+        clusterDefinitions = new ClusterDefinitions(host);
+    }
+
+    public static Catalog of(ModuleCall call) {
+        return (Catalog) call.state(EXTENSION);
+    }
+
+    /** Returns whether the client may access every key that the index covers. Otherwise fails the call. */
+    public static boolean permits(ModuleCall call, IndexDefinition definition, boolean write) {
+        return IndexAccess.permits(call, definition, write);
+    }
+
+    private void scanned() {
+        queries.retryWaiting();
+    }
+
+    public ExtensionHost host() {
+        return host;
+    }
+
+    public List<String> names() {
+        return indexes.all().stream().map(index -> index.definition().name()).toList();
+    }
+
+    public @Nullable IndexDefinition find(String nameOrAlias) {
+        LiveIndex index = indexes.find(nameOrAlias);
+        return index == null ? null : index.definition();
+    }
+
+    /** Creates an index, or replaces and rebuilds the one of the same name. */
+    public void put(IndexDefinition definition) {
+        boolean replaces = names().contains(definition.name());
+        indexes.put(definition, replaces || !definition.options().contains(IndexDefinition.Option.SKIPINITIALSCAN));
+    }
+
+    /** Removes an index with its aliases and cursors. */
+    public void drop(String name) {
+        indexes.drop(name);
+        cursors.dropIndex(name);
+    }
+
+    /** Returns the keys of an index's documents in this server. Blocks the event loop. */
+    public List<byte[]> keys(String name) {
+        return queries.keys(indexes.require(name));
+    }
+
+    /** Returns the index name of each alias. */
+    public Map<String, String> aliases() {
+        return indexes.aliases();
+    }
+
+    public void setAlias(String alias, String index) {
+        indexes.setAlias(alias, index);
+    }
+
+    public void removeAlias(String alias) {
+        indexes.removeAlias(alias);
+    }
+
+    public QueryRunner queries() {
+        return (call, index, timeoutMillis, query) -> queries.runEverywhere(call, index, timeoutMillis, false, query);
+    }
+
+    /** Returns a runner that does not wait for the initial scan. Its queries may use only the index's status. */
+    public QueryRunner reports() {
+        return (call, index, timeoutMillis, query) -> queries.runEverywhere(call, index, timeoutMillis, true, query);
+    }
+
+    public ShardQueries shardQueries() {
+        return queries::runHere;
+    }
+
+    public Cursors cursors() {
+        return cursors;
+    }
+
+    public ClusterDefinitions clusterDefinitions() {
+        return clusterDefinitions;
+    }
+
+    // ------------------------------------------------------------------ ExtensionState
+
+    @Override
+    public List<byte[][]> definitions() {
+        List<byte[][]> commands = new ArrayList<>();
+        indexes.all().forEach(index -> commands.add(DefinitionWriter.command(index.definition())));
+        aliases()
+                .forEach((alias, index) -> commands.add(
+                        new byte[][] {"FT.ALIASADD".getBytes(UTF_8), alias.getBytes(UTF_8), index.getBytes(UTF_8)}));
+        return List.copyOf(commands);
+    }
+
+    /** Recreates every valid definition before it throws for an invalid one. */
+    @Override
+    public void reset(List<byte[][]> definitions) {
+        names().forEach(this::drop);
+        List<String> invalid = new ArrayList<>();
+        for (byte[][] definition : definitions) {
+            Args command = Args.of(definition);
+            try {
+                recreate(command);
+            } catch (SearchException refused) {
+                invalid.add((command.count() > 1 ? command.text(1) : "") + ": " + refused.reply());
+            }
+        }
+        if (!invalid.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", invalid));
+        }
+    }
+
+    private void recreate(Args command) {
+        if (command.count() > 2 && command.is(0, "ft.create")) {
+            indexes.put(DefinitionParser.create(command, host::jsonPathError), true);
+        } else if (command.count() == 3 && command.is(0, "ft.aliasadd")) {
+            setAlias(
+                    command.text(1),
+                    indexes.require(command.text(2)).definition().name());
+        } else {
+            throw new SearchException("not a definition");
+        }
+    }
+
+    @Override
+    public void keyChanged(byte[] key) {
+        for (LiveIndex index : indexes.all()) {
+            index.keyChanged(key);
+        }
+    }
+
+    @Override
+    public boolean isBackedUp() {
+        for (LiveIndex index : indexes.all()) {
+            if (index.isBackedUp()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public long memoryBytes() {
+        long bytes = cursors.memoryBytes();
+        for (LiveIndex index : indexes.all()) {
+            bytes += index.memoryBytes();
+        }
+        return bytes;
+    }
+
+    @Override
+    public void close() {
+        queries.close();
+        indexes.all().forEach(LiveIndex::close);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.vedette.search.limits;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The time by which a query must finish. Thread-safe.
+ *
+ * @param nanos a value of {@link System#nanoTime}
+ * @param wanted returns false once the client has gone
+ */
+public record Deadline(long nanos, BooleanSupplier wanted) {
+
+    /** As in Redis, a timeout of 0 means none. */
+    public static Deadline afterMillis(long millis, BooleanSupplier wanted) {
+        long span = millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis);
+        return new Deadline(System.nanoTime() + Math.min(span, Long.MAX_VALUE / 4), wanted);
+    }
+
+    public long nanosLeft() {
+        return nanos - System.nanoTime();
+    }
+
+    public boolean hasPassed() {
+        return nanosLeft() <= 0 || !wanted.getAsBoolean();
+    }
+
+    /** Throws {@link #exceeded} if the deadline has passed. Also lets other queries run, because virtual threads are not preempted. */
+    @SuppressWarnings("ThreadPriorityCheck")
+    public void check() {
+        if (Thread.currentThread().isVirtual()) {
+            Thread.yield();
+        }
+        if (hasPassed()) {
+            throw exceeded();
+        }
+    }
+
+    public static SearchException exceeded() {
+        return new SearchException("Timeout limit was reached; raise TIMEOUT or search-timeout");
+    }
+}

@@ -1,0 +1,24 @@
+package dev.vedette.search.limits;
+
+/** The limits of search. The manual lists them, and each has an error that names it. */
+public final class Limits {
+
+    public static final int QUERY_BYTES_MAX = 1 << 20;
+    public static final int NESTING_MAX = 128;
+
+    /** The terms, tags and ranges of one query, before expansion. */
+    public static final int CLAUSES_MAX = 16_384;
+
+    /** The indexed terms that one prefix, suffix, infix, wildcard or fuzzy pattern may match. */
+    public static final int EXPANSIONS_MAX = 10_000;
+
+    public static final int ATTRIBUTES_MAX = 1024;
+    public static final int DIMENSIONS_MAX = 32_768;
+
+    /** The offset plus the count of LIMIT, K of KNN, and the rows that an aggregation holds. */
+    public static final int RESULTS_MAX = 1_000_000;
+
+    public static final int CURSORS_PER_INDEX_MAX = 128;
+
+    private Limits() {}
+}

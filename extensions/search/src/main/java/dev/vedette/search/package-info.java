@@ -1,0 +1,11 @@
+/**
+ * Search: indexes on hashes and JSON documents, and the FT.* commands. docs/internals/search.md describes the design.
+ *
+ * <p>This package only declares the commands, so that a server without an index loads no other. Thread: the event loop.
+ */
+@ApiStatus.Internal
+@NullMarked
+package dev.vedette.search;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package dev.vedette.search.schema;
+
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of FT.CREATE and any FT.ALTER. Immutable. Text is decoded from UTF-8.
+ *
+ * @param prefixes at least one; an empty prefix matches every key
+ * @param filter the source text of the FILTER expression
+ * @param language in lower case
+ * @param stopWords the words in effect, in lower case
+ */
+public record IndexDefinition(
+        String name,
+        KeyType keyType,
+        List<byte[]> prefixes,
+        @Nullable String filter,
+        String language,
+        @Nullable String languageField,
+        double defaultScore,
+        @Nullable String scoreField,
+        Set<String> stopWords,
+        Set<Option> options,
+        List<Attribute> attributes) {
+
+    public enum KeyType {
+        HASH,
+        JSON
+    }
+
+    public enum Option {
+        MAXTEXTFIELDS,
+        NOOFFSETS,
+        NOHL,
+        NOFIELDS,
+        NOFREQS,
+        SKIPINITIALSCAN
+    }
+
+    /** Returns the attribute with this name, or null. */
+    public @Nullable Attribute attribute(String attributeName) {
+        for (Attribute attribute : attributes) {
+            if (attribute.name().equals(attributeName)) {
+                return attribute;
+            }
+        }
+        return null;
+    }
+}

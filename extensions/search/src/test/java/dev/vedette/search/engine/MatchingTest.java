@@ -1,0 +1,192 @@
+package dev.vedette.search.engine;
+
+import static dev.vedette.search.engine.TestIndex.NOW;
+import static dev.vedette.search.engine.TestIndex.keys;
+import static dev.vedette.search.engine.TestIndex.request;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.query.Node;
+import dev.vedette.search.query.Pattern;
+import dev.vedette.wire.resp.HashSlot;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MatchingTest {
+
+    @Test
+    void wordsMatchTheirStemsUnlessTheAttributeHasNostem() {
+        try (TestIndex index = new TestIndex("t TEXT", "n TEXT NOSTEM")) {
+            index.put("a", "t", "Running worlds", "n", "located");
+            index.put("b", "t", "world, located", "n", "run");
+            assertEquals("a b", index.matches("@t:worlds"));
+            assertEquals("a b", index.matches("@t:world"));
+            assertEquals("a b", index.matches("run"));
+            assertEquals("a", index.matches("runs"));
+            assertEquals("b", index.matches("location"));
+            assertEquals("a", index.matches("world -@t:located"));
+            assertEquals("a b", index.matches("world ~nothing"));
+        }
+    }
+
+    @Test
+    void aPhraseSkipsStopWordsAndStaysInOneValue() {
+        try (TestIndex index = new TestIndex("t TEXT", "u TEXT")) {
+            index.put("a", "t", "red the fox");
+            index.put("b", "t", "fox x fox red big fox");
+            index.put("c", "t", List.of("big red", "fox hole"));
+            index.put("d", "t", "red", "u", "x fox");
+            index.put("e", "u", List.of("red", "fox red"));
+            assertEquals("a", index.matches("\"red fox\""));
+            assertEquals("c", index.matches("\"fox hole\""));
+            assertEquals("", index.matches("\"fox fox\""));
+            assertEquals("a b e", index.matches("(red fox)=>{$slop: 0}"));
+            assertEquals("a b", index.matches("(red fox)=>{$slop: 1; $inorder: true}"));
+            assertEquals("a b", index.matches("(red fox)=>{$slop: 100000; $inorder: true}"));
+        }
+    }
+
+    @Test
+    void patternsMatchWordsButNotStems() {
+        try (TestIndex index = new TestIndex("t TEXT", "g TAG")) {
+            index.put("a", "t", "happy", "g", "New York");
+            index.put("b", "t", "snappy cafés", "g", List.of("newark", "york"));
+            assertEquals("a", index.matches("hap*"));
+            assertEquals("", index.matches("happi*"));
+            assertEquals("", index.matches("*ppi"));
+            assertEquals("a b", index.matches("*ppy"));
+            assertEquals("b", index.matches("*nap*"));
+            assertEquals("b", index.matches("w'c*f?s'"));
+            assertEquals("b", index.matches("%cafes%"));
+            assertEquals("", index.matches("%ahppy%"));
+            assertEquals("a", index.matches("%%hapyy%%"));
+            assertEquals("a b", index.matches("%%%hapyy%%%"));
+            assertEquals("a b", index.matches("@g:{new*}"));
+            assertEquals("b", index.matches("@g:{york}"));
+        }
+    }
+
+    @Test
+    void tooManyExpansionsAreAnErrorAndManyClausesAreNot() {
+        try (TestIndex index = new TestIndex("t TEXT NOSTEM")) {
+            index.put(
+                    "a",
+                    "t",
+                    IntStream.range(0, Limits.EXPANSIONS_MAX)
+                            .mapToObj(i -> "ab" + i)
+                            .collect(joining(" ")));
+            index.put("b", "t", "abc");
+            SearchException error = assertThrows(SearchException.class, () -> index.matches("ab*"));
+            assertTrue(error.reply().contains("10000"), error.reply());
+            assertEquals(
+                    "a",
+                    index.matches(
+                            IntStream.range(0, 3000).mapToObj(i -> "ab" + i).collect(joining(" "))));
+            index.remove("b");
+            assertEquals("a", index.matches("ab*"));
+        }
+    }
+
+    @Test
+    void wordsAndKeysMayExceedLucenesLimit() {
+        String text = "x".repeat(40_000);
+        try (TestIndex index = new TestIndex("t TEXT SORTABLE")) {
+            index.put("a", "t", text + "end");
+            index.put(text, "t", "old");
+            index.put(text, "t", text);
+            assertEquals("a", index.matches(text + "end"));
+            assertEquals("a " + text, index.matches("xx*"));
+            assertEquals("a", index.matches("*end"));
+            assertEquals("", index.matches("old"));
+        }
+    }
+
+    @Test
+    void rangesAreExact() {
+        try (TestIndex index = new TestIndex("n NUMERIC")) {
+            index.put("a", "n", -0.0);
+            index.put("b", "n", Math.nextUp(1.0));
+            index.put("c", "n", List.of(1, -5));
+            assertEquals("a", index.matches("@n:[0 0]"));
+            assertEquals("c", index.matches("@n:[-inf (0]"));
+            assertEquals("b", index.matches("@n:[(1 +inf]"));
+            assertEquals("c", index.matches("@n:[(0 1]"));
+            assertEquals("", index.matches("@n:[1 0]"));
+        }
+    }
+
+    @Test
+    void aRadiusUsesRedisEarthAndCrossesTheAntimeridianAndThePole() {
+        try (TestIndex index = new TestIndex("p GEO")) {
+            index.put("catania", "p", "15.087269,37.502669");
+            index.put("east", "p", "179.9,0");
+            index.put("north", "p", "-170,85");
+            assertEquals("catania", index.matches("@p:[13.361389 38.115556 166275 m]"));
+            assertEquals("", index.matches("@p:[13.361389 38.115556 166274 m]"));
+            assertEquals("east", index.matches("@p:[-179.9 0 23 km]"));
+            assertEquals("north", index.matches("@p:[10 85 1200 km]"));
+        }
+    }
+
+    @Test
+    void missingEmptyAndUnindexedValuesDiffer() {
+        try (TestIndex index =
+                new TestIndex("t TEXT INDEXEMPTY INDEXMISSING", "g TAG INDEXEMPTY", "h TEXT SORTABLE NOINDEX")) {
+            index.put("a", "t", "", "g", "", "h", "hidden");
+            index.put("b", "g", "x");
+            assertEquals("a", index.matches("@t:''"));
+            assertEquals("a", index.matches("@g:{''}"));
+            assertEquals("b", index.matches("ismissing(@t)"));
+            assertEquals("", index.matches("%x%"));
+            Node hidden = new Node.Text(List.of(index.field("h")), new Pattern(Pattern.Kind.EXACT, "hidden"), true);
+            assertEquals(0, index.search(hidden).total());
+        }
+    }
+
+    @Test
+    void expiredAndForeignKeysNeitherMatchNorCount() {
+        try (TestIndex index = new TestIndex("g TAG")) {
+            index.putExpiring("a", NOW, "g", "expired");
+            index.putExpiring("b", NOW + 1, "g", "own");
+            index.put("c", "g", "foreign");
+            BitSet slots = new BitSet();
+            slots.set(0, HashSlot.COUNT);
+            slots.clear(HashSlot.of("c".getBytes(UTF_8)));
+            assertEquals("b c", index.matches("-@g:{none}"));
+            try (IndexSnapshot snapshot = index.snapshot()) {
+                assertEquals(List.of("b"), keys(snapshot.search(request(new Node.All(), null, slots))));
+                assertEquals(1, snapshot.liveDocuments(slots, NOW));
+                assertEquals(3, snapshot.liveDocuments(null, NOW - 1));
+                assertEquals(List.of("own"), snapshot.tagValues(index.field("g"), slots, NOW));
+            }
+        }
+    }
+
+    @Test
+    void keysRestrictASearchAndAPassedDeadlineFailsIt() {
+        try (TestIndex index = new TestIndex("t TEXT")) {
+            index.put("a", "t", "word");
+            index.put("b", "t", "word");
+            Node query = index.parse("word");
+            List<byte[]> only = List.of("b".getBytes(UTF_8), "b".getBytes(UTF_8), "z".getBytes(UTF_8));
+            Deadline open = Deadline.afterMillis(0, () -> true);
+            assertEquals(
+                    List.of("b"),
+                    keys(index.search(new HitRequest(query, "english", "BM25STD", null, 9, only, null, NOW, open))));
+            HitRequest late = new HitRequest(
+                    query, "english", "BM25STD", null, 9, null, null, NOW, new Deadline(System.nanoTime(), () -> true));
+            assertEquals(
+                    Deadline.exceeded().reply(),
+                    assertThrows(SearchException.class, () -> index.search(late))
+                            .reply());
+        }
+    }
+}

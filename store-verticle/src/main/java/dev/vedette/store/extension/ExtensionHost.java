@@ -1,0 +1,64 @@
+package dev.vedette.store.extension;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The services of one server for an {@link ExtensionState}. Keys are those of database 0. Thread: the event loop, unless stated. */
+public interface ExtensionHost {
+
+    /** Runs a task on the event loop, when no command or script is running. Thread-safe. */
+    void later(Runnable task);
+
+    /** Like {@link #later}, after a delay. Not thread-safe. */
+    void after(long delayMillis, Runnable task);
+
+    /** Returns the time against which keys expire, in Unix milliseconds. */
+    long nowMillis();
+
+    /** Returns the server's log. Thread-safe. */
+    System.Logger log();
+
+    /** Returns the current value of an integer directive. */
+    long integerDirective(String name);
+
+    /** Replaces the prefixes of the keys whose changes are reported. With an empty list, commands have no additional cost. */
+    void watchKeys(List<byte[]> prefixes);
+
+    /** Calls {@link ExtensionState#keyChanged} now for all changes that have not been reported yet. */
+    void reportChanges();
+
+    /** Lets the writers continue that {@link ExtensionState#isBackedUp} has paused. */
+    void resumeWriters();
+
+    /**
+     * Returns a key's current content, even if the key has expired or its slot is being imported. Has no side effects.
+     *
+     * @return null if the key is missing, or is neither a hash nor a JSON document
+     */
+    @Nullable
+    KeyContent read(byte[] key);
+
+    /**
+     * Passes about {@code count} keys to the action, which must not read them. Includes the slots that are being imported. A
+     * key that exists throughout the scan is visited at least once.
+     *
+     * @param cursor 0 to start, then the previous result
+     * @return the next cursor, or 0 when the scan is complete
+     */
+    long scanKeys(long cursor, int count, Consumer<byte[]> action);
+
+    /** Returns the number of keys. */
+    long keyCount();
+
+    /** Opens a view of the watched keys as they are now. */
+    KeyView openView();
+
+    /** Returns the syntax error of a JSON path, or null if it is valid. Returns an error if JSON is not installed. */
+    @Nullable
+    String jsonPathError(String path);
+
+    /** Returns null outside cluster mode. */
+    @Nullable
+    Shards shards();
+}

@@ -1,0 +1,66 @@
+package dev.vedette.store.sharding;
+
+import dev.vedette.store.extension.Shards;
+import dev.vedette.store.state.client.HeldSlots;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Node;
+import dev.vedette.wire.resp.Reply;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Presents the current map to extensions. */
+final class ClusterShards implements Shards {
+
+    private final ClusterState state;
+    private final HeldSlots heldSlots;
+    private final BooleanSupplier hasMasterData;
+    private final PeerRequests requests;
+
+    /** @param hasMasterData returns false while this node replicates another one or loads its data */
+    ClusterShards(ClusterState state, HeldSlots heldSlots, BooleanSupplier hasMasterData, PeerRequests requests) {
+        this.state = state;
+        this.heldSlots = heldSlots;
+        this.hasMasterData = hasMasterData;
+        this.requests = requests;
+    }
+
+    @Override
+    public List<Shard> all() {
+        SlotLayout layout = state.layout();
+        ClusterMap map = layout.map();
+        return map.shards().values().stream()
+                .map(shard -> {
+                    Node master = map.masterOf(shard);
+                    return new Shard(
+                            master.id(),
+                            state.endpoint(master).toString(),
+                            shard.slots().bits(),
+                            shard.equals(layout.shard()));
+                })
+                .toList();
+    }
+
+    /** A slot that is being moved key by key has keys on two nodes, so neither of them serves it. */
+    @Override
+    public boolean serves(BitSet slots) {
+        return (state.isUp() || state.allowsReadsWhenDown())
+                && hasMasterData.getAsBoolean()
+                && state.layout().areSettledHere(slots)
+                && !(heldSlots.isActive() && slots.stream().anyMatch(heldSlots::contains));
+    }
+
+    @Override
+    public boolean isMigrating() {
+        SlotLayout layout = state.layout();
+        return heldSlots.isActive()
+                || !layout.marks().isEmpty()
+                || !layout.map().migrations().isEmpty();
+    }
+
+    @Override
+    public void send(Shard shard, List<byte[]> command, long timeoutMillis, Consumer<Reply> reply) {
+        requests.send(shard.masterId(), command.toArray(byte[][]::new), timeoutMillis, reply);
+    }
+}

@@ -1,0 +1,295 @@
+package dev.vedette.store.state.extension;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.KeyObserver;
+import dev.vedette.keyspace.ValueType;
+import dev.vedette.store.extension.Extension;
+import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.JsonDocument;
+import dev.vedette.store.state.client.Pauses;
+import dev.vedette.store.state.disk.ExtensionDefinitions;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.syntax.ByteText;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link ExtensionState}s of one server. Each is created when it is first needed. Thread: the store's event loop. */
+public final class ExtensionStates implements ExtensionDefinitions.Owner {
+
+    private final Instance instance;
+    private final Database database;
+    private final Pauses pauses;
+    private final List<Extension> installed = new ArrayList<>();
+    private final KeyObserver observer = new Observer();
+    private @Nullable HostServices services;
+
+    /** One for each state. An array, because it is iterated for most commands. */
+    private Host[] hosts = {};
+
+    private boolean observing;
+    private boolean closed;
+
+    /** @param database database 0 */
+    public ExtensionStates(Instance instance, Database database, Pauses pauses) {
+        this.instance = instance;
+        this.database = database;
+        this.pauses = pauses;
+    }
+
+    /** Must be called before the first state is created. */
+    public void connect(HostServices hostServices) {
+        services = hostServices;
+    }
+
+    public void install(Extension extension) {
+        installed.add(extension);
+    }
+
+    /** Returns the state of an installed extension, and creates it if necessary. */
+    public ExtensionState state(String name) {
+        for (Host host : hosts) {
+            if (host.extension.name().equals(name)) {
+                return host.state();
+            }
+        }
+        for (Extension extension : installed) {
+            if (extension.name().equals(name)) {
+                return create(extension).state();
+            }
+        }
+        throw new IllegalArgumentException("extension not installed: " + name);
+    }
+
+    private Host create(Extension extension) {
+        if (closed) {
+            throw new IllegalStateException("the server has stopped");
+        }
+        Host host = new Host(
+                extension,
+                instance,
+                database,
+                pauses,
+                Objects.requireNonNull(services),
+                this::jsonPathError,
+                this::updateObserver);
+        host.createState();
+        hosts = Arrays.copyOf(hosts, hosts.length + 1);
+        hosts[hosts.length - 1] = host;
+        updateObserver();
+        return host;
+    }
+
+    private @Nullable String jsonPathError(String path) {
+        for (Extension extension : installed) {
+            if (extension instanceof JsonDocument.PathSyntax syntax) {
+                return syntax.pathError(path);
+            }
+        }
+        return "the JSON extension is not installed";
+    }
+
+    /** Closes all states, because the server is stopping. Idempotent. */
+    public void close() {
+        closed = true;
+        Host[] closing = hosts;
+        hosts = new Host[0];
+        updateObserver();
+        for (Host host : closing) {
+            host.close();
+        }
+    }
+
+    // ------------------------------------------------------------------ definitions
+
+    @Override
+    public List<byte[][]> definitions() {
+        List<byte[][]> all = new ArrayList<>();
+        for (Host host : hosts) {
+            all.addAll(host.state().definitions());
+        }
+        return List.copyOf(all);
+    }
+
+    /** Resets every state. A definition that cannot be restored is logged and skipped, so that the keys are still served. */
+    @Override
+    public void loaded(List<byte[][]> definitions) {
+        if (closed) {
+            return;
+        }
+        List<byte[][]> unclaimed = new ArrayList<>(definitions);
+        for (Extension extension : installed) {
+            List<byte[][]> own = claim(extension, unclaimed);
+            if (!own.isEmpty() || hostOf(extension) != null) {
+                reset(extension, own);
+            }
+        }
+        for (byte[][] definition : unclaimed) {
+            String name = commandName(definition);
+            instance.log.log(
+                    WARNING,
+                    "Skipped a saved definition: no installed extension has the command '"
+                            + (ByteText.isPrintable(name) ? name : "?") + "'. The next save will omit the definition.");
+        }
+    }
+
+    /** Removes the definitions whose command belongs to the extension from the list, and returns them. */
+    private static List<byte[][]> claim(Extension extension, List<byte[][]> definitions) {
+        if (definitions.isEmpty()) {
+            return List.of();
+        }
+        List<String> names =
+                extension.commands().stream().map(command -> command.name()).toList();
+        List<byte[][]> own = definitions.stream()
+                .filter(definition -> names.contains(commandName(definition)))
+                .toList();
+        definitions.removeIf(definition -> names.contains(commandName(definition)));
+        return own;
+    }
+
+    private static String commandName(byte[][] definition) {
+        return definition.length == 0 ? "" : ByteText.lower(ByteText.of(definition[0]));
+    }
+
+    private @Nullable Host hostOf(Extension extension) {
+        for (Host host : hosts) {
+            if (host.extension.name().equals(extension.name())) {
+                return host;
+            }
+        }
+        return null;
+    }
+
+    private void reset(Extension extension, List<byte[][]> definitions) {
+        try {
+            Host host = hostOf(extension);
+            (host == null ? create(extension) : host).reset(definitions);
+        } catch (RuntimeException invalid) {
+            instance.log.log(
+                    WARNING, "Could not restore all definitions of the extension '" + extension.name() + "'", invalid);
+        }
+    }
+
+    /** Discards all definitions. Call after database 0 was emptied. */
+    public void flushed() {
+        loaded(List.of());
+    }
+
+    /** Rebuilds all states from their definitions. Call after database 0 was swapped. */
+    public void swapped() {
+        loaded(definitions());
+    }
+
+    // ------------------------------------------------------------------ changes and backpressure
+
+    private void updateObserver() {
+        observing = false;
+        for (Host host : hosts) {
+            observing |= host.observesKeys();
+        }
+        database.setObserver(observing ? observer : null);
+    }
+
+    /** Returns false if no key is watched. The other methods for backpressure then need not be called. */
+    public boolean isWatching() {
+        return observing;
+    }
+
+    /** Reports the changed keys if many have accumulated, and returns whether some state is backed up. Call between commands. */
+    public boolean checkBacklog() {
+        boolean backedUp = false;
+        for (Host host : hosts) {
+            host.reportIfMany();
+            backedUp |= host.state().isBackedUp();
+        }
+        return backedUp;
+    }
+
+    /** Returns whether a write to this key argument must be postponed. Postponed clients are resumed when a backlog shrinks. */
+    public boolean postponesWriter(Args args, int arg) {
+        for (Host host : hosts) {
+            if (host.postponesWriter(args.array(arg), args.offset(arg), args.length(arg))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private final class Observer implements KeyObserver {
+
+        @Override
+        public boolean observes(ValueType type) {
+            return type == ValueType.HASH || type == ValueType.MODULE;
+        }
+
+        @Override
+        public void beforeChange(Object entry) {
+            byte[] key = Entries.keyArray(entry);
+            for (Host host : hosts) {
+                host.beforeChange(key, Entries.keyOffset(entry), Entries.keyLength(entry), entry);
+            }
+        }
+
+        @Override
+        public void beforeStore(byte[] key, int offset, int length) {
+            for (Host host : hosts) {
+                host.beforeChange(key, offset, length, null);
+            }
+        }
+
+        @Override
+        public void beforeReplacement() {
+            for (Host host : hosts) {
+                host.invalidateViews();
+            }
+        }
+    }
+
+    // ------------------------------------------------------------------ memory
+
+    /** Returns the states' share of used_memory, which is on the heap. */
+    public long memoryBytes() {
+        long bytes = 0;
+        for (Host host : hosts) {
+            bytes += host.state().memoryBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns the memory of old content in open views. It is not part of used_memory, because eviction would add to it. */
+    public long viewBytes() {
+        long bytes = 0;
+        for (Host host : hosts) {
+            bytes += host.viewBytes();
+        }
+        return bytes;
+    }
+
+    /**
+     * Records the eviction of a key of database 0, and returns the estimated memory that the states will free for it.
+     *
+     * @param dataBytes the size of the database before the eviction
+     */
+    public long evicted(byte[] key, long keyBytes, long dataBytes) {
+        long bytes = 0;
+        for (Host host : hosts) {
+            bytes += host.evicted(key, keyBytes, dataBytes);
+        }
+        return bytes;
+    }
+
+    /** Returns the part of {@link #memoryBytes} that belongs to evicted keys; see {@link EvictionCredit}. */
+    public long evictionCreditBytes() {
+        long bytes = 0;
+        for (Host host : hosts) {
+            bytes += host.evictionCreditBytes();
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,315 @@
+package dev.vedette.system.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.embedded.LaunchMode;
+import dev.vedette.embedded.VedetteDeployment;
+import dev.vedette.embedded.VedetteNode;
+import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.args.SortingOrder;
+import redis.clients.jedis.search.Document;
+import redis.clients.jedis.search.FTCreateParams;
+import redis.clients.jedis.search.FTSearchParams;
+import redis.clients.jedis.search.SearchResult;
+import redis.clients.jedis.search.schemafields.NumericField;
+
+/** Search in one cluster of three shards with one replica each. The tests that move slots or stop nodes run last. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@CpuHeavy
+class SearchClusterIT {
+
+    private static final String PASSWORD = "secret";
+    private static final int DOCUMENTS = 300;
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String CREATE = "FT.CREATE idx PREFIX 1 doc: SCHEMA n NUMERIC SORTABLE color TAG"
+            + " v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2";
+    private static final String COUNT = "FT.SEARCH idx * LIMIT 0 0";
+    private static final String ALL = "[" + DOCUMENTS + "]";
+
+    private VedetteDeployment cluster;
+    private List<VedetteNode> masters;
+    private RedisClusterClient jedis;
+
+    @BeforeAll
+    void start() {
+        cluster = VedetteDeployment.start(new VedetteOptions()
+                .setShards(3)
+                .setReplicas(1)
+                .setPassword(PASSWORD)
+                .setDownAfter(Duration.ofMinutes(1))
+                .setLaunchMode(LaunchMode.IN_PROCESS)
+                .addServerConfig("search-timeout 60000"));
+        masters = cluster.masters();
+        jedis = RedisClusterClient.builder()
+                .nodes(Set.of(HostAndPort.from(masters.getFirst().address())))
+                .clientConfig(DefaultJedisClientConfig.builder()
+                        .password(PASSWORD)
+                        .socketTimeoutMillis((int) LIMIT.toMillis())
+                        .build())
+                .build();
+        assertEquals("OK", run(0, CREATE));
+        for (int n = 0; n < DOCUMENTS; n++) {
+            jedis.hset("doc:" + n, Map.of("n", Integer.toString(n), "color", n % 3 == 0 ? "red" : "blue"));
+            jedis.hset(bytes("doc:" + n), bytes("v"), vector(n));
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        try (VedetteDeployment _ = cluster) {
+            jedis.close();
+        }
+    }
+
+    @Test
+    void anyNodeReturnsSortedPagesOfAllShards() {
+        cluster.awaitReplication();
+        for (VedetteNode node : cluster.servers()) {
+            assertEquals(
+                    "[100, doc:267, doc:264, doc:261]",
+                    run(node, "FT.SEARCH idx @color:{red} NOCONTENT SORTBY n DESC LIMIT 10 3"));
+        }
+        assertEquals("[1, doc:7, [n, 7]]", run(1, "FT.SEARCH idx * INKEYS 1 doc:7 RETURN 1 n"));
+        assertEquals("[blue, red]", run(1, "FT.TAGVALS idx color"));
+        assertContains("num_docs, " + DOCUMENTS, run(2, "FT.INFO idx"));
+        assertEquals("Property `x` not loaded nor in schema", run(2, "FT.SEARCH idx * SORTBY x"));
+    }
+
+    @Test
+    void knnKeepsTheNearestOfAllShards() {
+        String query = "*=>[KNN 4 @v $v AS d]";
+        FTSearchParams options =
+                FTSearchParams.searchParams().addParam("v", vector(100.2f)).dialect(2);
+
+        SearchResult nearest = jedis.ftSearch("idx", query, options);
+        SearchResult sorted = jedis.ftSearch(
+                "idx", query, options.sortBy("n", SortingOrder.DESC).limit(1, 2));
+
+        assertEquals(4, nearest.getTotalResults());
+        assertEquals(List.of("doc:100", "doc:101", "doc:99", "doc:102"), keys(nearest));
+        assertEquals(List.of("doc:101", "doc:100"), keys(sorted));
+    }
+
+    @Test
+    void anAggregationGroupsTheRowsOfAllShards() {
+        assertEquals(
+                "[2, [color, blue, count, 200], [color, red, count, 100]]",
+                run(1, "FT.AGGREGATE idx * GROUPBY 1 @color REDUCE COUNT 0 AS count SORTBY 2 @color ASC"));
+    }
+
+    @Test
+    void oneCommandChangesTheDefinitionOnEveryNode() {
+        FTCreateParams prefix = FTCreateParams.createParams().prefix("other:");
+        assertEquals("OK", jedis.ftCreate("other", prefix, NumericField.of("a")));
+        IntStream.range(0, 20).forEach(i -> jedis.hset("other:" + i, Map.of("a", "1", "b", "x")));
+        assertEquals("OK", run(1, "FT.ALTER other SCHEMA ADD b TAG"));
+        assertEquals("OK", run(2, "FT.ALIASADD alias other"));
+        cluster.awaitReplication();
+        cluster.servers().forEach(node -> assertEquals("[20]", run(node, "FT.SEARCH alias @b:{x} LIMIT 0 0")));
+
+        assertEquals("OK", run(0, "FT.DROPINDEX other DD"));
+        cluster.awaitReplication();
+        cluster.servers().forEach(node -> assertEquals("[idx]", run(node, "FT._LIST")));
+        assertEquals(DOCUMENTS, size(masters));
+        assertEquals(DOCUMENTS, size(cluster.replicas()));
+    }
+
+    /** Jedis 6 and 7 send these commands to every master. */
+    @Test
+    void aCommandThatIsSentToEveryMasterSucceedsOnEachOnce() {
+        for (List<String> step : List.of(
+                List.of("FT.CREATE each PREFIX 1 each: SCHEMA a TAG", "Index already exists"),
+                List.of("FT.ALTER each SCHEMA ADD b TAG", "Duplicate field in schema - b"),
+                List.of("FT.ALIASADD name each", "Alias already exists"),
+                List.of("FT.ALIASDEL name", "Alias does not exist"),
+                List.of("FT.DROPINDEX each", "Unknown index name"))) {
+            masters.forEach(master -> assertEquals("OK", run(master, step.getFirst())));
+            masters.forEach(master -> assertEquals(step.getLast(), run(master, step.getFirst())));
+        }
+    }
+
+    @Test
+    void transactionsAndInvalidInternalCommandsAreRefused() {
+        assertContains("cannot run inside MULTI", run(0, "MULTI", "FT.DROPINDEX idx", "EXEC"));
+        assertContains("cannot run inside MULTI", run(0, "MULTI", COUNT, "EXEC"));
+        for (String command : List.of("_FT.SHARD idx", "_FT.SHARD idx x", "_FT.DEFINE x", "_FT.DEFINE x FT.DROP idx")) {
+            assertContains("Invalid search message", run(0, command));
+        }
+        assertEquals(ALL, run(0, COUNT));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void aSlotThatMovesKeyByKeyFailsQueries() {
+        assertEquals("OK", run(0, "CLUSTER SETSLOT 0 MIGRATING " + id(1)));
+        assertContains("TRYAGAIN Cannot search shard " + masters.getFirst().address(), run(1, COUNT));
+        assertContains("TRYAGAIN Cannot delete the documents", run(0, "FT.DROPINDEX idx DD"));
+        assertEquals("OK", run(0, "CLUSTER SETSLOT 0 STABLE"));
+        assertEquals(ALL, run(1, COUNT));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void queriesStayCompleteWhileSlotsMoveToAShardWithoutTheIndex() {
+        assertEquals("OK", run(0, "FT.ALIASADD moved idx"));
+        String expected = run(0, "FT.SEARCH idx * NOCONTENT SORTBY n LIMIT 0 1000");
+        AtomicBoolean moving = new AtomicBoolean(true);
+        CompletableFuture<Void> queries = CompletableFuture.runAsync(
+                () -> {
+                    for (int i = 0; moving.get() || i < 2; i++) {
+                        int node = i % 2;
+                        // On a busy machine, a handover can outlast the server's own retries.
+                        String reply = Eventually.match(
+                                "a result",
+                                () -> run(node, "FT.SEARCH idx * NOCONTENT SORTBY n LIMIT 0 1000"),
+                                text -> !text.contains("TRYAGAIN"));
+                        assertEquals(expected, reply);
+                    }
+                },
+                Thread::startVirtualThread);
+        try {
+            String slots = call(masters.get(2), "CLUSTER NODES")
+                    .toString()
+                    .replaceAll("(?s).*myself[^\n]* (\\d+)-(\\d+)\n.*", "$1 $2");
+            migrate(slots, 2, 1);
+            assertEquals("OK", run(2, "FLUSHALL"));
+            assertEquals("[]", run(2, "FT._LIST"));
+            assertEquals("OK", run(0, "FT.ALIASUPDATE moved idx"));
+            migrate(slots, 1, 2);
+        } finally {
+            moving.set(false);
+        }
+        queries.join();
+        cluster.awaitReplication();
+        cluster.servers().forEach(node -> assertEquals(ALL, run(node, "FT.SEARCH moved * LIMIT 0 0")));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 3)
+    void aFlushedShardFailsQueriesUntilTheIndexIsCreatedAgain() {
+        assertEquals("OK", run(2, "FLUSHALL"));
+        assertContains(masters.get(2).address() + " (" + id(2) + "): it lacks the index idx", run(0, COUNT));
+
+        // On this shard the name now stands for the user's own keys, but on the others it does not.
+        assertEquals("OK", run(2, "ACL SETUSER tenant on >pw ~tenant:* +@all"));
+        assertContains(
+                "its definition differs", run(2, "AUTH tenant pw", "FT.CREATE idx PREFIX 1 tenant: SCHEMA a TAG"));
+        assertContains("another definition", run(2, "AUTH tenant pw", COUNT));
+        assertContains("NOPERM", run(2, "AUTH tenant pw", "FT.DROPINDEX idx DD"));
+
+        assertEquals("OK", run(0, CREATE));
+        assertEquals("[" + size(masters) + "]", run(2, COUNT));
+        assertEquals("Index already exists", run(0, CREATE));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 4)
+    void aStoppedShardIsNamedAndARepeatedCommandReachesIt() {
+        String create = "FT.CREATE late PREFIX 1 late: SCHEMA a TAG";
+        VedetteNode stopped = masters.get(2);
+        stopped.kill();
+        assertContains("TRYAGAIN Cannot search shard " + stopped.address(), run(0, COUNT));
+        assertContains("ERR The change has not reached shard " + stopped.address(), run(0, create));
+
+        stopped.restart();
+        Eventually.holds(LIMIT, "the repeated command", () -> assertEquals("OK", run(0, create)));
+        Eventually.holds(LIMIT, "a query", () -> assertEquals("[0]", run(1, "FT.SEARCH late *")));
+    }
+
+    private void migrate(String slots, int source, int target) {
+        assertEquals("OK", run(source, "CLUSTER MIGRATESLOTS SLOTSRANGE " + slots + " NODE " + id(target)));
+        for (int node : List.of(source, target)) {
+            Eventually.holds(LIMIT, "the migration", () -> {
+                List<Reply> tasks =
+                        call(masters.get(node), "CLUSTER GETSLOTMIGRATIONS").elements();
+                assertFalse(tasks.isEmpty());
+                assertEquals("success", tasks.getFirst().fields().get("state"), () -> show(tasks.getFirst()));
+            });
+        }
+    }
+
+    private String id(int master) {
+        return run(master, "CLUSTER MYID");
+    }
+
+    private static int size(List<VedetteNode> nodes) {
+        return nodes.stream()
+                .mapToInt(node -> Integer.parseInt(run(node, "DBSIZE")))
+                .sum();
+    }
+
+    private String run(int master, String... commands) {
+        return run(masters.get(master), commands);
+    }
+
+    private static String run(VedetteNode node, String... commands) {
+        return show(call(node, commands));
+    }
+
+    /** Runs commands on a new connection, and returns the last reply. */
+    private static Reply call(VedetteNode node, String... commands) {
+        try (TestClient client = new TestClient(node.port())) {
+            Reply reply = client.call("AUTH", PASSWORD);
+            for (String command : commands) {
+                reply = client.call(command.split(" "));
+            }
+            return reply;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static String show(Reply reply) {
+        return reply instanceof Reply.Array(List<Reply> values)
+                ? values.stream().map(SearchClusterIT::show).toList().toString()
+                : String.valueOf(reply.text());
+    }
+
+    private static void assertContains(String expected, String actual) {
+        assertTrue(actual.contains(expected), actual);
+    }
+
+    private static List<String> keys(SearchResult result) {
+        return result.getDocuments().stream().map(Document::getId).toList();
+    }
+
+    private static byte[] vector(float value) {
+        return ByteBuffer.allocate(Float.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putFloat(value)
+                .array();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

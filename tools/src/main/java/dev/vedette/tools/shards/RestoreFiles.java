@@ -1,0 +1,72 @@
+package dev.vedette.tools.shards;
+
+import dev.vedette.tools.backup.RestoreSource;
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.transfer.RestoreRequest;
+import dev.vedette.tools.transfer.keep.SafetyBackup;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies the source of {@code restore} and {@code cluster restore}, and provides it as RDB files until it is closed. */
+final class RestoreFiles implements RestoreRequest.Loader, AutoCloseable {
+
+    private final RestoreSource source;
+    private final PrintWriter out;
+    private @Nullable Staging staging;
+
+    RestoreFiles(RestoreSource source, PrintWriter out) {
+        this.source = source;
+        this.out = out;
+    }
+
+    @Override
+    public List<BackupManifest.Part> load() throws ToolException {
+        Path path = source.path();
+        try {
+            if (!Files.exists(path.resolve(BackupManifest.FILE_NAME))) {
+                return BackupManifest.read(source.verifiedRdb(path, this::createStaging, out))
+                        .parts();
+            }
+            BackupManifest manifest = BackupManifest.read(path);
+            // Vedette need not be able to load a target's own data, in which SCAN may also have repeated a key.
+            if (!Files.exists(path.resolve(SafetyBackup.NOTE_FILE))) {
+                for (BackupManifest.Part part : manifest.parts()) {
+                    verifyShard(part.file());
+                }
+            }
+            return manifest.parts();
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read " + path, failure);
+        }
+    }
+
+    private void verifyShard(Path file) throws IOException, ToolException {
+        RestoreSource.ReplaySpace none = () -> {
+            throw ToolException.damaged(
+                    file + " is an AOF, but " + BackupManifest.FILE_NAME + " may list only RDB files");
+        };
+        source.verifiedRdb(file, none, out);
+    }
+
+    private Staging createStaging() throws ToolException {
+        try {
+            staging = Staging.in(Path.of(System.getProperty("java.io.tmpdir")), "restore");
+            return staging;
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot create a temporary directory", failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (staging != null) {
+            staging.close();
+        }
+    }
+}

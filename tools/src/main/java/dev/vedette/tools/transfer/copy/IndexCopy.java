@@ -1,0 +1,223 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.SearchIndexes;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.deployment.Retries;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.resp.Reply;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the source's search indexes and aliases on the target's masters. The target keeps its own index or alias of the same
+ * name. An index that cannot be created is named in the {@link #caveat}, and does not fail the transfer. Thread: the command's.
+ */
+public final class IndexCopy {
+
+    /** In a cluster, a command to one master may already have reached the others. */
+    private static final Pattern ALREADY_CREATED = Pattern.compile("(?i)(index|alias) already exists");
+
+    private static final Pattern ALREADY_REMOVED =
+            Pattern.compile("(?i)unknown index|no such index|does not exist|not.found");
+
+    private final TransferTarget target;
+    private final PrintWriter out;
+
+    // The indexes and aliases that this transfer has created, and may therefore replace.
+    private final Map<String, List<String>> ownIndexes = new HashMap<>();
+    private final Map<String, String> ownAliases = new HashMap<>();
+
+    private List<String> warnings = List.of();
+
+    public IndexCopy(TransferTarget target, PrintWriter out) {
+        this.target = target;
+        this.out = out;
+    }
+
+    /**
+     * Names the indexes that will not be copied.
+     *
+     * @param demandsPermission whether an ACL that forbids FT.CREATE is a problem instead of a warning
+     */
+    public void check(SearchIndexes source, boolean demandsPermission, Findings findings) throws ToolException {
+        Map<String, String> omitted = new TreeMap<>(source.unreadable());
+        List<byte[][]> probes = List.of(
+                NodeConnections.utf8("FT.CREATE", "probe", "SCHEMA", "field", "TEXT"),
+                NodeConnections.utf8("FT._LIST"));
+        for (Member master : source.creates().isEmpty() ? List.<Member>of() : target.masters()) {
+            String refusal = CommandProbe.refusals(nodes(), master.address(), probes).values().stream()
+                    .findFirst()
+                    .orElse(null);
+            if (refusal != null && demandsPermission && refusal.startsWith("NOPERM")) {
+                findings.problem(master.address() + " would refuse the search indexes: " + refusal);
+            } else if (refusal != null && CommandProbe.isUnavailable(refusal)) {
+                source.creates().keySet().forEach(name -> omitted.putIfAbsent(name, reason(master, refusal)));
+            }
+        }
+        describe(source, omitted, Map.of()).forEach(findings::warning);
+    }
+
+    /** Makes the target's indexes match the source's. A later call also removes those that the source has dropped or changed. */
+    public void apply(SearchIndexes source) throws ToolException {
+        Retries retries = new Retries(target.side(), out);
+        while (true) {
+            try {
+                tryToApply(source);
+                return;
+            } catch (ToolException failure) {
+                retries.failed(String.valueOf(failure.getMessage()));
+                target.locate();
+            }
+        }
+    }
+
+    /** Returns sentences with a leading space about the indexes that the last {@link #apply} did not copy, or an empty string. */
+    public String caveat() {
+        return warnings.stream().map(warning -> " Warning: " + warning).collect(Collectors.joining());
+    }
+
+    private void tryToApply(SearchIndexes source) throws ToolException {
+        Map<String, String> omitted = new TreeMap<>(source.unreadable());
+        Map<String, String> omittedAliases = new TreeMap<>();
+        if (!source.isDenied()) {
+            removeOutdated(source, omitted, omittedAliases);
+        }
+        if (!source.creates().isEmpty()) {
+            SearchIndexes present = new SearchIndexes();
+            for (Member master : target.masters()) {
+                present.add(nodes(), master.address(), Retries::isTransient);
+            }
+            createIndexes(source, present, omitted);
+            createAliases(source, present, omittedAliases);
+        }
+        warnings = describe(source, omitted, omittedAliases);
+    }
+
+    private void removeOutdated(SearchIndexes source, Map<String, String> omitted, Map<String, String> omittedAliases)
+            throws ToolException {
+        for (String alias : Set.copyOf(ownAliases.keySet())) {
+            if (!ownAliases.getOrDefault(alias, "").equals(source.aliases().get(alias))) {
+                sendToAll(List.of("FT.ALIASDEL", alias), ALREADY_REMOVED, omittedAliases);
+                ownAliases.remove(alias);
+            }
+        }
+        for (String name : Set.copyOf(ownIndexes.keySet())) {
+            if (!ownIndexes
+                    .getOrDefault(name, List.of())
+                    .equals(source.creates().get(name))) {
+                sendToAll(List.of("FT.DROPINDEX", name), ALREADY_REMOVED, omitted);
+                ownIndexes.remove(name);
+            }
+        }
+    }
+
+    private void createIndexes(SearchIndexes source, SearchIndexes present, Map<String, String> omitted)
+            throws ToolException {
+        for (Map.Entry<String, List<String>> index : source.creates().entrySet()) {
+            String name = index.getKey();
+            boolean exists =
+                    present.creates().containsKey(name) || present.unreadable().containsKey(name);
+            if (present.isDenied()) {
+                omitted.putIfAbsent(name, "the target refuses FT._LIST");
+            } else if (!exists || ownIndexes.containsKey(name)) {
+                ownIndexes.put(name, index.getValue());
+                if (!sendToAll(index.getValue(), ALREADY_CREATED, omitted)) {
+                    ownIndexes.remove(name);
+                }
+            } else if (!index.getValue().equals(present.creates().get(name))) {
+                omitted.putIfAbsent(name, "the target keeps its own index of that name");
+            }
+        }
+    }
+
+    private void createAliases(SearchIndexes source, SearchIndexes present, Map<String, String> omitted)
+            throws ToolException {
+        for (Map.Entry<String, String> alias : source.aliases().entrySet()) {
+            String name = alias.getKey();
+            String index = alias.getValue();
+            String existing = present.aliases().get(name);
+            if (existing != null && !ownAliases.containsKey(name)) {
+                if (!existing.equals(index)) {
+                    omitted.putIfAbsent(name, "the target keeps its own alias of that name");
+                }
+            } else if (!ownIndexes.containsKey(index) && !present.creates().containsKey(index)) {
+                omitted.putIfAbsent(name, "its index is missing");
+            } else {
+                ownAliases.put(name, index);
+                sendToAll(List.of("FT.ALIASADD", name, index), ALREADY_CREATED, omitted);
+            }
+        }
+    }
+
+    /** Returns false, and records the reason under the command's first argument, if a master refuses it. Throws for a transient error. */
+    private boolean sendToAll(List<String> command, Pattern harmless, Map<String, String> omitted)
+            throws ToolException {
+        for (Member master : target.masters()) {
+            String error = errorOf(master, command);
+            if (error != null && Retries.isTransient(error)) {
+                throw NodeConnections.refusal(master.address(), command.getFirst(), error);
+            } else if (error != null && !harmless.matcher(error).find()) {
+                omitted.put(command.get(1), reason(master, error));
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private @Nullable String errorOf(Member master, List<String> command) throws ToolException {
+        return nodes().pipeline(master.address(), List.<byte[][]>of(ByteText.bytes(command)))
+                                .getFirst()
+                        instanceof Reply.Error(String error)
+                ? error
+                : null;
+    }
+
+    private static String reason(Member master, String error) {
+        return master.address()
+                + (error.startsWith("ERR unknown command") ? " has no FT.* commands" : " replies: " + error);
+    }
+
+    private static List<String> describe(
+            SearchIndexes source, Map<String, String> indexes, Map<String, String> aliases) {
+        List<String> sentences = new ArrayList<>();
+        if (source.isDenied()) {
+            sentences.add("the source refuses FT._LIST. If it has search indexes, they are not copied.");
+        }
+        if (!indexes.isEmpty()) {
+            sentences.add("these search indexes are not copied: " + list(indexes) + ".");
+        }
+        if (!aliases.isEmpty()) {
+            sentences.add("these index aliases are not copied: " + list(aliases) + ".");
+        }
+        if (source.isApproximate()) {
+            sentences.add(
+                    "the source's FT.INFO omits aliases, synonyms, PHONETIC and some vector options, so the copied search indexes lack them.");
+        }
+        return sentences;
+    }
+
+    private static String list(Map<String, String> reasons) {
+        return reasons.entrySet().stream()
+                .map(entry -> Quoting.quote(entry.getKey()) + " ("
+                        + entry.getValue().replaceFirst("(?s), with args beginning with.*", "") + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    private NodeConnections nodes() {
+        return target.side().nodes();
+    }
+}
