@@ -7,6 +7,7 @@ const PATHS = {
   overview: 'M4 4h7v9H4zM15 4h5v5h-5zM15 13h5v7h-5zM4 17h7v3H4z',
   node: 'M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.01M8 16.5h.01',
   keys: 'M8 11a4.5 4.5 0 1 0 0 9a4.5 4.5 0 0 0 0-9M11.3 12.3L20 3.5M16 7.5l3 3',
+  search: 'M10.5 4a6.5 6.5 0 1 0 0 13a6.5 6.5 0 0 0 0-13M15.5 15.5L20 20',
   charts: 'M4 4v16h16M8 15l4-5 3 3 5-7',
   activity: 'M3 12h4l3-8 4 16 3-8h4',
   shell: 'M3 5h18v14H3zM7 10l3 2.5L7 15M13 15h4',

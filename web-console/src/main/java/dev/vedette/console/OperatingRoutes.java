@@ -12,13 +12,14 @@ import dev.vedette.console.keys.KeyScans;
 import dev.vedette.console.keys.Values;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.operate.Operations;
+import dev.vedette.console.search.Indexes;
 import dev.vedette.console.traffic.Traffic;
 import io.vertx.core.Vertx;
 import java.util.function.Predicate;
 
 /**
- * Mounts the API routes for node details, operations and keys. Reads also use POST, because a key may be too long for a
- * URL.
+ * Mounts the API routes for node details, operations, keys and search. Reads also use POST, because a key may be too
+ * long for a URL.
  */
 final class OperatingRoutes {
 
@@ -54,6 +55,10 @@ final class OperatingRoutes {
         Edits edits = new Edits(nodes);
         api.change("/api/keys/edit", Role.OPERATOR, EDIT_BYTES_MAX, edits::apply);
         api.change("/api/keys/delete", Role.OPERATOR, EDIT_BYTES_MAX, edits::deleteAll);
+
+        Indexes indexes = new Indexes(nodes);
+        api.post("/api/search/indexes", Role.OPERATOR, indexes::list);
+        api.post("/api/search/query", Role.OPERATOR, indexes::query);
 
         Traffic traffic = new Traffic(vertx, nodes, isProbe);
         api.post("/api/keys/hottest", Role.OPERATOR, traffic::hottest);

@@ -67,6 +67,7 @@ public final class Browser implements AutoCloseable {
         options.setExperimentalOption(
                 "prefs", Map.of("credentials_enable_service", false, "profile.password_manager_leak_detection", false));
         options.setCapability("goog:loggingPrefs", logs);
+        options.setScriptTimeout(Eventually.LIMIT);
         File program = new File(System.getProperty("webdriver.chrome.driver", onPath("chromedriver")));
         return new Browser(new ChromeDriver(
                 new ChromeDriverService.Builder()

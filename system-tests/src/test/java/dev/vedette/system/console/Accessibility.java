@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.deque.html.axecore.selenium.AxeBuilder;
 import dev.vedette.console.Browser;
+import dev.vedette.testkit.Round;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.util.Objects;
 
 /** Runs axe-core on the current page. It uses the bundled script directly, because AxeBuilder opens a second window for each run. */
 final class Accessibility {
+    private static final String CONTRAST = "color-contrast";
     private static final String RUN = """
             const [options, done] = arguments;
             axe.run({...options, resultTypes: ['violations']}).then(results => done(results.passes.length === 0 ? ['axe checked nothing'] : results.violations
@@ -22,21 +24,30 @@ final class Accessibility {
 
     private Accessibility() {}
 
-    /** Fails on a serious or critical violation. The dark theme differs only in its colours, so only its contrast is checked. */
+    /** Fails on a serious or critical violation. The short round omits the contrast. */
     static void check(Browser browser) {
+        run(browser, Map.of("rules", Map.of(CONTRAST, Map.of("enabled", false))), "structure");
+        if (!Round.isShort()) {
+            checkContrast(browser);
+        }
+    }
+
+    /** Checks both themes. This takes several times as long as all other rules. */
+    static void checkContrast(Browser browser) {
+        browser.dark(true);
+        run(browser, Map.of("runOnly", List.of(CONTRAST)), "dark theme");
+        browser.dark(false);
+        run(browser, Map.of("runOnly", List.of(CONTRAST)), "light theme");
+    }
+
+    private static void run(Browser browser, Map<String, Object> options, String subject) {
         if (Boolean.TRUE.equals(browser.script("return window.axe === undefined"))) {
             browser.script(source());
         }
-        browser.dark(true);
         assertEquals(
                 List.of(),
-                browser.driver().executeAsyncScript(RUN, Map.of("runOnly", List.of("color-contrast"))),
-                "dark theme");
-        browser.dark(false);
-        assertEquals(
-                List.of(),
-                browser.driver().executeAsyncScript(RUN, Map.of()),
-                browser.driver().getCurrentUrl());
+                browser.driver().executeAsyncScript(RUN, options),
+                subject + " of " + browser.driver().getCurrentUrl());
     }
 
     private static String source() {

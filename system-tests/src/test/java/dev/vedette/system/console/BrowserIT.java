@@ -9,6 +9,7 @@ import dev.vedette.console.Browser;
 import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.launcher.family.VedetteFamily;
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Ports;
@@ -39,6 +40,7 @@ import org.openqa.selenium.Keys;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Needs(Need.BROWSER)
+@LongRound("the console's BrowserIT, FleetBrowserIT and RecorderIT")
 class BrowserIT {
 
     private static final int PORT = Ports.reserve();

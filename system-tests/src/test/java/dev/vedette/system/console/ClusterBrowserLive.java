@@ -3,6 +3,7 @@ package dev.vedette.system.console;
 import dev.vedette.console.Browser;
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console in cluster mode, against Valkey and Vedette. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@LongRound("ModesBrowserIT")
 class ClusterBrowserLive {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

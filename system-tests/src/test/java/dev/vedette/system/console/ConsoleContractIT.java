@@ -8,6 +8,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
@@ -104,6 +105,7 @@ class ConsoleContractIT {
 
     /** A process that stood still for so long that the others put it out of the cluster comes back by itself. */
     @Test
+    @LongRound("CutOffTest, ConsoleIT")
     void hearsAServerAgainThatStoodStill() throws Exception {
         String name = "console-contract-away-" + ProcessHandle.current().pid();
         Path home = Files.createDirectory(directory.resolve("server"));

@@ -14,6 +14,7 @@ import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
 /** Visits every view and action in each mode, before and after a failover. The screenshots are saved in {@code target/console-tour}. */
@@ -61,8 +62,12 @@ class ConsoleTourIT {
         browser.close();
     }
 
+    static List<Mode> modes() {
+        return Round.choose(List.of(Mode.QUORUM), List.of(Mode.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("modes")
     void everyViewAndActionWorksBeforeAndAfterAFailover(Mode mode, @TempDir Path directory) {
         boolean sharded = mode == Mode.CLUSTER;
         try (WatchedDeployment watched = start(mode, directory);
@@ -82,6 +87,7 @@ class ConsoleTourIT {
             nodes.visit(sharded);
             keys.visit(sharded);
             VedetteNode first = redis.master();
+            tour.view("search", "search/" + first.address(), "#indexes", "no search indexes");
             crash(tour, redis, keys.prefixOf(first) + "kept");
             nodes.visit(sharded);
             keys.visit(sharded);

@@ -1,5 +1,6 @@
 package dev.vedette.system.console;
 
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Peer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The {@link HealthProperty} for Vedette, Redis and Valkey, with every fault. */
 @Execution(ExecutionMode.CONCURRENT)
+@LongRound("HealthIT")
 class HealthLive {
     @ParameterizedTest
     @CsvSource({

@@ -10,6 +10,7 @@ import dev.vedette.console.api.Role;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.testkit.LongRound;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ class ModesBrowserIT {
     }
 
     @Test
+    @LongRound("ConsoleTourIT")
     void aQuorumGroupIsHealthyBlockedAndFailsOver() {
         try (WatchedDeployment group = WatchedDeployment.group(directory)) {
             browser.open(group.console().url());
@@ -124,6 +126,7 @@ class ModesBrowserIT {
     }
 
     @Test
+    @LongRound("aClusterIsHealthyBlockedAndFailsOver, ClusterToolIT")
     void anOperatorRunsACluster() throws Exception {
         try (WatchedDeployment cluster =
                 WatchedDeployment.cluster(new VedetteOptions().setShards(3).setReplicas(1), directory)) {

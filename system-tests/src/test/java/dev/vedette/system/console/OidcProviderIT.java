@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.NpmProject;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
@@ -41,6 +42,7 @@ class OidcProviderIT {
     private final String consoleUrl = "http://127.0.0.1:" + consolePort;
 
     @Test
+    @LongRound("the public client, SingleSignOnIT")
     void aConfidentialClientWithSslCertFile() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), SECRET + "\n");
         try (RunningProgram provider = provider();

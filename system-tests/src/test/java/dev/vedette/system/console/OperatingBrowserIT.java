@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.console.Browser;
 import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.launcher.family.VedetteFamily;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -166,6 +167,7 @@ class OperatingBrowserIT {
     }
 
     @Test
+    @LongRound("ConsoleTourIT")
     void aSlowClientIsFoundAndKilled() throws Exception {
         try (TestClient client = new TestClient(replica)) {
             client.text("CLIENT", "SETNAME", MARKUP);
@@ -206,6 +208,7 @@ class OperatingBrowserIT {
     }
 
     @Test
+    @LongRound("ConsoleTourIT")
     void filesAreSavedAndWritesPaused() throws Exception {
         try (TestClient writer = new TestClient(master)) {
             overwrite("#pause-seconds", "300" + Keys.ENTER);
@@ -278,6 +281,7 @@ class OperatingBrowserIT {
     }
 
     @Test
+    @LongRound("ConsoleTourIT")
     void keysAreReadFromAReplicaAndEditedAtTheMaster() throws Exception {
         browser.go("keys/" + id(master));
         browser.click("#key-rows a[href*=onerror]");
@@ -425,9 +429,10 @@ class OperatingBrowserIT {
                 browser.all(".connectors .monitors[d^=M][data-link$=' " + id(master) + "']")
                         .size());
         assertEquals(
-                List.of("Overview", "Nodes", "Keys", "Charts", "Activity", "Shell"),
+                List.of("Overview", "Nodes", "Keys", "Search", "Charts", "Activity", "Shell"),
                 browser.all("header nav a").stream().map(WebElement::getText).toList());
         look("overview");
+        Accessibility.checkContrast(browser);
         assertEquals(
                 List.of(),
                 browser.script(

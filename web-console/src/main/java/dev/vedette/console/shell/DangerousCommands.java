@@ -94,6 +94,8 @@ final class DangerousCommands {
         return switch (name) {
             case "FLUSHALL" -> Message.of("confirm.flushall", "replicas", replicas);
             case "FLUSHDB" -> Message.of("confirm.flushdb", "db", database, "replicas", replicas);
+            case "FT.DROPINDEX" -> dropIndex(command, word(command, 2).equals("DD"), replicas);
+            case "FT.DROP" -> dropIndex(command, !word(command, 2).equals("KEEPDOCS"), replicas);
             case "SWAPDB", "DEBUG", "SAVE", "MIGRATE" -> Message.of("confirm." + name.toLowerCase(Locale.ROOT));
             case "SHUTDOWN", "FAILOVER" ->
                 sub.equals("ABORT")
@@ -114,6 +116,15 @@ final class DangerousCommands {
             case "CONFIG" -> sub.equals("REWRITE") ? Message.of("confirm.rewrite") : changes(command, settings);
             default -> Message.NONE;
         };
+    }
+
+    private static Message dropIndex(List<String> command, boolean deletesKeys, Message replicas) {
+        if (command.size() < 2) {
+            return Message.NONE;
+        }
+        return deletesKeys
+                ? Message.of("confirm.dropindex-keys", "index", shown(command.get(1)), "replicas", replicas)
+                : Message.of("confirm.dropindex", "index", shown(command.get(1)));
     }
 
     private static Message changes(List<String> command, Map<String, String> settings) {

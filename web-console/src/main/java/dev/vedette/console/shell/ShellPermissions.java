@@ -53,6 +53,10 @@ final class ShellPermissions {
     /** The core commands, and those of JSON and the probabilistic types. */
     private static final Pattern KNOWN_NAME = Pattern.compile("((JSON|BF|CF|CMS|TOPK|TDIGEST)\\.)?[A-Z_]+");
 
+    /** The search commands that delete no index or key, and change no setting. */
+    private static final Pattern SEARCH_FOR_OPERATORS = Pattern.compile(
+            "FT\\.(SEARCH|AGGREGATE|CURSOR|INFO|_LIST|TAGVALS|EXPLAIN(CLI)?|PROFILE|CREATE|ALTER|ALIAS(ADD|UPDATE|DEL))");
+
     private ShellPermissions() {}
 
     static Role needed(List<String> command) {
@@ -63,6 +67,7 @@ final class ShellPermissions {
                 || allowed != null && !allowed.contains(first) && !isQuorumStatus(command)
                 // The effects of other modules' commands are unknown.
                 || !KNOWN_NAME.matcher(name).matches()
+                        && !SEARCH_FOR_OPERATORS.matcher(name).matches()
                 // Sentinels accept configuration updates from this channel.
                 || name.equals("PUBLISH") && first.startsWith("__SENTINEL__");
         return administrative ? Role.ADMINISTRATOR : Role.OPERATOR;

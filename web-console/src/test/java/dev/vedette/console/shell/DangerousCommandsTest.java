@@ -84,6 +84,18 @@ class DangerousCommandsTest {
                 question(List.of("CONFIG", "SET", "MAXMEMORY", "1", "requirepass", "new"), master(1)));
     }
 
+    @Test
+    void droppingAnIndexStatesWhetherItsKeysAreDeleted() {
+        String keeps = "10.0.0.1:6379 (master): Drop the index books? Its keys are kept.";
+        String deletes =
+                "10.0.0.1:6379 (master): Drop the index books and delete every key in it, on its replicas too?";
+        assertEquals(keeps, question(List.of("ft.dropindex", "books"), master(1)));
+        assertEquals(keeps, question(List.of("FT.DROP", "books", "KEEPDOCS"), master(1)));
+        assertEquals(deletes, question(List.of("FT.DROPINDEX", "books", "dd"), master(1)));
+        assertEquals(deletes, question(List.of("FT.DROP", "books"), master(1)));
+        assertEquals("", question(List.of("FT.SEARCH", "books", "*"), master(1)));
+    }
+
     private static String question(List<String> command, NodeView node) {
         return DangerousCommands.question(command, node, 3, Map.of("maxmemory", "0", "requirepass", "old"))
                 .text();

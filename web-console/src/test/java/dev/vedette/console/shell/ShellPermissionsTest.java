@@ -14,6 +14,11 @@ class ShellPermissionsTest {
             strings = {
                 "JSON.DEL k",
                 "bf.add k v",
+                "ft.search i *",
+                "FT._LIST",
+                "FT.CURSOR READ i 1",
+                "FT.CREATE i SCHEMA t TEXT",
+                "FT.ALIASUPDATE a i",
                 "get k",
                 "DEL k",
                 "BGSAVE",
@@ -39,6 +44,9 @@ class ShellPermissionsTest {
                 "EVAL s 0",
                 "FUNCTION LOAD x",
                 "FT.DROPINDEX i",
+                "FT.DROP i",
+                "FT.CONFIG SET TIMEOUT 0",
+                "_FT.DEFINE x",
                 "PUBLISH __sentinel__:hello x"
             })
     void theRestIsForAdministrators(String line) {

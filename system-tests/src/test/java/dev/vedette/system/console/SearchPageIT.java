@@ -1,0 +1,138 @@
+package dev.vedette.system.console;
+
+import static dev.vedette.system.console.ConsoleClient.column;
+import static dev.vedette.system.console.ConsoleClient.rows;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.console.Browser;
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.embedded.VedetteDeployment;
+import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.testkit.TestClient;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** The Search page and its API, with an index of 25 books and one key that cannot be indexed. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SearchPageIT {
+
+    private static final String MARKUP = "<img/src=x/onerror=alert(1)>";
+
+    private final VedetteDeployment redis = VedetteDeployment.start();
+    private final String node = redis.master().address();
+    private final ConsoleOptions options = new ConsoleOptions().withNodes(List.of(node));
+    private final ConsoleClient console = ConsoleClient.start(options);
+
+    @BeforeAll
+    void fill() {
+        send("FT.CREATE books PREFIX 1 book: SCHEMA title TEXT published AS year NUMERIC SORTABLE");
+        send("FT.ALIASADD library books");
+        for (int i = 1; i <= 25; i++) {
+            send("HSET book:" + i + " title volume published " + (2000 + i));
+        }
+        send("HSET book:1 note " + MARKUP + "x".repeat(600));
+        send("HSET book:bad published soon");
+        send("FT.SEARCH books *"); // Waits until the index is complete.
+    }
+
+    @AfterAll
+    void stop() {
+        console.close();
+        redis.close();
+    }
+
+    private void send(String line) {
+        TestClient.text(redis.master().port(), line.split(" "));
+    }
+
+    private JsonObject query(int status, String query, int offset, boolean keysOnly) throws Exception {
+        return console.expect(
+                status, "search/query", node, "index", "books", "query", query, "offset", offset, "keysOnly", keysOnly);
+    }
+
+    @Test
+    void listsIndexesWithTheirSchemaAndFailures() throws Exception {
+        JsonObject books =
+                rows(console.expect(200, "search/indexes", node), "indexes").getFirst();
+
+        assertEquals(25, books.getLong("documents"));
+        assertTrue(books.getLong("memory") > 0, books::encode);
+        assertFalse(books.getBoolean("indexing"));
+        assertEquals(JsonArray.of("book:"), books.getJsonArray("prefixes"));
+        assertEquals(JsonArray.of("library"), books.getJsonArray("aliases"));
+        assertEquals(List.of("title", "year"), column(books, "attributes", "name"));
+        assertEquals(List.of("title", "published"), column(books, "attributes", "source"));
+        assertEquals(1, books.getLong("failures"));
+        assertEquals(List.of("book:bad"), column(books, "failedKeys", "key"));
+    }
+
+    @Test
+    void resultsArePagedAndBounded() throws Exception {
+        Set<String> keys = new HashSet<>(column(query(200, "volume", 0, false), "rows", "key"));
+        assertEquals(20, keys.size());
+        keys.addAll(column(query(200, "volume", 20, true), "rows", "key"));
+        assertEquals(25, keys.size());
+
+        JsonObject first = query(200, "@year:[2001 2001]", 0, false);
+        assertEquals(1, first.getLong("total"));
+        assertTrue(first.encode().contains(MARKUP + "x".repeat(500 - MARKUP.length()) + "…"), first::encode);
+        assertTrue(query(409, "(volume", 0, false).getString("error").contains("Syntax error"));
+        query(400, "*", -1, false);
+    }
+
+    @Test
+    void aViewerSeesNeitherIndexesNorResults() throws Exception {
+        try (ConsoleClient viewer = ConsoleClient.start(options.withReadOnly(true))) {
+            viewer.expect(403, "search/indexes", node);
+            viewer.expect(403, "search/query", node, "index", "books", "query", "*");
+        }
+    }
+
+    @Test
+    void aNodeWithoutSearchIsNoError() throws Exception {
+        try (VedetteDeployment plain =
+                        VedetteDeployment.start(new VedetteOptions().addServerConfig("rename-command FT._LIST \"\""));
+                ConsoleClient other = ConsoleClient.start(
+                        new ConsoleOptions().withNodes(List.of(plain.master().address())))) {
+            assertFalse(other.expect(200, "search/indexes", plain.master().address())
+                    .getBoolean("supported"));
+        }
+    }
+
+    @Test
+    void thePageShowsAnIndexAndRunsQueries(@TempDir Path profile) {
+        try (Browser browser = Browser.start(profile)) {
+            browser.open(console.url() + "#search");
+            browser.awaitText("#indexes", "Ready");
+            browser.awaitText("#attributes", "year published NUMERIC SORTABLE");
+            browser.awaitText("#failed-keys", "book:bad");
+            browser.type("#query", "volume", Keys.ENTER);
+            browser.awaitText("#result-range", "1 to 20 of 25");
+            browser.click("#next-page");
+            browser.awaitText("#result-range", "21 to 25 of 25");
+            browser.type("#query", " (", Keys.ENTER);
+            browser.awaitText("#search-query [role=alert]", "Syntax error");
+            browser.go("search/" + node + "?query=@year:[2001 2003]");
+            browser.awaitText("#results", MARKUP);
+            browser.screenshots("search");
+            Accessibility.check(browser);
+            browser.resize(390);
+            browser.assertFits();
+            browser.click("#failed-keys a");
+            browser.awaitText("#elements", "soon");
+            browser.noComplaints("409 (Conflict)");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+// The query form of the Search page, and its results.
+import {t} from '../i18n.js';
+import {h, useLayoutEffect, useState} from '../preact.js';
+import {count} from '../words.js';
+import {data, form, hint, input, panel, pending, select, table} from './parts.js';
+import {useAnswer} from './requests.js';
+
+/** @typedef {{index: string, query: string, offset: string, only: string, from: string}} Place The parameters in the page's URL. */
+/** @typedef {{key: string, fields: [name: string, value: string][], omitted: number}} Row */
+/** @typedef {{node: string, index: string, place: Place, move: (to: Partial<Place>) => void, keyLink: (key: string) => unknown}} Props */
+
+/** @param {Row} row */
+const content = ({fields, omitted}) => [
+  fields.map(([name, value]) => h('div', null, h('b', null, data(name)), ' ', data(value))),
+  omitted > 0 && hint(t('search.more-fields', {count: omitted})),
+];
+
+/** @param {Props} props */
+function Results({node, index, place, move, keyLink}) {
+  const offset = Number(place.offset) || 0;
+  const keysOnly = place.only === 'keys';
+  const page = useAnswer('api/search/query', {node, index, query: place.query, offset, keysOnly});
+  if (!page.answer) return pending(page);
+  const {total, rows, pageRows} = page.answer;
+  /** @type {(id: string, label: string, to: number, disabled: boolean) => unknown} */
+  const turn = (id, label, to, disabled) => h('button', {type: 'button', id, disabled, onClick: () => move({offset: to > 0 ? String(to) : ''})}, label);
+  return [
+    total > 0 && h('div', {class: 'controls'},
+      h('span', {class: 'hint grow', id: 'result-range', role: 'status'},
+        rows.length > 0 && t('search.range', {first: count(offset + 1), last: count(offset + rows.length), total: count(total)})),
+      turn('previous-page', t('ui.previous-page'), offset - pageRows, offset === 0),
+      turn('next-page', t('ui.next-page'), offset + pageRows, offset + pageRows >= total)),
+    table('results', rows, [
+      [t('ui.key'), (/** @type {Row} */ {key}) => keyLink(key), 'lead address'],
+      !keysOnly && [t('ui.fields'), content],
+    ], t('ui.nothing-matches')),
+  ];
+}
+
+/** Sends no query until the URL has one. Submitting the same query runs it again. */
+export function Query(/** @type {Props} */ props) {
+  const {place, move} = props;
+  const [text, setText] = useState(place.query);
+  const [round, setRound] = useState(0);
+  useLayoutEffect(() => setText(place.query), [place.query]);
+  const run = (/** @type {string} */ only) => {
+    const query = text.trim() || '*';
+    if (query === place.query && only === place.only && !place.offset) setRound(round + 1);
+    else move({query, only, offset: ''});
+  };
+  return panel('search-query', '',
+    form(() => run(place.only), {},
+      input(t('search.query'), text, setText, {id: 'query', type: 'search', placeholder: t('search.query-example')}),
+      select(t('search.show'), place.only, run, [['', t('search.keys-and-fields')], ['keys', t('search.keys-only')]], 'only'),
+      h('button', {class: 'primary', id: 'run-query'}, t('ui.search'))),
+    place.query && h(Results, {key: round, ...props}));
+}
