@@ -29,6 +29,7 @@ BENCHMARKS = {
     "tls": Benchmark("tls.py", "SET and GET over TLS; 4 min", usage_only=True),
     "scripts": Benchmark("scripts.py", "EVALSHA of a rate limiter and of BullMQ jobs; needs npm; 2 min"),
     "documents": Benchmark("documents.py", "JSON and BF.ADD beside Kvrocks, hashes and sets; 3 min", ()),
+    "vectors": Benchmark("vectors.py", "HNSW search: recall, queries/s and memory; the peer needs VADD and VSIM; 10 min", ("redis8",)),
     "proportion": Benchmark("proportion.py", "Commands that scale worse than in the peer; 30 min"),
     "latency": Benchmark("latency.py", "Latency at a fixed rate, also during snapshots and expiry; 10 min", load_generator=True,
                          usage_only=True),
