@@ -3,11 +3,16 @@ TOOLS = . scripts/tools-env.sh &&
 NEED = scripts/needs.sh require
 # The programs in bin/ do not rebuild the checkout during such a command: its children skip that, and others wait for the lock.
 KEEP_BUILD := $(if $(shell command -v flock 2> /dev/null),flock -s -o .) env VEDETTE_NO_BUILD=1
+# Only a whole build with Error Prone runs long enough to gain from the optimizing compiler.
+MAVEN_JIT = -XX:TieredStopAtLevel=1
+build check test: MAVEN_JIT =
 MAVEN_ENV = $(TOOLS) $(KEEP_BUILD) JAVA_HOME="$$(scripts/jdk25.sh)" \
-	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
+	MAVEN_OPTS="$(MAVEN_JIT) -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
-# `make test` runs these random tests with their first seeds only.
-SHORT_ROUNDS = -Dvedette.sim.seeds=2000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
+# `make test` and `make test-full` run these random tests with their first seeds only.
+FIRST_SEEDS = -Dvedette.sim.seeds=1000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
+# `make test` and `make test-peers` also omit the tests with @LongRound, and sample the cases of slow ones.
+ROUND = -DexcludedGroups=long-round -Dvedette.short=true
 # The long rounds start at a new seed on each run. FIRST_SEED=N repeats a run, and SEED=N replays one seed.
 ifndef FIRST_SEED
 FIRST_SEED := $(shell echo $$(($$(od -An -N4 -tu4 /dev/urandom) % 1000000000 + 1)))
@@ -17,7 +22,7 @@ SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_
 
 .PHONY: test-jobs test-large-quorum test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-gradle test-checker test-history
 .PHONY: test-chart test-load jars release packaging-tools test-image test-release test-upgrade
-.PHONY: test-interruptions test-transfers
+.PHONY: test-full test-interruptions test-transfers test-search
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times coverage
 
@@ -32,17 +37,17 @@ demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-
 check: ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
 	@rm -f target/not-run
 	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) -T 2 test -DexcludedGroups=mutation \
+	$(MVN) -T 2 test $(ROUND) \
 		-Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000
 	@scripts/needs.sh report
 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
-test: tools ## Run every check and test that this machine can, with one short round of the fault tests, and list the others.
+test: tools ## Run every check and the short round of the tests, and list those that this machine cannot run.
 	@rm -f target/not-run
 	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) -T 2 verify -Dvedette.caches.options=--quick $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS)) \
+	$(MVN) -T 2 verify -Dvedette.caches.options=--quick $(FIRST_SEEDS) $(ROUND) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS)) \
 		$$($(NEED) linux 'the integration tests' || echo -DskipITs)
 	@$(MAKE) --no-print-directory test-chart test-history-round test-times
 	@scripts/needs.sh report
@@ -76,7 +81,7 @@ test-cluster: ## Run only the cluster-mode tests: redis-cli --cluster, Redis's r
 
 test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
 	@rm -f target/not-run
-	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
+	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' $(ROUND) \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))
 	@scripts/needs.sh report
 
@@ -85,7 +90,7 @@ test-history-round:
 		$(KEEP_BUILD) bench/check_history.py --kinds quorum --cases partition,kill-master --rounds 1; fi
 
 coverage: ## Run the Java tests, or only T=Class,Class, and write a JaCoCo report to target/coverage.
-	@$(MAVEN_ENV) scripts/coverage.sh '$(T)' $(SHORT_ROUNDS) $(ARGS)
+	@$(MAVEN_ENV) scripts/coverage.sh '$(T)' $(FIRST_SEEDS) $(ARGS)
 
 test-times: ## List the 25 slowest test classes of the last run.
 	@find . -path '*/target/*-reports/*.txt' -exec sed -En 's/^Tests run.*Time elapsed: ([0-9.]+) s.* in (.*)/\1 s \2/p' {} + \
@@ -107,9 +112,12 @@ clean: ## Delete the build output.
 test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; several hours.
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
-	$(MAKE) -j1 --keep-going test-history sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
-		test-interruptions test-transfers \
+	$(MAKE) -j1 --keep-going test-history test-full sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
+		test-interruptions test-transfers test-search \
 		test-large-quorum test-jobs test-load test-embedded-soak test-gradle test-hosts test-upgrade test-packages test-image test-kubernetes
+
+test-full: ## Like test and test-peers, but with the tests marked @LongRound and with all cases of the others; about twice as long.
+	@$(MAKE) --no-print-directory test test-peers ROUND=
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	$(TOOLS) bench/check_history.py $(ARGS)
@@ -154,6 +162,10 @@ test-interruptions: ## Interrupt restore, import and export with every fault at 
 test-transfers: ## Move live data from Redis 8.8 and Valkey 9.1 and back; check the tools' memory with 10 million keys; 25 min.
 	@scripts/with-peers.sh $(MAKE) test-one T=CutOverLive ARGS=-Dvedette.transfer.seconds=120
 	@$(MAKE) test-one T=FlatMemory
+
+test-search: ## Compare searches with a brute-force scan through restarts, a failover and slot migrations. SEED=42 replays one.
+	$(PRINT_SEEDS)
+	@$(MAKE) test-one T=SearchOracleIT ARGS="-Dvedette.search.rounds=200 -Dvedette.sim.seed=$(or $(SEED),$(FIRST_SEED))"
 
 test-large-quorum: ## Take a quorum group with 3 GB per server through a full sync, an AOF rewrite and a failover. Needs 20 GB of memory and 60 GB of disk.
 	@$(MAKE) test-one T=LargeQuorumIT ARGS=-Dvedette.quorum.megabytes=3072

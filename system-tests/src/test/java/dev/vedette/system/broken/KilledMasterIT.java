@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -24,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills a master under load. Each write must reach the replicas' sockets before its client gets the reply. */
 @Order(1)
@@ -43,8 +44,12 @@ class KilledMasterIT {
         void go(Node master, String name) throws IOException;
     }
 
+    static List<Integer> ioThreads() {
+        return Round.choose(List.of(1, 4), List.of(1, 1, 4, 4));
+    }
+
     @ParameterizedTest(name = "io-threads {0}")
-    @ValueSource(ints = {1, 1, 4, 4})
+    @MethodSource("ioThreads")
     void takesNoAcknowledgedWriteWithIt(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node replica = killUnderLoad(servers, ioThreads, List.of(this::write));
@@ -56,7 +61,7 @@ class KilledMasterIT {
 
     /** An element that a blocked client has received is no longer on the replica. */
     @ParameterizedTest(name = "io-threads {0}")
-    @ValueSource(ints = {1, 1, 4, 4})
+    @MethodSource("ioThreads")
     void leavesNoElementThatItHasGivenAway(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node replica = killUnderLoad(servers, ioThreads, List.of(KilledMasterIT::push, this::pop));

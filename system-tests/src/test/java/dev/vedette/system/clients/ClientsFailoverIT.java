@@ -9,6 +9,7 @@ import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** All client libraries write through a failover at once, and must resume automatically. */
 @CpuHeavy
@@ -74,8 +75,12 @@ class ClientsFailoverIT {
         family.close();
     }
 
+    static List<Boolean> encryption() {
+        return Round.choose(List.of(false), List.of(false, true));
+    }
+
     @ParameterizedTest(name = "TLS: {0}")
-    @ValueSource(booleans = {false, true})
+    @MethodSource("encryption")
     void theMasterIsKilled(boolean encrypted) throws Exception {
         start(encrypted);
         startWriting();

@@ -8,6 +8,7 @@ import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
@@ -83,6 +84,7 @@ class DemoIT {
     }
 
     @Test
+    @LongRound("ManualCommandsIT")
     void aKilledMasterIsReplacedAndComesBackAsAReplica() throws Exception {
         FamilyPlan plan = plan();
         try (RunningProgram demo = demo(plan, "--down-after", "8000")) { // a busy master must not be replaced

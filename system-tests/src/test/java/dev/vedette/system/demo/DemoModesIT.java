@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.family.FamilyPlan;
+import dev.vedette.testkit.LongRound;
+import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
@@ -39,6 +41,7 @@ class DemoModesIT {
     }
 
     @Test
+    @LongRound("ManualCommandsIT, QuorumFailoverIT")
     void quorumModeIsOnWhenTheDemoIsReady() throws Exception {
         FamilyPlan ports = FamilyPlan.onFreePorts(directory, 2, 3);
         try (RunningProgram demo = demo(ports, "--quorum")) {
@@ -60,7 +63,7 @@ class DemoModesIT {
 
     @Test
     void aClusterStartsWithoutWarnings() throws Exception {
-        int port = FamilyPlan.onFreePorts(directory, 0, 0).masterPort();
+        int port = Ports.withClusterPort();
         try (RunningProgram demo = Program.bin(
                         "vedette", "demo", "--no-console", "--shards", 1, "--replicas", 0, "--port", port)
                 .in(directory)

@@ -3,8 +3,10 @@ package dev.vedette.system.drill;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Round;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Each round has every operation once, in seeded order. {@code make test} runs one round, and {@code make test-drill} more. */
+/** Each round has every operation once, in seeded order. {@code make test} runs a part of one round. */
 // Like an operator, the drill sends most commands once, to the master that it has just looked up.
 @Isolated("another test's load could cause a failover or eject a slow replica in the middle of a procedure")
 @Needs({Need.REDIS, Need.BASH})
@@ -27,7 +29,8 @@ class RunbookDrillIT {
     private static final int SHARDS = Integer.getInteger("vedette.drill.shards", 1);
 
     /** A regular expression that selects operations by name. */
-    private static final String ONLY = System.getProperty("vedette.drill.only", ".*");
+    private static final String ONLY =
+            System.getProperty("vedette.drill.only", Round.choose("RESTORE|FULL_DISK|PASSWORD|STOP_AND_START", ".*"));
 
     @TempDir
     Path directory;
@@ -38,6 +41,7 @@ class RunbookDrillIT {
     }
 
     @Test
+    @LongRound("quorumGroup, ClusterToolIT")
     void cluster() throws Exception {
         rehearse(fleet -> new ClusterProcedures(fleet, SHARDS));
     }

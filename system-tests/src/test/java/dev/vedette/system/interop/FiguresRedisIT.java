@@ -90,6 +90,7 @@ class FiguresRedisIT {
             "warm_up",
             "mem_replication_retained",
             "mem_large_values",
+            "mem_search_indexes",
             "jvm_gc_pause_seconds",
             "jvm_gc_pauses",
             "jvm_heap_committed",
@@ -244,8 +245,9 @@ class FiguresRedisIT {
     @Test
     void areThoseOfAMasterAndItsReplica() throws Exception {
         try (Servers servers = new Servers(folder)) {
-            Node redis = start(servers, Maker.REDIS);
-            Node ours = start(servers, Maker.VEDETTE, "warm-up no");
+            // A periodic PING would replace the last command of only one of the replicas' master links.
+            Node redis = start(servers, Maker.REDIS, "repl-ping-replica-period 3600");
+            Node ours = start(servers, Maker.VEDETTE, "warm-up no", "repl-ping-replica-period 3600");
             Node redisReplica = start(servers, Maker.REDIS);
             Node ourReplica = start(servers, Maker.VEDETTE, "warm-up no");
             redisReplica.follow(redis);

@@ -3,6 +3,7 @@ package dev.vedette.system.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Servers;
@@ -43,6 +44,7 @@ class TreeIT {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @LongRound("InteropIT")
     void allAreTheSameInTheEnd(long seed) throws Exception {
         TreePlan plan = TreePlan.of(seed);
         if (plan.makers().contains(Maker.REDIS)) {

@@ -9,6 +9,7 @@ import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -39,7 +40,7 @@ class AppendOnlyIT {
     void whatWasAcknowledgedIsThereAfterAKill(String policy) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node server = servers.start(Maker.VEDETTE, "appendonly yes", "appendfsync " + policy);
-            for (int life = 0; life < 3; life++) {
+            for (int life = 0; life < Round.choose(2, 3); life++) {
                 AtomicLong acknowledged = new AtomicLong();
                 Thread writer = Thread.ofVirtual().start(() -> count(server, acknowledged));
                 Eventually.match("there are writes", acknowledged::get, writes -> writes > 500);

@@ -1,5 +1,6 @@
 package dev.vedette.system.seed;
 
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -30,6 +31,7 @@ class SeedIT {
 
     @TestFactory
     @Needs(Need.REDIS)
+    @LongRound("vedette, which plays the same transcripts")
     Stream<DynamicTest> redis() throws Exception {
         return plays((kind, number) -> Maker.REDIS);
     }
@@ -37,6 +39,7 @@ class SeedIT {
     /** The first server is Vedette's, the first sentinel Redis's, and so on in turn. */
     @TestFactory
     @Needs(Need.REDIS)
+    @LongRound("vedette, InteropIT, SentinelRedisIT")
     Stream<DynamicTest> vedetteFirst() throws Exception {
         return plays((kind, number) -> isEven(number) == (kind == Node.Kind.SERVER) ? Maker.VEDETTE : Maker.REDIS);
     }
@@ -44,6 +47,7 @@ class SeedIT {
     /** The first server is Redis's, the first sentinel Vedette's, and so on in turn. */
     @TestFactory
     @Needs(Need.REDIS)
+    @LongRound("vedette, InteropIT, SentinelRedisIT")
     Stream<DynamicTest> redisFirst() throws Exception {
         return plays((kind, number) -> isEven(number) == (kind == Node.Kind.SERVER) ? Maker.REDIS : Maker.VEDETTE);
     }
@@ -51,6 +55,7 @@ class SeedIT {
     /** Sentinels of Redis, servers of Vedette. */
     @TestFactory
     @Needs(Need.REDIS)
+    @LongRound("vedette, InteropIT, SentinelRedisIT")
     Stream<DynamicTest> vedetteGuardedByRedis() throws Exception {
         return plays((kind, number) -> kind == Node.Kind.SERVER ? Maker.VEDETTE : Maker.REDIS)
                 .filter(test -> test.getDisplayName().startsWith("sentinel"));

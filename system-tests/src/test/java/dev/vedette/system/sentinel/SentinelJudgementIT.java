@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
@@ -209,6 +210,7 @@ class SentinelJudgementIT {
     }
 
     @Test
+    @LongRound("SentinelRedisIT")
     void sentinelsHearFromHazelcastWhichServersProcessHasLeft() throws Exception {
         String name = "judgement-" + ProcessHandle.current().pid();
         Path cluster = Checkout.clusterConfig(directory, name);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -102,7 +103,7 @@ class LargeValuesIT {
 
     @Test
     void aClientThatDoesNotReadTakesNoMemoryAndGetsItsAnswersLater() throws Exception {
-        int answers = 100;
+        int answers = Round.choose(20, 100);
         assertEquals(new Reply.Simple("OK"), client.call(bytes("SET"), bytes("big"), new byte[64 * MEGABYTE]));
         long before = residentBytes();
         try (TestClient deaf = server.connect()) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
@@ -38,6 +39,7 @@ class NewAddressesIT {
     }
 
     @Test
+    @LongRound("ConsensusMemberIT.aVoterIsFoundAtANewAddress, HostNamesIT")
     void aClusterFindsItsNodesWithoutMeet() throws IOException {
         List<Integer> clusterPorts = List.of(Ports.reserve(), Ports.reserve(), Ports.reserve());
         for (int clusterPort : clusterPorts) {
@@ -87,6 +89,7 @@ class NewAddressesIT {
     }
 
     @Test
+    @LongRound("ConsensusMemberIT.aVoterIsFoundAtANewAddress, HostNamesIT")
     void aQuorumGroupCommitsAndVotesAgain() throws IOException {
         Node master = add(Node.Kind.SERVER);
         Node replica = add(Node.Kind.SERVER);

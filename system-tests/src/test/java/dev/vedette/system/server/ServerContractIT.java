@@ -9,6 +9,7 @@ import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
@@ -125,8 +126,9 @@ class ServerContractIT {
 
     @Test
     void warmsUpUnlessToldNotTo() throws Exception {
-        for (String state : List.of("done", "off")) {
-            String wanted = state.equals("done") ? "yes" : "no";
+        // The warm-up yields to the other tests for minutes. In the short round, only WarmUpIT runs it to its end.
+        for (String state : List.of(Round.choose("running", "done"), "off")) {
+            String wanted = state.equals("off") ? "no" : "yes";
             try (RunningProgram server =
                     RunningProgram.server(directory, "--port", Integer.toString(port), "--warm-up", wanted)) {
                 server.awaitPong(port);

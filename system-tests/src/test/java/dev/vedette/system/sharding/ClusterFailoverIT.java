@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
@@ -129,6 +130,7 @@ class ClusterFailoverIT {
     }
 
     @Test
+    @LongRound("the other methods, ControllerSimulationTest")
     void forceNeedsNoMasterTakeoverNeedsNoMajorityAndALoadingNodeIsNotOnline(@TempDir Path home) throws IOException {
         // The timeout is so long that no automatic failover can explain a promotion.
         try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, "cluster-node-timeout 900000")) {

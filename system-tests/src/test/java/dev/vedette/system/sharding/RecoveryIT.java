@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
@@ -159,6 +160,7 @@ class RecoveryIT {
     }
 
     @Test
+    @LongRound("the same for a group, ClusterFailoverIT")
     void aClusterDoesTheSameAndNeedsNoOperatorWithoutAWriteQuorum() throws IOException {
         try (ShardedCluster cluster =
                 new ShardedCluster(home, Maker.VEDETTE, "appendonly yes", "cluster-node-timeout 120000")) {

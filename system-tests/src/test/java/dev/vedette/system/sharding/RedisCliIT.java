@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -25,6 +26,7 @@ import redis.clients.jedis.RedisClusterClient;
 
 /** Takes one cluster through every change that {@code redis-cli --cluster} offers. */
 @CpuHeavy
+@LongRound("ClusterRepliesIT, ClusterToolIT")
 class RedisCliIT {
 
     private static final int KEYS = 1000;

@@ -11,6 +11,7 @@ import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -32,7 +33,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Hundreds of connections do everything at once, some over TLS, while their sockets move to the I/O threads and back, the
@@ -46,7 +48,7 @@ class ManyConnectionsIT {
     private static final int WRITERS = 200;
     private static final int SUBSCRIBERS = 30;
     private static final int CONSUMERS = 20;
-    private static final int ROUNDS = Integer.getInteger("vedette.rounds", 3);
+    private static final int ROUNDS = Integer.getInteger("vedette.rounds", Round.choose(1, 3));
     private static final int TICKETS_PER_PHASE = 300;
     private static final String END = "end";
 
@@ -61,8 +63,18 @@ class ManyConnectionsIT {
     private final List<Future<List<String>>> consumers = new ArrayList<>();
     private volatile boolean writing = true;
 
+    static List<Arguments> settings() {
+        return Round.choose(
+                List.of(Arguments.of(4, "best", "always")),
+                List.of(
+                        Arguments.of(1, "best", "everysec"),
+                        Arguments.of(4, "best", "always"),
+                        Arguments.of(4, "epoll", "everysec"),
+                        Arguments.of(4, "nio", "no")));
+    }
+
     @ParameterizedTest(name = "io-threads {0}, {1} transport, appendfsync {2}")
-    @CsvSource({"1, best, everysec", "4, best, always", "4, epoll, everysec", "4, nio, no"})
+    @MethodSource("settings")
     void orderAndAtomicityHold(int ioThreads, String transport, String fsync) throws Exception {
         Certificates certificates = Certificates.in(folder.resolve("tls")).issue("node");
         int tlsPort = Ports.reserve();

@@ -1,5 +1,6 @@
 package dev.vedette.system.transfer;
 
+import dev.vedette.testkit.Round;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -69,7 +70,7 @@ record Interruption(Route route, Point point, Fault fault, long seed) {
         return all;
     }
 
-    /** Returns the cheap faults at every point, and the others at one random point after the first write. */
+    /** Returns the cheap faults at every point, or one of them in the short round, and the others at one point after the first write. */
     static List<Interruption> sample(Route route, long seed) {
         List<Interruption> all = all(route, seed);
         Collections.shuffle(all, new Random(all.getFirst().seed));
@@ -79,10 +80,12 @@ record Interruption(Route route, Point point, Fault fault, long seed) {
         if (route.isClusterCommand()) {
             wanted.remove(Fault.TARGET_DOWN);
         }
+        Set<Point> points = EnumSet.noneOf(Point.class);
         List<Interruption> sample = new ArrayList<>();
         for (Interruption each : all) {
+            boolean firstAtPoint = each.isCheap() && points.add(each.point);
             if (each.point == Point.REPORT
-                    || each.isCheap()
+                    || Round.choose(firstAtPoint, each.isCheap())
                     || (each.point.compareTo(Point.COPY) > 0 && wanted.remove(each.fault))) {
                 sample.add(each);
             }
