@@ -29,14 +29,15 @@ public final class HashDirectory {
     }
 
     /**
-     * Returns the hash at which a scan step from the hash {@code from} ends, or 0 at the end of the table. The hash range of the
-     * segment, which has the given depth and number of entries, is split into parts of about {@code count} entries each.
+     * Returns the hash at which a scan step from the hash {@code from} ends, or 0 at the end of the table. The step covers about
+     * {@code wanted} entries, or the rest of the segment, which has the given depth and number of entries. Only the upper 32 bits of the
+     * result are set, because some tables store no more of a hash.
      */
-    public static long scanEnd(long from, int depth, long entries, long count) {
-        int bits = depth;
-        for (long share = entries; share > count && bits < 64 - CURSOR_SHIFT; share >>= 1) {
-            bits++;
-        }
-        return bits == 0 ? 0 : ((from >>> 64 - bits) + 1) << 64 - bits;
+    public static long scanEnd(long from, int depth, long entries, long wanted) {
+        long start = from >>> Integer.SIZE;
+        long segmentWidth = 1L << (Integer.SIZE - depth);
+        long segmentEnd = (start | (segmentWidth - 1)) + 1;
+        long width = entries <= wanted ? segmentWidth : Math.max(1, segmentWidth * wanted / entries);
+        return Math.min(start + width, segmentEnd) << Integer.SIZE;
     }
 }

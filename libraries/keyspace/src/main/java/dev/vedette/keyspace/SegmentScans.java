@@ -46,7 +46,7 @@ final class SegmentScans {
         long visited = 0;
         do {
             Segment segment = directory[HashDirectory.index(from, depth)];
-            long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count);
+            long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count - visited);
             for (int slot = 0; slot < segment.slotCount(); slot++) {
                 if (segment.isUsed(slot)) {
                     long hash = segment.hash(slot);

@@ -305,7 +305,7 @@ final class MemberTable {
         long visited = 0;
         do {
             Segment segment = segment(shortened(from));
-            long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count);
+            long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count - visited);
             for (int at = 0; at < segment.slots.length(); at += SLOT_BYTES) {
                 long hash = widened(segment.slots.getInt(at));
                 if (Long.compareUnsigned(hash - from, next - 1 - from) <= 0 && segment.id(at) >= 0) {

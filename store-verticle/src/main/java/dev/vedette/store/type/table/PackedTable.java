@@ -201,7 +201,7 @@ public final class PackedTable extends BucketDirectory {
                 bucket = bucket(from);
                 prefixes = bucket.hashPrefixes();
             }
-            long next = HashDirectory.scanEnd(from, bucket.depth, bucket.count(), count);
+            long next = HashDirectory.scanEnd(from, bucket.depth, bucket.count(), count - visited);
             for (int i = 0; i < bucket.count(); i++) {
                 long hash = (long) prefixes[i] << Integer.SIZE;
                 if (Long.compareUnsigned(hash, from) >= 0 && (next == 0 || Long.compareUnsigned(hash, next) < 0)) {
