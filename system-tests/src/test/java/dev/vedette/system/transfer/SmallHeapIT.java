@@ -1,13 +1,11 @@
 package dev.vedette.system.transfer;
 
-import dev.vedette.testkit.LongRound;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short round of {@link FlatMemory}. */
-@LongRound("BackupIT.aBackupLargerThanTheHeapIsStreamed")
 class SmallHeapIT {
     @Test
     void theToolsMoveMoreKeyNamesThanFitIntoTheirHeap(@TempDir Path directory) throws IOException {
