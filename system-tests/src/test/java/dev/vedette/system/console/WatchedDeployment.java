@@ -4,9 +4,8 @@ import dev.vedette.console.ConsoleOptions;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
-import dev.vedette.testkit.Eventually;
+import dev.vedette.system.inprocess.InProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -30,24 +29,19 @@ record WatchedDeployment(VedetteDeployment redis, ConsoleOptions options, Consol
     }
 
     static WatchedDeployment group(VedetteOptions servers, Path directory) {
-        VedetteDeployment redis = start(servers.setSentinels(3));
+        VedetteDeployment redis = InProcess.deployment(servers.setSentinels(3));
         return watch(redis, new ConsoleOptions().withSentinels(List.copyOf(redis.sentinelAddresses())), directory);
     }
 
     /** The console is given only the first master. */
     static WatchedDeployment cluster(VedetteOptions shards, Path directory) {
-        VedetteDeployment redis = start(shards.setPassword(PASSWORD));
+        VedetteDeployment redis = InProcess.deployment(shards.setPassword(PASSWORD));
         return watch(
                 redis,
                 new ConsoleOptions()
                         .withNodes(List.of(redis.master().address()))
                         .withNodeLogin("", PASSWORD),
                 directory);
-    }
-
-    private static VedetteDeployment start(VedetteOptions options) {
-        return VedetteDeployment.start(
-                options.setDownAfter(Duration.ofSeconds(5)).setTimeout(Eventually.LIMIT));
     }
 
     private static WatchedDeployment watch(VedetteDeployment redis, ConsoleOptions nodes, Path directory) {

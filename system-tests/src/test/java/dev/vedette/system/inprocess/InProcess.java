@@ -1,11 +1,15 @@
 package dev.vedette.system.inprocess;
 
+import dev.vedette.embedded.VedetteDeployment;
+import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Runner;
 import dev.vedette.testkit.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * The test kit's fixtures, with Vedette's servers inside the test JVM. They have real sockets, files and logs, but share
@@ -18,7 +22,15 @@ public final class InProcess {
 
     public static final Runner RUNNER = ServerRun::start;
 
+    /** Beside other tests, a master that runs cold code can be unresponsive for longer than the test library's default. */
+    private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
+
     private InProcess() {}
+
+    /** Starts a deployment of the test library, with time limits for a busy machine. */
+    public static VedetteDeployment deployment(VedetteOptions options) {
+        return VedetteDeployment.start(options.setDownAfter(DOWN_AFTER).setTimeout(Eventually.LIMIT));
+    }
 
     /** Like {@link Servers#Servers(Path)}. */
     public static Servers servers(Path directory) {

@@ -106,9 +106,8 @@ class SearchOracleIT {
                 .setReplicas(2)
                 .setSentinels(3)
                 .setWriteQuorum(true)
-                .setTimeout(Eventually.LIMIT)
                 .addServerConfig(CONFIG);
-        try (VedetteDeployment redis = VedetteDeployment.start(options)) {
+        try (VedetteDeployment redis = InProcess.deployment(options)) {
             VedetteNode first = redis.master();
             fill(first.port());
             play(first.port(), List.of(first.port()));

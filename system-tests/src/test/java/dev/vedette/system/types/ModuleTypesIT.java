@@ -27,7 +27,6 @@ import dev.vedette.tools.shards.RestoreCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -335,9 +334,8 @@ class ModuleTypesIT {
                 .setReplicas(2)
                 .setSentinels(3)
                 .setWriteQuorum(true)
-                .setTimeout(Duration.ofMinutes(2))
                 .addServerConfig(DEBUG);
-        try (VedetteDeployment redis = VedetteDeployment.start(options)) {
+        try (VedetteDeployment redis = InProcess.deployment(options)) {
             List<String> content;
             try (TestClient writer = new TestClient(redis.master().port())) {
                 createAll(writer, "");
