@@ -25,6 +25,7 @@ final class LuceneIndex implements Closeable {
     private final CompactingMergePolicy mergePolicy;
     private final IndexWriter writer;
     private DirectoryReader reader;
+    private IndexSizes.Bytes readerBytes = new IndexSizes.Bytes(0, 0, 0, 0, 0);
 
     /** The callbacks run on a merge thread. The merged segments are freed only after a {@link #refresh}. */
     LuceneIndex(IndexDefinition definition, Runnable merged, Consumer<Throwable> mergeFailed) throws IOException {
@@ -51,8 +52,9 @@ final class LuceneIndex implements Closeable {
             DirectoryReader older = reader;
             reader = newer;
             older.decRef();
+            readerBytes = fileBytes();
         }
-        return new ReaderSnapshot(definition, reader, fileBytes());
+        return new ReaderSnapshot(definition, reader, readerBytes);
     }
 
     /** A snapshot cannot do this later, because it may outlive the directory. */
