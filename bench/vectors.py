@@ -178,7 +178,7 @@ def main() -> None:
     parser.add_argument("--vectors", type=int, default=100_000, help="default: %(default)s")
     parser.add_argument("--dimensions", type=int, default=384, help="default: %(default)s")
     parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--seconds", type=float, default=3, help="the length of a round")
+    parser.add_argument("--seconds", type=float, default=5, help="the length of a round")
     parser.add_argument("--no-warm-up", action="store_true", help="skip Vedette's JIT warm-up, for a smoke test")
     options = parser.parse_args()
     if options.vectors < 10 * K or options.dimensions < 1 or options.rounds < 1:
@@ -199,8 +199,9 @@ def main() -> None:
             ef, recall = smallest_ef(server.port, commands, queries, truth)
             requests = [commands.search(query, ef) for query in queries]
             rounds = [query_round(server, requests, commands.reply_lines, options.seconds) for _ in range(WARM_UP_ROUNDS + options.rounds)]
-            rate, cpu_micros = (statistics.median(column) for column in zip(*rounds[WARM_UP_ROUNDS:]))
-            print(f"| {name} | {seconds:,.1f} | {p99_millis:.1f} | {ef} | {recall:.3f} | {rate:,.0f} | {cpu_micros:,.0f} "
+            rates, cpu_micros = zip(*rounds[WARM_UP_ROUNDS:])
+            rate = f"{statistics.median(rates):,.0f} ({min(rates):,.0f}–{max(rates):,.0f})"
+            print(f"| {name} | {seconds:,.1f} | {p99_millis:.1f} | {ef} | {recall:.3f} | {rate} | {statistics.median(cpu_micros):,.0f} "
                   f"| {server.resident_bytes() / 2**20:,.0f} |", flush=True)
 
 
