@@ -116,6 +116,28 @@ class VectorsTest {
         }
     }
 
+    @Test
+    void hnswFindsTheNearestOfVectorsThatAreVeryCloseTogether() {
+        Random random = new Random(7);
+        float[][] vectors = new float[3000][];
+        try (TestIndex index = index("HNSW", "L2", 20)) {
+            for (int i = 0; i < vectors.length; i++) {
+                vectors[i] = tinyVector(random);
+                index.put("" + i, "v", vectors[i]);
+            }
+            float[] query = tinyVector(random);
+            assertEquals(scan(vectors, _ -> true, query), keys(index.search(nearest(index, "*", 10, query))));
+        }
+    }
+
+    private static float[] tinyVector(Random random) {
+        float[] vector = vector(random);
+        for (int i = 0; i < vector.length; i++) {
+            vector[i] = Math.scalb(vector[i], -24);
+        }
+        return vector;
+    }
+
     private static float[] vector(Random random) {
         float[] vector = new float[20];
         for (int i = 0; i < vector.length; i++) {

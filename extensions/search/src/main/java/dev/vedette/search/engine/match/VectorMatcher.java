@@ -34,6 +34,9 @@ final class VectorMatcher {
     /** A graph search computes at least about this many distances per unit of EF. */
     private static final int VISITS_PER_EF = 10;
 
+    /** Lucene's L2 score is 1 / (1 + distance) as a float. Above this score, too few digits remain to guide a graph search. */
+    private static final float PRECISE_L2_SCORE_MAX = 0.99999f;
+
     /** Traverses documents that the filter rejects, which keeps the recall of a filtered search. */
     private static final KnnSearchStrategy STRATEGY = new KnnSearchStrategy.Hnsw(0);
 
@@ -93,7 +96,7 @@ final class VectorMatcher {
         return found.build();
     }
 
-    /** Returns null if the search found fewer than K documents, or became more expensive than a scan. */
+    /** Returns null if the search found fewer than K documents, could not rank them, or became more expensive than a scan. */
     private @Nullable Matches searchGraph(
             LeafReaderContext leaf, @Nullable Bits accepted, int k, TopKnnCollector collector) throws IOException {
         AcceptDocs accept = AcceptDocs.fromLiveDocs(accepted, leaf.reader().maxDoc());
@@ -102,6 +105,9 @@ final class VectorMatcher {
             return null;
         }
         ScoreDoc[] best = collector.topDocs().scoreDocs;
+        if (type.metric() == Attribute.Metric.L2 && best[best.length - 1].score > PRECISE_L2_SCORE_MAX) {
+            return null;
+        }
         int count = k;
         while (count < best.length && best[count].score == best[k - 1].score) {
             count++;
