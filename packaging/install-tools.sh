@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 
 missing=
 for pair in mmdebstrap:mmdebstrap systemd-nspawn:systemd-container buildah:buildah bwrap:bubblewrap ip:iproute2 curl:curl \
-    redis-cli:redis-tools npm:npm; do
+    runc:runc redis-cli:redis-tools npm:npm; do
   PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
 done
 if [ -n "$missing" ]; then
