@@ -250,7 +250,8 @@ final class FailureDetection {
         t.act(new Effect.AnswerMasterDown(event.requestId(), down, leader, leaderEpoch));
         if (master != null && down && candidate == null && !master.down().down()) {
             // The sender now considers the master down too, so an earlier negative reply is probably out of date.
-            t.put(ask(t, master, sentinel -> !sentinel.masterDown()));
+            // Each query can trigger others, so they would multiply if one were sent before the previous reply.
+            t.put(ask(t, master, sentinel -> !sentinel.masterDown() && !sentinel.isReplyPending()));
         }
     }
 

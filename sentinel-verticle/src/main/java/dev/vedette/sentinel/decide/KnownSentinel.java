@@ -75,6 +75,11 @@ public record KnownSentinel(
         return with(d -> d.askedMs = nowMs);
     }
 
+    /** Returns true if is-master-down-by-addr was last sent to it after its last reply. */
+    boolean isReplyPending() {
+        return askedMs > answeredMs;
+    }
+
     KnownSentinel answered(boolean down, long nowMs) {
         return with(d -> {
             d.masterDown = down;

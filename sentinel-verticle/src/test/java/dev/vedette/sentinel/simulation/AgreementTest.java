@@ -1,7 +1,10 @@
 package dev.vedette.sentinel.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.sentinel.decide.Event;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,5 +29,24 @@ class AgreementTest {
         assertTrue(
                 cluster.said("sentinel1", 0).stream().anyMatch(line -> line.contains("+odown")),
                 cluster.world::transcript);
+    }
+
+    /** Otherwise sentinels whose replies are delayed would multiply each other's queries. */
+    @Test
+    void aQueryTriggersNoFurtherQueryWhileAReplyIsPending() {
+        Cluster cluster = Cluster.of(3, 3, 1, 1000).start();
+        SimSentinel first = cluster.sentinel(1);
+        SimNode master = cluster.node(6379);
+        cluster.world.block(master.host, first.host);
+        cluster.run(2500);
+        cluster.world.block(cluster.sentinel(2).host, first.host);
+        long before = cluster.sentinel(2).requests;
+
+        for (int i = 0; i < 50; i++) {
+            first.feed(moment -> new Event.MasterDownAsked(moment, -1, master.address, 0, null));
+            cluster.run(1);
+        }
+
+        assertEquals(1, cluster.sentinel(2).requests - before);
     }
 }

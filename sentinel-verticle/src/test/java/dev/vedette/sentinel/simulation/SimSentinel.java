@@ -54,7 +54,8 @@ final class SimSentinel {
     private long wallJumpMs;
     private int life;
     private long tickNumber;
-    private long requests;
+    /** The number of requests that this sentinel has received. */
+    long requests;
     // In insertion order, because hash order would differ between runs and change the random delays.
     private final Map<Key, Connection> connections = new LinkedHashMap<>();
     private final Map<Long, Answer> waiting = new LinkedHashMap<>();
@@ -196,6 +197,9 @@ final class SimSentinel {
         boolean doomed = crashAfterEffects >= 0 && !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist;
         for (int i = 0; i < effects.size() && life == mine; i++) {
             if (doomed && i > crashAfterEffects) {
+                if (unsaved) {
+                    world.invariants.forgets(this);
+                }
                 crash();
                 return;
             }

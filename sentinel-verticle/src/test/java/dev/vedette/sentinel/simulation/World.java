@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Virtual time, the network between hosts, the bus between sentinels, and the transcript. */
 final class World {
 
+    private static final int PENDING_MAX = 5000;
+
     /** A scheduled action. */
     private record Due(long atMs, long order, Runnable what) implements Comparable<Due> {
         @Override
@@ -108,6 +110,9 @@ final class World {
     }
 
     void in(long ms, Runnable what) {
+        if (queue.size() >= PENDING_MAX) {
+            throw new AssertionError("a message storm: " + PENDING_MAX + " events are pending at " + nowMs + " ms");
+        }
         queue.add(new Due(nowMs + ms, order++, what));
     }
 
