@@ -196,8 +196,11 @@ final class Invariants {
         useless.remove(group);
     }
 
-    /** Forgets the epochs that the sentinel has announced, because it crashed without persisting them. */
+    /** Forgets the epochs and votes that the sentinel could not persist before it crashed. {@link #carriedOut} checks that it sent no such vote. */
     void forgets(SimSentinel sentinel) {
+        votes.keySet()
+                .removeIf(ballot ->
+                        ballot.voter().equals(sentinel.id) && !isOnDisk(sentinel, ballot.master(), ballot.epoch()));
         saidCurrentEpoch.remove(sentinel.id);
         saidConfigEpoch.keySet().removeIf(said -> said.sentinel().equals(sentinel.id));
         useless.clear();
@@ -218,11 +221,12 @@ final class Invariants {
     }
 
     private void onDisk(SimSentinel sentinel, String master, long epoch) {
-        require(
-                sentinel.disk().masters().stream()
-                        .anyMatch(entry -> entry.name().equals(master) && entry.leaderEpoch() >= epoch),
-                sentinel,
-                "it told a vote that is not on its disk");
+        require(isOnDisk(sentinel, master, epoch), sentinel, "it told a vote that is not on its disk");
+    }
+
+    private static boolean isOnDisk(SimSentinel sentinel, String master, long epoch) {
+        return sentinel.disk().masters().stream()
+                .anyMatch(entry -> entry.name().equals(master) && entry.leaderEpoch() >= epoch);
     }
 
     private void vote(SimSentinel sentinel, String master, long epoch, String leader) {
