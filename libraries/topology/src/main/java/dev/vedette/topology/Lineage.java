@@ -7,8 +7,9 @@ import java.util.List;
  *
  * @param replid the replication ID under which the data was written
  * @param epochs the last epochs in which the node has led or replicated its shard, oldest first
+ * @param complete true if the node has recorded its epochs since it joined the shard, so that none is missing because of an earlier version
  */
-public record Lineage(String replid, List<Epoch> epochs) {
+public record Lineage(String replid, List<Epoch> epochs, boolean complete) {
 
     /**
      * @param replid the replication ID of the epoch's master
@@ -22,5 +23,9 @@ public record Lineage(String replid, List<Epoch> epochs) {
 
     public Lineage {
         epochs = List.copyOf(epochs);
+    }
+
+    public Lineage(String replid, List<Epoch> epochs) {
+        this(replid, epochs, false);
     }
 }

@@ -18,7 +18,7 @@ public final class LineageKeeper {
     record Origin(String replid, List<String> aliases) {}
 
     /** The lineage in the state file. */
-    record Stored(List<Epoch> epochs, @Nullable Origin origin, boolean outranked) {}
+    record Stored(List<Epoch> epochs, @Nullable Origin origin, boolean outranked, boolean complete) {}
 
     private final Store store;
     private final List<Epoch> epochs = new ArrayList<>();
@@ -30,6 +30,8 @@ public final class LineageKeeper {
 
     /** True from a move to another shard until this node leads or has that shard's data. */
     private boolean moved;
+    /** See {@link Lineage#complete}. */
+    private boolean complete;
 
     LineageKeeper(Store store, QuorumState initial, @Nullable Stored stored) {
         this.store = store;
@@ -38,11 +40,12 @@ public final class LineageKeeper {
             epochs.addAll(stored.epochs);
             origin = stored.origin;
             outranked = stored.outranked;
+            complete = stored.complete;
         }
     }
 
     Stored stored() {
-        return new Stored(List.copyOf(epochs), origin, outranked);
+        return new Stored(List.copyOf(epochs), origin, outranked, complete);
     }
 
     /** Links the store's replication ID to that of its files. */
@@ -74,6 +77,7 @@ public final class LineageKeeper {
         }
         if (was == null || !was.id().equals(shard.id()) || !before.clusterId().equals(map.clusterId())) {
             epochs.clear();
+            complete = true;
             outranked = false;
             moved = map.sharded();
             return;
@@ -122,7 +126,8 @@ public final class LineageKeeper {
 
     /** @param brief true to list only the last epoch, which keeps the reports of a healthy shard small */
     Lineage report(boolean brief) {
-        return new Lineage(resolve(store.replid()), brief && !epochs.isEmpty() ? List.of(epochs.getLast()) : epochs);
+        return new Lineage(
+                resolve(store.replid()), brief && !epochs.isEmpty() ? List.of(epochs.getLast()) : epochs, complete);
     }
 
     /**

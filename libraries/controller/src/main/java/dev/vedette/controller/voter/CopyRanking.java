@@ -111,8 +111,12 @@ final class CopyRanking {
         return rules.isEnforced() && rules.shard().inSync().contains(copy.copy());
     }
 
+    /** A set at its minimum size still lists a node that has left the shard. If that node returns, its data is no longer the member's. */
     boolean wasInSync(NodeReport copy) {
-        return rules.shard().inSyncCopyOf(copy.nodeId()) != null;
+        Lineage lineage = copy.lineage();
+        boolean returned =
+                lineage != null && lineage.complete() && lineage.epochs().isEmpty();
+        return !returned && rules.shard().inSyncCopyOf(copy.nodeId()) != null;
     }
 
     Evidence evidence(NodeReport copy) {
@@ -138,7 +142,26 @@ final class CopyRanking {
                 .orElse(0L);
     }
 
+    /**
+     * Returns true for an epoch that replaced voters started, if the shard has continued without its nodes. Its start does not contain the writes that
+     * the previous master has confirmed since.
+     */
+    private boolean isAbandoned(long number) {
+        long current = rules.shard().epoch();
+        return number > current
+                && rules.isEnforced()
+                && ready.stream()
+                                .filter(this::wasInSync)
+                                .mapToLong(this::epoch)
+                                .max()
+                                .orElse(0)
+                        == current;
+    }
+
     private long tieBreakingEpoch(NodeReport copy) {
+        if (isAbandoned(epoch(copy))) {
+            return 0;
+        }
         return evidence(copy) == Evidence.ASSUMED && wasInSync(copy)
                 ? rules.shard().epoch()
                 : epoch(copy);
@@ -150,7 +173,8 @@ final class CopyRanking {
         return switch (evidence(copy)) {
             case HISTORY ->
                 epochs.stream()
-                        .filter(later -> later.number() > own && later.hasStart())
+                        .filter(Epoch::hasStart)
+                        .filter(other -> isAbandoned(other.number()) ? isAbandoned(own) : other.number() > own)
                         .mapToLong(Epoch::startOffset)
                         .reduce(copy.offset(), Math::min);
             case ASSUMED -> copy.offset();

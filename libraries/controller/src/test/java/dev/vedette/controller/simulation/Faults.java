@@ -124,6 +124,7 @@ final class Faults {
         }
         if (server.volume.data != null && world.chance(50)) {
             server.volume.data = server.volume.data.prefix(server.volume.data.length / 2);
+            server.volume.replid = world.replids.getOrDefault(server.volume.data, server.volume.replid);
         } else {
             server.volume.data = foreign;
             server.volume.replid = "foreign";

@@ -144,6 +144,7 @@ final class SimulatedStore implements Store, Store.Resources {
 
     void apply(History next) {
         data = next;
+        process.world.replids.putIfAbsent(next, replid);
         flush();
     }
 

@@ -35,6 +35,9 @@ final class World {
     final SplittableRandom random;
     final List<Machine> machines = new ArrayList<>();
     final Map<String, SimulatedRaft> rafts = new LinkedHashMap<>();
+    /** The replication ID under which each state of the data was first reached, which a backup of that state would have. */
+    final Map<History, String> replids = new HashMap<>();
+
     final Ledger ledger = new Ledger(this);
     final List<String> transcript = new ArrayList<>();
 

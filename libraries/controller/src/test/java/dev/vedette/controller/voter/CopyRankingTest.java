@@ -89,6 +89,29 @@ class CopyRankingTest {
     }
 
     @Test
+    void aNodeThatWasResetIsNotTakenForAnEarlierVersion() {
+        holds(m, "second", 600, 6);
+        holds(p, "foreign", 9000, 90);
+        p.lineage = new Lineage("foreign", List.of(), true);
+        assertEquals("mpq", order());
+        p.lineage = new Lineage("foreign", List.of(), false);
+        assertEquals("pmq", order());
+    }
+
+    @Test
+    void anEpochOfReplacedVotersCountsOnlyWhileItsNodeIsInTheSet() {
+        Lineage unknownToTheMap = new Lineage("third", List.of(SECOND, new Epoch(3, "third", 600)));
+        holds(m, "second", 800, 8);
+        holds(q, "third", 9000, 90);
+        q.lineage = unknownToTheMap;
+        assertEquals("mqp", order());
+
+        holds(p, "third", 700, 7);
+        p.lineage = unknownToTheMap;
+        assertEquals("qpm", order());
+    }
+
+    @Test
     void aMemberWithoutAnOffsetOutranksOnlyASmallerCopyOutsideTheSet() {
         holds(m, "repaired", 0, 9);
         holds(p, "second", 600, 6);
