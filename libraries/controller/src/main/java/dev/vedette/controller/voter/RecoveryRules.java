@@ -2,6 +2,7 @@ package dev.vedette.controller.voter;
 
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Impairment;
+import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
@@ -45,6 +46,9 @@ public final class RecoveryRules {
         if (master.leadingEpoch() < shard.epoch()) {
             return name + " has not taken its role yet. Check its log";
         }
+        if (rules.reports().stream().anyMatch(report -> isFencedOut(rules, report))) {
+            return name + " cannot replicate to an in-sync server, because a recovery of the voters has not finished";
+        }
         long copies = shard.inSync().stream().filter(rules::isReachable).count();
         if (copies < shard.minInSync() && shard.phase() != Shard.Phase.ACTIVATING) {
             return name + " needs " + shard.minInSync() + " in-sync copies, and has " + copies
@@ -56,6 +60,16 @@ public final class RecoveryRules {
         return master.blockedMs() > 0
                 ? name + " cannot commit writes. See quorum_blocked_advice in its INFO replication"
                 : null;
+    }
+
+    /** Returns true for an in-sync server that was fenced before the current epoch, and so cannot follow its master. */
+    private static boolean isFencedOut(PromotionRules rules, NodeReport report) {
+        Lineage lineage = report.lineage();
+        return report.fence() > rules.map().generation()
+                && rules.shard().inSync().contains(report.copy())
+                && lineage != null
+                && lineage.epochs().stream()
+                        .allMatch(epoch -> epoch.number() < rules.shard().epoch());
     }
 
     private static boolean healsItself(PromotionRules rules) {

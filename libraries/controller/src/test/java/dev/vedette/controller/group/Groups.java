@@ -34,6 +34,7 @@ public final class Groups {
         public boolean loading;
         public boolean diskFailing;
         public long mapVersion = 1;
+        public long fence;
         public long blockedMs;
         public @Nullable Fitness fitness;
         public long keys;
@@ -60,7 +61,7 @@ public final class Groups {
                     true,
                     clusterId,
                     clusterId.isEmpty() ? 0 : mapVersion,
-                    0,
+                    fence,
                     leadingEpoch,
                     offset,
                     100,
