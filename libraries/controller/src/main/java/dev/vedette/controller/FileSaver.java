@@ -1,6 +1,8 @@
 package dev.vedette.controller;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.Disk;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,6 +20,9 @@ public final class FileSaver {
     private Runnable cancelRetry = () -> {};
     private boolean writing;
     private @Nullable String error;
+    private long capturedVersion;
+    /** Guarded by this object's lock, which is held during each write. */
+    private long writtenVersion;
 
     /** @param nextWrite captures the current contents on the event loop, and returns the task that writes them */
     public FileSaver(Platform platform, Supplier<String> description, Supplier<Disk.Task> nextWrite) {
@@ -44,6 +49,31 @@ public final class FileSaver {
         }
     }
 
+    /** Writes the current contents on the caller's thread, unless they are saved already. Logs a failure. */
+    public void flush() {
+        if (writing || error != null) {
+            try {
+                capture().run();
+            } catch (IOException e) {
+                platform.warn("Can't write " + description.get() + ": " + ConfigurationFile.reason(e));
+            }
+        }
+    }
+
+    /** Returns a task that writes the current contents, unless newer ones have been written by then. */
+    private Disk.Task capture() {
+        Disk.Task task = nextWrite.get();
+        long version = ++capturedVersion;
+        return () -> {
+            synchronized (this) {
+                if (version > writtenVersion) {
+                    task.run();
+                    writtenVersion = version;
+                }
+            }
+        };
+    }
+
     private void write() {
         if (writing || waiting.isEmpty()) {
             return;
@@ -52,7 +82,7 @@ public final class FileSaver {
         waiting = new ArrayList<>();
         writing = true;
         cancelRetry.run();
-        platform.disk().inBackground(nextWrite.get(), reason -> {
+        platform.disk().inBackground(capture(), reason -> {
             String failure = reason == null ? null : "Can't write " + description.get() + ": " + reason;
             if (failure != null && error == null) {
                 platform.warn(failure + ". Retrying every second.");

@@ -106,6 +106,9 @@ public final class ControlAgent {
         ClusterMap own = map();
         if (map.sharded() != store.isSharded()) {
             done.accept("The map is for a server with cluster-enabled " + (map.sharded() ? "yes" : "no"));
+        } else if (own == null && map.sharded() && !map.nodes().containsKey(nodeId())) {
+            // A new server is still loading, and the map was sent to its predecessor at this address.
+            done.accept("This node is not a member of cluster " + map.clusterId());
         } else if (own == null && state().accepts(map)) {
             promises.putFirst(map, done);
         } else if (own == null || !state().isForeign(map)) {
@@ -330,6 +333,7 @@ public final class ControlAgent {
     }
 
     private boolean observeEpoch(boolean synced) {
+        driver.observeData(synced);
         return driver.isStarted() && !isLone() && lineage.observe(state(), synced);
     }
 
@@ -421,6 +425,9 @@ public final class ControlAgent {
 
     /** Call when the server stops, with the replication ID if a clean shutdown has saved the data. Blocks. */
     public void stop(@Nullable String savedReplid) {
+        if (savedReplid != null) {
+            promises.file.flush(); // only the lineage links that ID to the shard's history
+        }
         driver.copies.stop(driver.isStarted() && driver.hasWriteQuorum() ? savedReplid : null);
     }
 }

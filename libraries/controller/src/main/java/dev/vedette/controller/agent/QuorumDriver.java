@@ -91,9 +91,15 @@ final class QuorumDriver {
     }
 
     /** Returns true if the node's data is not from its shard. */
-    boolean isNewcomer(boolean linked) {
-        newcomer &= !linked && !(state.role() instanceof Role.Leading);
+    boolean isNewcomer() {
         return newcomer;
+    }
+
+    /** @param synced true for a replica that has its master's replication history, even if the link has closed since */
+    void observeData(boolean synced) {
+        if (state.role() instanceof Role.Leading || (synced && state.role() instanceof Role.Following)) {
+            newcomer = false;
+        }
     }
 
     /** Takes the first role after the data has been loaded. */

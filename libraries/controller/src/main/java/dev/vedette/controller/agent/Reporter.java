@@ -61,7 +61,7 @@ final class Reporter {
     private NodeReport build(Store.Condition condition, boolean whole) {
         QuorumState state = driver.state();
         ClusterMap map = state.map(); // a released map too, for voters that missed the end of their group
-        boolean newcomer = driver.isNewcomer(condition.linked());
+        boolean newcomer = driver.isNewcomer();
         return new NodeReport(
                 whole ? sequence : 0,
                 state.self().nodeId(),

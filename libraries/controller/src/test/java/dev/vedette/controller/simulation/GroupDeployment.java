@@ -177,8 +177,10 @@ final class GroupDeployment extends Deployment {
 
     @Override
     String zoneWarning() {
-        Machine sentinel =
-                world.any(sentinels.stream().filter(Machine::isRunning).toList());
+        // A new sentinel has no status of the group until it receives the map.
+        Machine sentinel = world.any(sentinels.stream()
+                .filter(each -> each.isRunning() && each.process.group.map() != null)
+                .toList());
         return new GroupStatus(sentinel.process.group).describe(true, 0).zoneWarning();
     }
 }

@@ -101,6 +101,9 @@ final class MemberChanges {
         server.crash();
         server.volume = new Volume();
         server.start();
+        if (world.chance(50)) {
+            server.agent().put(world.ledger.map, _ -> {}); // sent before the crash, and received during the load
+        }
         if (master) {
             world.run(REACTION_MS);
             observer.expect(world.ledger.owner(0).ledBy(formerId), "an empty server does not replace a master");
