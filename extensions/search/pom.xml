@@ -15,12 +15,12 @@
   <properties>
     <!-- The store's test fixtures need the test kit, and the store finds JSON as a service. -->
     <indirectly.used>:vedette-testkit,:vedette-json</indirectly.used>
-    <transitive.in.tests>:vedette-keyspace</transitive.in.tests>
   </properties>
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-keyspace</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>

@@ -93,7 +93,7 @@ class DirectionsTest {
                             .and(
                                     not(
                                             nameMatching(
-                                                    "(\\[L)?dev\\.vedette\\.keyspace\\.(Value|ValueMemory|Blob|ValueType|ValueDigest|OpaqueValue|NotifyClass|KeyHash|MurmurHash);?"))));
+                                                    "(\\[L)?dev\\.vedette\\.keyspace\\.(Value|ValueMemory|Blob|NativeBlocks|ValueType|ValueDigest|OpaqueValue|NotifyClass|KeyHash|MurmurHash);?"))));
 
     @ArchTest
     static final ArchRule toolsAreClients = noClasses()

@@ -1,5 +1,6 @@
 package dev.vedette.search.engine.storage;
 
+import dev.vedette.keyspace.NativeBlocks;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.lang.foreign.Arena;
@@ -14,9 +15,6 @@ final class FileOutput extends OutputStream {
 
     /** Above glibc's largest mmap threshold, so that freed chunks return to the OS. */
     private static final long CHUNK_BYTES_MAX = 33 << 20;
-
-    /** Lucene aligns vectors to cache lines, relative to the start of the file. */
-    private static final int ALIGNMENT = 64;
 
     private final MemoryFile file;
     private final int heapBytesMax;
@@ -74,7 +72,8 @@ final class FileOutput extends OutputStream {
                 return;
             }
             Arena arena = Arena.ofShared();
-            MemorySegment whole = arena.allocate(length, ALIGNMENT).copyFrom(start);
+            // Lucene aligns vectors to cache lines, relative to the start of the file.
+            MemorySegment whole = NativeBlocks.allocate(arena, length).copyFrom(start);
             long at = start.byteSize();
             for (MemorySegment chunk : chunks) {
                 MemorySegment.copy(chunk, 0, whole, at, Math.min(chunk.byteSize(), length - at));
