@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArgumentReader {
 
-    private static final int QUOTED_CHARS_MAX = 128;
-
     private final Args args;
     private final int end;
     private int at;
@@ -171,16 +169,12 @@ public final class ArgumentReader {
 
     /** Like {@link #quote}, for text with one char per byte. */
     public static String quoteBytes(String byteText) {
-        return "`" + ByteText.decode(shorten(byteText)) + "`";
+        return "`" + ByteText.decode(SearchException.excerpt(byteText)) + "`";
     }
 
     /** Formats a client's text for an error message. */
     public static String quote(String text) {
-        return "`" + shorten(text) + "`";
-    }
-
-    public static String shorten(String text) {
-        return text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "..." : text;
+        return "`" + SearchException.excerpt(text) + "`";
     }
 
     public static SearchException badArguments(String subject, String cause) {

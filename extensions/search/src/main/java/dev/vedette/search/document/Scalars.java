@@ -1,5 +1,6 @@
 package dev.vedette.search.document;
 
+import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.syntax.Doubles;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,6 @@ final class Scalars {
 
     /** The bound of Web Mercator, as in GEOADD. */
     private static final double LATITUDE_MAX = 85.05112878;
-
-    private static final int QUOTED_CHARS_MAX = 64;
 
     private Scalars() {}
 
@@ -85,6 +84,6 @@ final class Scalars {
     }
 
     static String quote(String text) {
-        return "'" + (text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "..." : text) + "'";
+        return "'" + SearchException.excerpt(text) + "'";
     }
 }

@@ -17,7 +17,6 @@ public final class Values {
     public static final Object NULL = Null.VALUE;
 
     private static final int NUMBER_LENGTH_MAX = 400;
-    private static final int QUOTED_LENGTH_MAX = 128;
 
     private Values() {}
 
@@ -119,8 +118,7 @@ public final class Values {
 
     /** Returns the start of a byte string as ordinary text, for an error message. */
     public static String excerpt(String text) {
-        String start = text.length() > QUOTED_LENGTH_MAX ? text.substring(0, QUOTED_LENGTH_MAX) + "..." : text;
-        return ByteText.decode(start);
+        return ByteText.decode(SearchException.excerpt(text));
     }
 
     private static String describe(Object value) {

@@ -28,7 +28,7 @@ final class ClauseAttributes {
 
     void put(String name, String value) {
         if (values.put(name.toLowerCase(Locale.ROOT), value) != null) {
-            throw new SearchException("Attribute `" + QueryScanner.excerpt(name) + "` was specified more than once");
+            throw new SearchException("Attribute `" + SearchException.excerpt(name) + "` was specified more than once");
         }
     }
 
@@ -80,12 +80,12 @@ final class ClauseAttributes {
     void requireNoOthers() {
         if (!values.isEmpty()) {
             throw new SearchException("Invalid attribute "
-                    + QueryScanner.excerpt(values.firstEntry().getKey()) + ": it is not supported for this clause");
+                    + SearchException.excerpt(values.firstEntry().getKey()) + ": it is not supported for this clause");
         }
     }
 
     static SearchException invalid(String name, String value, String expected) {
         return new SearchException(
-                "Invalid value (" + QueryScanner.excerpt(value) + ") for `" + name + "`: expected " + expected);
+                "Invalid value (" + SearchException.excerpt(value) + ") for `" + name + "`: expected " + expected);
     }
 }

@@ -14,8 +14,6 @@ final class QueryScanner {
     /** Punctuation that has no meaning between clauses, and only separates words. */
     private static final String IGNORED = "!#&+,./?^`<>";
 
-    private static final int EXCERPT_MAX = 64;
-
     private final String text;
     private final int dialect;
     private final Map<String, byte[]> parameters;
@@ -181,7 +179,7 @@ final class QueryScanner {
         String name = word();
         byte[] value = parameters.get(name);
         if (value == null) {
-            throw new SearchException("No such parameter `" + excerpt(name) + "`");
+            throw new SearchException("No such parameter `" + SearchException.excerpt(name) + "`");
         }
         // Counted at each use, because each use makes a copy.
         substitutedBytes += value.length;
@@ -225,12 +223,8 @@ final class QueryScanner {
             end++;
         }
         int offset = text.substring(0, start).getBytes(UTF_8).length;
-        return new SearchException(problem + " at offset " + offset + " near " + excerpt(text.substring(start, end)));
-    }
-
-    /** Shortens a part of the query for an error message. */
-    static String excerpt(String part) {
-        return part.length() <= EXCERPT_MAX ? part : part.substring(0, EXCERPT_MAX) + "...";
+        return new SearchException(
+                problem + " at offset " + offset + " near " + SearchException.excerpt(text.substring(start, end)));
     }
 
     /** Removes each backslash that precedes punctuation or whitespace. */

@@ -85,7 +85,7 @@ final class VectorClauses {
             throw new SearchException("Property `" + name + "` already exists in schema");
         }
         if (!distanceNames.add(name)) {
-            throw new SearchException("Property `" + QueryScanner.excerpt(name) + "` specified more than once");
+            throw new SearchException("Property `" + SearchException.excerpt(name) + "` specified more than once");
         }
         return name;
     }

@@ -209,7 +209,7 @@ public final class DefinitionParser {
         Set<String> names = new HashSet<>();
         for (Attribute attribute : definition.attributes()) {
             if (!names.add(attribute.name())) {
-                throw new SearchException("Duplicate field in schema - " + ArgumentReader.shorten(attribute.name()));
+                throw new SearchException("Duplicate field in schema - " + SearchException.excerpt(attribute.name()));
             }
             checkPath(definition, attribute.identifier(), attribute.name(), jsonPathError);
         }
@@ -236,8 +236,9 @@ public final class DefinitionParser {
         }
         String error = jsonPathError.apply(path);
         if (error != null) {
-            throw new SearchException("Invalid JSONPath '" + ArgumentReader.shorten(path) + "' in attribute '"
-                    + ArgumentReader.shorten(name) + "' in index '" + ArgumentReader.shorten(definition.name()) + "': "
+            throw new SearchException("Invalid JSONPath '" + SearchException.excerpt(path) + "' in attribute '"
+                    + SearchException.excerpt(name) + "' in index '" + SearchException.excerpt(definition.name())
+                    + "': "
                     + ByteText.decode(error));
         }
     }

@@ -18,7 +18,6 @@ import dev.vedette.store.extension.KeyContent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -28,34 +27,8 @@ class RawDocumentTest {
     private static final String FLOATS = "VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2";
     private static final String BYTES = "VECTOR FLAT 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2";
 
-    private record Content(@Nullable JsonDocument json, Map<String, String> fields, Map<String, Long> expiries)
-            implements KeyContent {
-
-        @Override
-        public long expireAtMillis() {
-            return -1;
-        }
-
-        @Override
-        public byte @Nullable [] field(byte[] name, long nowMillis) {
-            String value = fields.get(new String(name, UTF_8));
-            long expiry = fieldExpireAtMillis(name);
-            return value == null || (expiry >= 0 && expiry < nowMillis) ? null : value.getBytes(UTF_8);
-        }
-
-        @Override
-        public long fieldExpireAtMillis(byte[] name) {
-            return expiries.getOrDefault(new String(name, UTF_8), -1L);
-        }
-
-        @Override
-        public void forEachField(long nowMillis, BiConsumer<byte[], byte[]> action) {
-            throw new AssertionError("an index must not scan the whole hash");
-        }
-    }
-
     private static KeyContent hash(Map<String, String> fields) {
-        return new Content(null, fields, Map.of());
+        return new TestContent(-1, null, fields, Map.of());
     }
 
     /** Returns a document in which every path has these matches. Apostrophes stand for quotes. */
@@ -63,7 +36,7 @@ class RawDocumentTest {
         List<byte[]> texts = Arrays.stream(matches)
                 .map(text -> text.replace('\'', '"').getBytes(UTF_8))
                 .toList();
-        return new Content(_ -> texts, Map.of(), Map.of());
+        return new TestContent(-1, _ -> texts, Map.of(), Map.of());
     }
 
     private static IndexDefinition index(String arguments) {
@@ -156,7 +129,7 @@ class RawDocumentTest {
         JsonDocument failing = _ -> {
             throw new IllegalArgumentException("too many matches");
         };
-        RawDocument raw = copy("ON JSON SCHEMA $..x AS f TAG", new Content(failing, Map.of(), Map.of()));
+        RawDocument raw = copy("ON JSON SCHEMA $..x AS f TAG", new TestContent(-1, failing, Map.of(), Map.of()));
         assertInvalid("too many matches", raw::parse);
     }
 
@@ -192,7 +165,8 @@ class RawDocumentTest {
     void reportsTheNextExpiryOfACopiedField() {
         Map<String, String> fields = Map.of("expired", "x", "late", "x", "s", "1", "other", "x");
         Map<String, Long> expiries = Map.of("expired", 5L, "late", 4000L, "s", 3000L, "other", 2000L);
-        RawDocument raw = copy("SCORE_FIELD s SCHEMA expired TAG late TAG", new Content(null, fields, expiries));
+        RawDocument raw =
+                copy("SCORE_FIELD s SCHEMA expired TAG late TAG", new TestContent(-1, null, fields, expiries));
         assertEquals(3000, raw.nextFieldExpiryMillis());
         assertEquals(
                 List.of("late"),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vedette.commands.Args;
 import dev.vedette.search.document.RawDocument;
+import dev.vedette.search.document.TestContent;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
@@ -11,7 +12,6 @@ import dev.vedette.search.query.QueryText;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.DefinitionParser;
 import dev.vedette.search.schema.IndexDefinition;
-import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.testkit.RecordingLog;
 import java.util.Arrays;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An engine on JSON documents without a store. Each attribute's path is {@code $.NAME}. */
@@ -69,7 +68,8 @@ final class TestIndex implements AutoCloseable {
                     "$." + pairs[i],
                     values.stream().map(value -> json(value).getBytes(UTF_8)).toList());
         }
-        KeyContent content = new Content(expireAtMillis, path -> matches.getOrDefault(path, List.of()));
+        KeyContent content =
+                new TestContent(expireAtMillis, path -> matches.getOrDefault(path, List.of()), Map.of(), Map.of());
         engine.put(Objects.requireNonNull(RawDocument.copy(definition, key.getBytes(UTF_8), content, 0)));
     }
 
@@ -120,21 +120,5 @@ final class TestIndex implements AutoCloseable {
             case float[] vector -> Arrays.toString(vector);
             default -> value.toString();
         };
-    }
-
-    private record Content(long expireAtMillis, JsonDocument json) implements KeyContent {
-
-        @Override
-        public byte @Nullable [] field(byte[] name, long nowMillis) {
-            return null;
-        }
-
-        @Override
-        public long fieldExpireAtMillis(byte[] name) {
-            return -1;
-        }
-
-        @Override
-        public void forEachField(long nowMillis, BiConsumer<byte[], byte[]> action) {}
     }
 }
