@@ -112,8 +112,8 @@ clean: ## Delete the build output.
 test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; several hours.
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
-	$(MAKE) -j1 --keep-going test-history test-full sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
-		test-interruptions test-transfers test-search \
+	$(MAKE) -j1 --keep-going BASE=$(or $(BASE),mmdebstrap) test-history test-full sim sim-controller sim-migration test-power-cuts test-model \
+		test-control-plane test-resharding test-drill test-interruptions test-transfers test-search \
 		test-large-quorum test-jobs test-load test-embedded-soak test-gradle test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-full: ## Like test and test-peers, but with the tests marked @LongRound and with all cases of the others; about twice as long.
