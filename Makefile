@@ -200,7 +200,9 @@ test-packages: packaging-tools packages ## Test the Debian package and vedette-t
 test-image: packaging-tools image ## Test the image and the Compose file. Needs root.
 	$(PACKAGING_TEST) test_image test_compose
 
+# check.sh fetches the schemas first, because the tests move into a network namespace of their own.
 test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root.
+	$(TOOLS) packaging/kubernetes/check.sh
 	$(PACKAGING_TEST) test_rendering test_chart
 
 test-release: packaging-tools ## Check the newest release, and run its demo on a machine without Java. Needs root.
