@@ -57,7 +57,7 @@ class DemotionTest {
     }
 
     private void acknowledge(long offset) {
-        CopyIdentity replica = new CopyIdentity(node.map().clusterId(), shard().epoch(), "b", "copy", "next", "start");
+        CopyIdentity replica = new CopyIdentity(node.map().clusterId(), shard().epoch(), "b", "copy", "next", "");
         agent.links().progressed(999, replica, true, offset);
         node.server.advance(10);
     }

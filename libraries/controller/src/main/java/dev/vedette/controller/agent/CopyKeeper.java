@@ -76,6 +76,10 @@ final class CopyKeeper {
         return copyId;
     }
 
+    boolean hasSuccession() {
+        return succession;
+    }
+
     CopyIdentity identity(String clusterId, long epoch, String nodeId) {
         return new CopyIdentity(
                 clusterId, epoch, nodeId, copyId, nextCopyId, succession ? startId : "", store.isQuorumMember());
