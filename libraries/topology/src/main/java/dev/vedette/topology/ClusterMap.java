@@ -123,6 +123,11 @@ public record ClusterMap(
         return version / VERSIONS_PER_GENERATION;
     }
 
+    /** Returns the generation whose voters started this epoch. */
+    public static long generationOfEpoch(long epoch) {
+        return epoch / EPOCHS_PER_GENERATION;
+    }
+
     /** Returns the number of voters that a cluster of this size should have. */
     public int wantedVoters() {
         return wantedVoters(nodes.size());

@@ -126,8 +126,12 @@ public final class LineageKeeper {
 
     /** @param brief true to list only the last epoch, which keeps the reports of a healthy shard small */
     Lineage report(boolean brief) {
+        Shard shard = store.isSharded() ? shard() : null;
         return new Lineage(
-                resolve(store.replid()), brief && !epochs.isEmpty() ? List.of(epochs.getLast()) : epochs, complete);
+                resolve(store.replid()),
+                brief && !epochs.isEmpty() ? List.of(epochs.getLast()) : epochs,
+                complete,
+                shard == null ? null : shard.id());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.vedette.controller.voter;
 
+import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Lineage;
 import dev.vedette.topology.Lineage.Epoch;
 import dev.vedette.topology.NodeReport;
@@ -22,7 +23,7 @@ final class CopyRanking {
     enum Evidence {
         /** The data belongs to a known epoch. */
         HISTORY,
-        /** The data has no recorded epoch, because an earlier version wrote it or its AOF was repaired. */
+        /** The data has no recorded epoch, because an earlier version wrote it, its AOF was repaired, or a crash preceded the record. */
         ASSUMED,
         /** The data is missing, or is from another replication history. */
         NONE
@@ -43,10 +44,13 @@ final class CopyRanking {
         ready = rules.reports().stream()
                 .filter(copy -> rules.isRegistered(copy) && !copy.loading())
                 .toList();
-        epochs = ready.stream()
+        epochs = recordedBy(ready).toList();
+    }
+
+    private static Stream<Epoch> recordedBy(List<NodeReport> copies) {
+        return copies.stream()
                 .flatMap(copy -> Stream.ofNullable(copy.lineage()))
-                .flatMap(lineage -> lineage.epochs().stream())
-                .toList();
+                .flatMap(lineage -> lineage.epochs().stream());
     }
 
     /** Returns the copies that can be promoted, best first. */
@@ -123,7 +127,7 @@ final class CopyRanking {
         if (epoch(copy) > 0) {
             return Evidence.HISTORY;
         }
-        boolean plausible = predatesEpochs(copy) || (wasInSync(copy) && copy.offset() == 0);
+        boolean plausible = predatesEpochs(copy) || rules.hasClaim(copy) || (wasInSync(copy) && copy.offset() == 0);
         return plausible && (keys(copy) > 0 || copy.offset() > 0) ? Evidence.ASSUMED : Evidence.NONE;
     }
 
@@ -148,14 +152,23 @@ final class CopyRanking {
      */
     private boolean isAbandoned(long number) {
         long current = rules.shard().epoch();
-        return number > current
-                && rules.isEnforced()
-                && ready.stream()
-                                .filter(this::wasInSync)
-                                .mapToLong(this::epoch)
-                                .max()
-                                .orElse(0)
-                        == current;
+        boolean ofReplacedVoters =
+                number > current || ClusterMap.generationOfEpoch(number) < ClusterMap.generationOfEpoch(current);
+        if (!ofReplacedVoters || !rules.isEnforced()) {
+            return false;
+        }
+        List<NodeReport> members = ready.stream().filter(this::wasInSync).toList();
+        return recordedBy(members).noneMatch(epoch -> epoch.number() == number)
+                && members.stream().anyMatch(member -> hasPassedStartOf(number, member));
+    }
+
+    private boolean hasPassedStartOf(long number, NodeReport copy) {
+        long own = epoch(copy);
+        return own > 0
+                && own < number
+                && epochs.stream()
+                        .anyMatch(epoch ->
+                                epoch.number() == number && epoch.hasStart() && epoch.startOffset() <= copy.offset());
     }
 
     private long tieBreakingEpoch(NodeReport copy) {

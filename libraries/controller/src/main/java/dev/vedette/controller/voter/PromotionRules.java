@@ -2,6 +2,7 @@ package dev.vedette.controller.voter;
 
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
+import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
@@ -66,10 +67,18 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         return shard.phase() == Shard.Phase.ENFORCED;
     }
 
-    /** Returns true if the node has seen its own registration, and so has checked its copy against the map. */
+    /** Returns true if the node has seen its own registration and its move to this shard, and so has checked its copy against the map. */
     public boolean isRegistered(NodeReport report) {
         Node node = map.nodes().get(report.nodeId());
-        return node != null && node.startId().equals(report.startId()) && hasSeen(report, node);
+        return node != null
+                && node.startId().equals(report.startId())
+                && hasSeen(report, node)
+                && !describesFormerShard(report);
+    }
+
+    private boolean describesFormerShard(NodeReport report) {
+        Lineage lineage = report.lineage();
+        return lineage != null && lineage.shardId() != null && !shard.id().equals(lineage.shardId());
     }
 
     private boolean hasSeen(NodeReport report, Node registered) {
@@ -150,7 +159,8 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
                 .thenComparing(BEST_FIRST);
     }
 
-    private boolean hasClaim(NodeReport report) {
+    /** Returns true if the node has crashed, and its AOF is that of an in-sync copy. */
+    boolean hasClaim(NodeReport report) {
         Copy member = shard.inSyncCopyOf(report.nodeId());
         return isEnforced()
                 && member != null

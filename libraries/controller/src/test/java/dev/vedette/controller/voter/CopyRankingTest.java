@@ -92,9 +92,9 @@ class CopyRankingTest {
     void aNodeThatWasResetIsNotTakenForAnEarlierVersion() {
         holds(m, "second", 600, 6);
         holds(p, "foreign", 9000, 90);
-        p.lineage = new Lineage("foreign", List.of(), true);
+        p.lineage = new Lineage("foreign", List.of(), true, null);
         assertEquals("mpq", order());
-        p.lineage = new Lineage("foreign", List.of(), false);
+        p.lineage = new Lineage("foreign", List.of());
         assertEquals("pmq", order());
     }
 
@@ -109,6 +109,46 @@ class CopyRankingTest {
         holds(p, "third", 700, 7);
         p.lineage = unknownToTheMap;
         assertEquals("qpm", order());
+    }
+
+    @Test
+    void suchAnEpochStaysAbandonedAfterTheNextPromotion() {
+        map = map.refounded(1);
+        map = Groups.apply(
+                map,
+                new MapChange.Promote(
+                        map.onlyShard().id(),
+                        map.onlyShard().version(),
+                        m.build().asLeader(),
+                        0,
+                        List.of(),
+                        true));
+        m.copyId = "crashed";
+        holds(m, "second", 800, 8);
+        holds(q, "third", 9000, 90);
+        q.lineage = new Lineage("third", List.of(SECOND, new Epoch(3, "third", 600)));
+        assertEquals("mqp", order());
+
+        m.offset = 599;
+        assertEquals("qmp", order());
+    }
+
+    @Test
+    void aReportFromBeforeAMoveToThisShardDelaysTheRecovery() {
+        holds(m, "second", 600, 6);
+        holds(q, "own", 9000, 0);
+        q.lineage = new Lineage("own", List.of(new Epoch(3, "own", 9000)), true, "former shard");
+
+        assertEquals("mp", order());
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(), false, false));
+    }
+
+    @Test
+    void aClaimedAofCountsAlthoughItsEpochWasNotRecorded() {
+        holds(m, "promoted just before the crash", 900, 9);
+        m.claimedCopies = List.of("copy");
+        holds(q, "first", 400, 4);
+        assertEquals("mqp", order());
     }
 
     @Test
