@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,8 @@ final class ClusterMembers implements OperatorCommands.Members {
     private static final Topic<Empty, ClusterMap> MAP = new Topic<>("map", Empty.class, ClusterMap.class);
     private static final Topic<Query, Empty> TAKE_OVER = new Topic<>("take-over", Query.class, Empty.class);
     private static final String FOLLOWER = "this voter is not the leader";
+    /** After this long without a leader, the advice is about the missing voters. */
+    private static final long ELECTION_MS_MAX = 60_000;
 
     final OperatorCommands commands;
 
@@ -70,12 +73,19 @@ final class ClusterMembers implements OperatorCommands.Members {
     private final AddressBook addresses;
     private final NodeLinks links;
     private final Predicate<ClusterMap> voterChangeDue;
+    private final LongSupplier leaderlessMs;
 
-    ClusterMembers(LocalNode node, AddressBook addresses, NodeLinks links, Predicate<ClusterMap> voterChangeDue) {
+    ClusterMembers(
+            LocalNode node,
+            AddressBook addresses,
+            NodeLinks links,
+            Predicate<ClusterMap> voterChangeDue,
+            LongSupplier leaderlessMs) {
         this.node = node;
         this.addresses = addresses;
         this.links = links;
         this.voterChangeDue = voterChangeDue;
+        this.leaderlessMs = leaderlessMs;
         transport = node.transport();
         commands = new OperatorCommands(node.platform(), node.log(), this);
         transport.serve(LEADER, (query, _) -> describe(query.clusterId));
@@ -144,8 +154,12 @@ final class ClusterMembers implements OperatorCommands.Members {
                     .filter(reply ->
                             reply.failed() && FOLLOWER.equals(reply.cause().getMessage()))
                     .count();
+            // This node's map may still list voters that have been removed, so a bare majority does not prove that they
+            // can elect.
+            boolean electing = running == replies.size()
+                    || (2 * running > replies.size() && leaderlessMs.getAsLong() < ELECTION_MS_MAX);
             found.tryFail(
-                    2 * running > replies.size()
+                    electing
                             ? "The cluster's voters are electing a leader. If that takes long, raise voter-election-timeout"
                             : "The cluster's voters have no leader. A majority of " + String.join(", ", map.voters())
                                     + " must be running and reachable. If they are lost for good, run CLUSTER RECOVER-VOTERS");

@@ -72,7 +72,12 @@ public final class ShardedMode implements Mode {
         controller = new Controller(process, log, transport, this);
         node = new LocalNode(controller.platform, agent, log, transport, settings);
         addresses = new AddressBook(node);
-        members = new ClusterMembers(node, addresses, controller.nodes, map -> nextVoters(map, Set.of()) != null);
+        members = new ClusterMembers(
+                node,
+                addresses,
+                controller.nodes,
+                map -> nextVoters(map, Set.of()) != null,
+                () -> node.nowMs() - polledMs);
         admission = new Admission(node, members);
         failover = new ManualFailover(node, members);
         detector = new FailureDetector(controller.nodes, addresses);

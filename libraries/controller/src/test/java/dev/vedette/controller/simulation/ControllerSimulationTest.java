@@ -1,6 +1,7 @@
 package dev.vedette.controller.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -76,6 +77,14 @@ class ControllerSimulationTest {
         // A simulation in which nothing happens would satisfy every invariant.
         assertTrue(replies > 30L * SEEDS && promotions > SEEDS && migrations > SEEDS / 20, totals);
         assertTrue(lossless > 0.7 * SEEDS && unaided > 0.7 * SEEDS && unaided < SEEDS, totals);
+    }
+
+    /** A leader removes itself, and the new voters lose their majority before any node has the map that lists them. */
+    @Test
+    void aRemovedVoterDoesNotHideALostMajority() {
+        Result result = run(5_074_381, false);
+        assertNull(result.failure);
+        assertFalse(result.unaided, "this seed no longer needs a recovery");
     }
 
     @Test
