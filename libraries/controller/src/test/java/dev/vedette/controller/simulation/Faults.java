@@ -69,7 +69,11 @@ final class Faults {
                         each -> each.process.execute(each.store().replication()::handOver));
             case 20 -> {
                 world.ledger.lossRequested = true;
-                deployment.recoverShard(0, world.chance(20));
+                boolean force = world.chance(20);
+                if (force) {
+                    world.ledger.survivors.skipRestarted();
+                }
+                deployment.recoverShard(0, force);
             }
             case 21 -> deployment.recoverVoters(world.chance(20));
             case 22, 23, 24, 25, 26, 27 -> deployment.anyCommand();
@@ -144,6 +148,8 @@ final class Faults {
         world.log(twin + " is a duplicate of " + snapshotted);
         twin.volume = snapshotted.volume.snapshot();
         twin.volume.inodes = world.random.nextLong();
+        twin.shardId = snapshotted.shardId;
+        twin.moved = snapshotted.moved;
         twin.start();
         return twin;
     }

@@ -15,6 +15,7 @@ final class Ledger {
     /** The newest committed map. */
     ClusterMap map;
 
+    final Survivors survivors;
     boolean lossRequested;
     boolean lossAnnounced;
     long replies;
@@ -22,7 +23,6 @@ final class Ledger {
     long migrations;
 
     private final World world;
-    private final Survivors survivors;
     private final History[] confirmed = new History[History.SLOTS];
     private final long[] writtenMs = new long[History.SLOTS];
 
@@ -61,6 +61,17 @@ final class Ledger {
 
     void logged(String line) {
         if (line.startsWith("Founded generation") && line.contains("may be missing")) {
+            waived = true;
+            lossAnnounced = true;
+        }
+    }
+
+    /** The manual excludes this: voters that a recovery has replaced lower the minimum, which lets the unfenced servers commit. */
+    void checkReplacedVoters(ClusterMap before, ClusterMap after) {
+        boolean lowered = after.shards().values().stream()
+                .anyMatch(shard -> shard.minInSync()
+                        < before.shards().getOrDefault(shard.id(), shard).minInSync());
+        if (lowered && after.clusterId().equals(map.clusterId()) && after.generation() < map.generation()) {
             waived = true;
             lossAnnounced = true;
         }

@@ -30,6 +30,11 @@ final class Machine {
     String zone = "";
     SimulatedProcess process;
 
+    /** The shard in the server's last map. */
+    String shardId;
+    /** True from a move to another shard until the server leads or replicates it. Its data is no copy of that shard. */
+    boolean moved;
+
     /** The extra duration of each fsync. */
     long fsyncMs;
 

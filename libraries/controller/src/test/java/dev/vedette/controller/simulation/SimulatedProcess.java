@@ -16,6 +16,7 @@ final class SimulatedProcess implements Clock {
     final SimulatedTransport transport = new SimulatedTransport(this);
     final Platform platform;
     final SimulatedLog log;
+    final long startedMs;
     SimulatedStore store;
     ShardedMode cluster;
     GroupMode group;
@@ -27,6 +28,7 @@ final class SimulatedProcess implements Clock {
     SimulatedProcess(Machine machine) {
         this.machine = machine;
         world = machine.world;
+        startedMs = world.nowMs;
         platform = new Platform(this, disk, world.random, (_, line) -> {
             world.log(machine + ": " + line);
             world.ledger.logged(line);

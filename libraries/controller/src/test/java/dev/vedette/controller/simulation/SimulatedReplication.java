@@ -132,6 +132,7 @@ final class SimulatedReplication implements Store.Replication {
                 syncing = false;
                 store.loading = false;
                 store.replid = link.replid;
+                process.machine.moved = false;
                 store.apply(snapshot);
                 store.agent.fullSyncEnded();
                 process.after(process.world.latencyMs(), () -> receive(link, link.received));
@@ -151,6 +152,7 @@ final class SimulatedReplication implements Store.Replication {
         if (link.equals(upstream) && !syncing) {
             store.replid = link.replid;
             store.agent.linkChanged(false);
+            process.machine.moved = false;
             store.apply(data);
             acknowledge();
         }

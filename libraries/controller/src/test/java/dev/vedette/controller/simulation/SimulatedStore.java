@@ -283,7 +283,14 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     @Override
-    public void mapSettled(ClusterMap map) {}
+    public void mapSettled(ClusterMap map) {
+        Shard shard = agent.state().shard();
+        if (map.sharded() && shard != null) {
+            machine.moved = !shard.ledBy(agent.nodeId())
+                    && (machine.moved || !shard.id().equals(machine.shardId));
+            machine.shardId = shard.id();
+        }
+    }
 
     @Override
     public void betweenScripts(Runnable task) {

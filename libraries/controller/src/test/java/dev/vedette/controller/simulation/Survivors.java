@@ -31,6 +31,12 @@ final class Survivors {
         }
     }
 
+    /** FORCE does not wait until the voter has reconnected to the servers that have just restarted. */
+    void skipRestarted() {
+        world.machines.forEach(
+                machine -> reachableFromMs.merge(machine, machine.process.startedMs + RECONNECT_MS, Math::max));
+    }
+
     /** Returns the longest prefix of a slot's confirmed writes that a reachable copy holds. */
     History longestPrefix(ClusterMap map, Shard shard, int slot, History confirmed) {
         observe();
@@ -47,6 +53,7 @@ final class Survivors {
         }
         Node node = map.nodes().get(machine.agent().nodeId());
         return node != null
+                && !machine.moved
                 && node.shardId().equals(shard.id())
                 && node.startId().equals(machine.agent().state().self().startId());
     }
