@@ -109,7 +109,7 @@ clean: ## Delete the build output.
 ##@ Long rounds, upgrade and packaging tests
 
 # test-history comes first, because it needs the AOT caches, which test-one deletes.
-test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; several hours.
+test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; 4 h.
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
 	$(MAKE) -j1 --keep-going BASE=$(or $(BASE),mmdebstrap) test-history test-full sim sim-controller sim-migration test-power-cuts test-model \
@@ -201,7 +201,7 @@ test-image: packaging-tools image ## Test the image and the Compose file. Needs 
 	$(PACKAGING_TEST) test_image test_compose
 
 # check.sh fetches the schemas first, because the tests move into a network namespace of their own.
-test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root.
+test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root; 25 min.
 	$(TOOLS) packaging/kubernetes/check.sh
 	$(PACKAGING_TEST) test_rendering test_chart
 
