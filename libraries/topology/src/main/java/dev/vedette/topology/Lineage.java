@@ -8,14 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replid the replication ID under which the data was written
  * @param epochs the last epochs in which the node has led or replicated its shard, oldest first
- * @param complete true if the node has recorded its epochs since it joined the shard, so that none is missing because of an earlier version
- * @param shardId the shard that these epochs belong to; null outside cluster mode, and from a version that does not report it
+ * @param shardPrefix the start of that shard's id; null outside cluster mode, and if the epochs may be missing because of an earlier version
  */
 public record Lineage(
-        String replid,
-        List<Epoch> epochs,
-        boolean complete,
-        @Nullable String shardId) {
+        String replid, List<Epoch> epochs, @Nullable String shardPrefix) {
+
+    /** Every poll carries the prefix, which only has to distinguish a node's shard from its previous one. */
+    private static final int PREFIX_CHARS = 8;
 
     /**
      * @param replid the replication ID of the epoch's master
@@ -32,6 +31,10 @@ public record Lineage(
     }
 
     public Lineage(String replid, List<Epoch> epochs) {
-        this(replid, epochs, false, null);
+        this(replid, epochs, null);
+    }
+
+    public static String prefixOf(Shard shard) {
+        return shard.id().substring(0, Math.min(shard.id().length(), PREFIX_CHARS));
     }
 }

@@ -32,8 +32,8 @@ public final class CountedLinks {
         if (!store.replies().areHeld() || !driver.state().acceptsReplica(replica.clusterId(), replica.epoch())) {
             return "This server does not lead epoch " + replica.epoch() + " of cluster " + replica.clusterId();
         }
-        // A link without a start id may be a displaced duplicate's. It must not count once a snapshot can inherit its
-        // node's place.
+        // A link without a start id may be a displaced duplicate's.
+        // It must not count once a snapshot can inherit its node's place.
         if (replica.startId().isEmpty() == driver.copies.hasSuccession()) {
             return "The maps of this server and the replica have different feature levels";
         }

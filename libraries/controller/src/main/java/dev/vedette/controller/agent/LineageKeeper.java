@@ -30,7 +30,7 @@ public final class LineageKeeper {
 
     /** True from a move to another shard until this node leads or has that shard's data. */
     private boolean moved;
-    /** See {@link Lineage#complete}. */
+    /** True if this node has recorded its epochs since it joined the shard. */
     private boolean complete;
 
     LineageKeeper(Store store, QuorumState initial, @Nullable Stored stored) {
@@ -126,12 +126,11 @@ public final class LineageKeeper {
 
     /** @param brief true to list only the last epoch, which keeps the reports of a healthy shard small */
     Lineage report(boolean brief) {
-        Shard shard = store.isSharded() ? shard() : null;
+        Shard shard = store.isSharded() && (complete || !epochs.isEmpty()) ? shard() : null;
         return new Lineage(
                 resolve(store.replid()),
                 brief && !epochs.isEmpty() ? List.of(epochs.getLast()) : epochs,
-                complete,
-                shard == null ? null : shard.id());
+                shard == null ? null : Lineage.prefixOf(shard));
     }
 
     /**

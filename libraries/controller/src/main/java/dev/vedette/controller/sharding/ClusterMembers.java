@@ -154,10 +154,9 @@ final class ClusterMembers implements OperatorCommands.Members {
                     .filter(reply ->
                             reply.failed() && FOLLOWER.equals(reply.cause().getMessage()))
                     .count();
-            // This node's map may still list voters that have been removed, so a bare majority does not prove that they
-            // can elect.
-            boolean electing = running == replies.size()
-                    || (2 * running > replies.size() && leaderlessMs.getAsLong() < ELECTION_MS_MAX);
+            // This node's map may still list removed voters, so a majority of its list may be unable to elect.
+            boolean electing = 2 * running > replies.size()
+                    && (running == replies.size() || leaderlessMs.getAsLong() < ELECTION_MS_MAX);
             found.tryFail(
                     electing
                             ? "The cluster's voters are electing a leader. If that takes long, raise voter-election-timeout"

@@ -118,8 +118,9 @@ final class CopyRanking {
     /** A set at its minimum size still lists a node that has left the shard. If that node returns, its data is no longer the member's. */
     boolean wasInSync(NodeReport copy) {
         Lineage lineage = copy.lineage();
-        boolean returned =
-                lineage != null && lineage.complete() && lineage.epochs().isEmpty();
+        boolean returned = lineage != null
+                && lineage.shardPrefix() != null
+                && lineage.epochs().isEmpty();
         return !returned && rules.shard().inSyncCopyOf(copy.nodeId()) != null;
     }
 
@@ -168,7 +169,7 @@ final class CopyRanking {
                 && own < number
                 && epochs.stream()
                         .anyMatch(epoch ->
-                                epoch.number() == number && epoch.hasStart() && epoch.startOffset() <= copy.offset());
+                                epoch.number() == number && epoch.hasStart() && epoch.startOffset() < copy.offset());
     }
 
     private long tieBreakingEpoch(NodeReport copy) {

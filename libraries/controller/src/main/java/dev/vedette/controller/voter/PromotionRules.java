@@ -78,7 +78,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
 
     private boolean describesFormerShard(NodeReport report) {
         Lineage lineage = report.lineage();
-        return lineage != null && lineage.shardId() != null && !shard.id().equals(lineage.shardId());
+        return lineage != null && lineage.shardPrefix() != null && !shard.id().startsWith(lineage.shardPrefix());
     }
 
     private boolean hasSeen(NodeReport report, Node registered) {

@@ -92,7 +92,7 @@ class CopyRankingTest {
     void aNodeThatWasResetIsNotTakenForAnEarlierVersion() {
         holds(m, "second", 600, 6);
         holds(p, "foreign", 9000, 90);
-        p.lineage = new Lineage("foreign", List.of(), true, null);
+        p.lineage = new Lineage("foreign", List.of(), Lineage.prefixOf(map.onlyShard()));
         assertEquals("mpq", order());
         p.lineage = new Lineage("foreign", List.of());
         assertEquals("pmq", order());
@@ -129,7 +129,7 @@ class CopyRankingTest {
         q.lineage = new Lineage("third", List.of(SECOND, new Epoch(3, "third", 600)));
         assertEquals("mqp", order());
 
-        m.offset = 599;
+        m.offset = 600;
         assertEquals("qmp", order());
     }
 
@@ -137,7 +137,7 @@ class CopyRankingTest {
     void aReportFromBeforeAMoveToThisShardDelaysTheRecovery() {
         holds(m, "second", 600, 6);
         holds(q, "own", 9000, 0);
-        q.lineage = new Lineage("own", List.of(new Epoch(3, "own", 9000)), true, "former shard");
+        q.lineage = new Lineage("own", List.of(new Epoch(3, "own", 9000)), "former");
 
         assertEquals("mp", order());
         assertNotNull(RecoveryRules.againstForcedPromotion(rules(), false, false));
