@@ -155,7 +155,9 @@ final class ClusterMembers implements OperatorCommands.Members {
                             reply.failed() && FOLLOWER.equals(reply.cause().getMessage()))
                     .count();
             // This node's map may still list removed voters, so a majority of its list may be unable to elect.
+            // A fenced node receives no newer list until the recovery is repeated.
             boolean electing = 2 * running > replies.size()
+                    && node.report().fence() <= map.generation()
                     && (running == replies.size() || leaderlessMs.getAsLong() < ELECTION_MS_MAX);
             found.tryFail(
                     electing

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code make sim-controller} runs 10,000 new seeds, and {@code make sim-controller SEED=42} prints the transcripts of one. */
 @NullUnmarked
@@ -79,10 +81,11 @@ class ControllerSimulationTest {
         assertTrue(lossless > 0.7 * SEEDS && unaided > 0.7 * SEEDS && unaided < SEEDS, totals);
     }
 
-    /** A leader removes itself, and the new voters lose their majority before any node has the map that lists them. */
-    @Test
-    void aRemovedVoterDoesNotHideALostMajority() {
-        Result result = run(5_074_381, false);
+    /** The map that lists new voters reaches no node: they lose their majority first, or an unfinished recovery has fenced the nodes. */
+    @ParameterizedTest
+    @ValueSource(longs = {5_074_381, 13_058_066})
+    void anOutdatedListOfVotersDoesNotHideTheRemedy(long seed) {
+        Result result = run(seed, false);
         assertNull(result.failure);
         assertFalse(result.unaided, "this seed no longer needs a recovery");
     }
