@@ -233,6 +233,7 @@ final class ClientInput {
     private void run(byte[] bytes, int from, int end, @Nullable ParsedRead read) {
         clients.instance.clock.tick();
         client.touch(clients.instance.clock.nowMillis());
+        clients.memory.clients.setActive(client);
         running = true;
         output.beginRun();
         batch = bytes;

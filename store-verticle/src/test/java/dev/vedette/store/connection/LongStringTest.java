@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Long strings on their way through a connection. Freed memory is poisoned, and every test ends with a leak check. */
@@ -58,6 +59,18 @@ class LongStringTest {
         String value = text(InputArrays.ARRAY_BYTES_MAX / 2);
         send(command("MSET", "a", value, "b", value + "b") + "MGET a b\r\n");
         expect("+OK", value, value + "b");
+    }
+
+    /** The clock stands still, so the periodic measurement and the last read fall into one millisecond. */
+    @ParameterizedTest
+    @CsvSource({"noeviction, 4000000", "allkeys-lru, 4000000", "noeviction, 17000000", "allkeys-lru, 17000000"})
+    void aCompleteRequestDoesNotCountTowardsMaxmemory(String policy, int length) {
+        client.send("SET a kept", "CONFIG SET maxmemory 3mb maxmemory-policy " + policy);
+        String request = command("SETNX", "a", text(length));
+        send(request.substring(0, length));
+        server.store.memory.clients.measure();
+        send(request.substring(length) + "GET a\r\n");
+        expect("+OK", "+OK", ":0", "kept");
     }
 
     @Test

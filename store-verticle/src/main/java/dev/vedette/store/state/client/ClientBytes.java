@@ -20,6 +20,7 @@ public final class ClientBytes {
     private long total;
     private long trackedOutput;
     private long measuredMillis;
+    private long activeId;
 
     public ClientBytes(ClientRegistry clients, ServerClock clock) {
         this.clients = clients;
@@ -54,9 +55,24 @@ public final class ClientBytes {
         return trackedOutput;
     }
 
-    /** Returns the time of the last {@link #measure}, in Unix milliseconds. */
-    public long measuredMillis() {
-        return measuredMillis;
+    /** Records whose commands are about to run. */
+    public void setActive(Session session) {
+        activeId = session.id();
+    }
+
+    /**
+     * Remeasures all clients, at most once per millisecond. The active client is always recounted, because its last count
+     * may include the request that is now running.
+     */
+    public void refresh() {
+        if (measuredMillis != clock.nowMillis()) {
+            measure();
+            return;
+        }
+        Session active = clients.get(activeId);
+        if (active != null) {
+            count(active, of(active));
+        }
     }
 
     /** Remeasures all clients. */

@@ -63,6 +63,11 @@ public final class ClientMemory {
         return bytes.total();
     }
 
+    /** Called before a client's commands run. See {@link ClientBytes#refresh}. */
+    public void setActive(Session session) {
+        bytes.setActive(session);
+    }
+
     /** Remeasures all clients. */
     public void measure() {
         bytes.measure();

@@ -56,9 +56,9 @@ public final class MemoryUse {
         if (used <= limit) {
             return 0;
         }
-        if (used - clientBytes() <= limit && clients.measuredMillis() != dataset.keyspace.wallMillis()) {
+        if (used - clientBytes() <= limit) {
             // Remeasure first, so that no key is evicted because of client buffers that have since drained.
-            clients.measure();
+            clients.refresh();
             used = usedBytes();
         }
         return Math.max(
