@@ -72,6 +72,11 @@ public record NodeReport(
         return clusterId.equals(map.clusterId());
     }
 
+    /** Returns true if a recovery of the voters has made the node refuse the maps of this map's generation. */
+    public boolean isFencedAgainst(ClusterMap map) {
+        return fence > map.generation();
+    }
+
     /** Returns how a shard would name this node as its master. */
     public Leader asLeader() {
         return new Leader(nodeId, startId, copyId);

@@ -63,6 +63,8 @@ final class ClusterMembers implements OperatorCommands.Members {
     private static final Topic<Empty, ClusterMap> MAP = new Topic<>("map", Empty.class, ClusterMap.class);
     private static final Topic<Query, Empty> TAKE_OVER = new Topic<>("take-over", Query.class, Empty.class);
     private static final String FOLLOWER = "this voter is not the leader";
+    private static final String UNFINISHED_RECOVERY =
+            "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS";
     /** After this long without a leader, the advice is about the missing voters. */
     private static final long ELECTION_MS_MAX = 60_000;
 
@@ -121,9 +123,7 @@ final class ClusterMembers implements OperatorCommands.Members {
                     .map(Voter::address)
                     .sorted()
                     .toList();
-            String advice = links.anyFenced(map)
-                    ? "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS"
-                    : null;
+            String advice = links.anyFenced(map) ? UNFINISHED_RECOVERY : null;
             Map<String, String> running = new HashMap<>();
             for (String address : status.addresses()) {
                 NodeReport report = links.report(address);
@@ -150,14 +150,17 @@ final class ClusterMembers implements OperatorCommands.Members {
                         .onSuccess(found::tryComplete))
                 .toList();
         Future.join(replies).onComplete(_ -> {
+            // A fenced node receives no newer list of voters, so there may be a leader that it cannot find.
+            if (node.report().isFencedAgainst(map)) {
+                found.tryFail(UNFINISHED_RECOVERY);
+                return;
+            }
             long running = replies.stream()
                     .filter(reply ->
                             reply.failed() && FOLLOWER.equals(reply.cause().getMessage()))
                     .count();
             // This node's map may still list removed voters, so a majority of its list may be unable to elect.
-            // A fenced node receives no newer list until the recovery is repeated.
             boolean electing = 2 * running > replies.size()
-                    && node.report().fence() <= map.generation()
                     && (running == replies.size() || leaderlessMs.getAsLong() < ELECTION_MS_MAX);
             found.tryFail(
                     electing

@@ -86,7 +86,7 @@ public final class NodeLinks {
 
     /** Returns true if a node has been fenced against this map's generation, by a recovery that has not finished. */
     public boolean anyFenced(ClusterMap map) {
-        return reports().stream().anyMatch(report -> report.belongsTo(map) && report.fence() > map.generation());
+        return reports().stream().anyMatch(report -> report.belongsTo(map) && report.isFencedAgainst(map));
     }
 
     public void forEachResponsive(BiConsumer<Link, NodeReport> action) {
@@ -209,7 +209,7 @@ public final class NodeLinks {
         }
 
         private static boolean has(NodeReport report, ClusterMap map) {
-            return report.belongsTo(map) && (report.mapVersion() >= map.version() || report.fence() > map.generation());
+            return report.belongsTo(map) && (report.mapVersion() >= map.version() || report.isFencedAgainst(map));
         }
     }
 }

@@ -112,7 +112,7 @@ public final class OperatorCommands {
                             .filter(node -> node.belongsTo(map) || map.nodes().containsKey(node.nodeId()))
                             .toList();
                     // A leader is of no use if an interrupted recovery has fenced a node against it.
-                    if (haveLeader && reached.stream().noneMatch(node -> node.fence() > map.generation())) {
+                    if (haveLeader && reached.stream().noneMatch(node -> node.isFencedAgainst(map))) {
                         refuse("The voters have a majority, so no recovery is needed");
                     }
                     // Check before fencing, which would disable the old voters even if they return.

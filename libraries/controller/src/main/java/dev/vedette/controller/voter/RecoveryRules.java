@@ -65,7 +65,7 @@ public final class RecoveryRules {
     /** Returns true for an in-sync server that was fenced before the current epoch, and so cannot follow its master. */
     private static boolean isFencedOut(PromotionRules rules, NodeReport report) {
         Lineage lineage = report.lineage();
-        return report.fence() > rules.map().generation()
+        return report.isFencedAgainst(rules.map())
                 && rules.shard().inSync().contains(report.copy())
                 && lineage != null
                 && lineage.epochs().stream()
