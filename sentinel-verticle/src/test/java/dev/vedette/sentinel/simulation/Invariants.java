@@ -216,12 +216,12 @@ final class Invariants {
             require(
                     sentinel.disk().masters().stream().anyMatch(entry -> entry.leaderEpoch() >= e.leaderEpoch()),
                     sentinel,
-                    "it told a vote that is not on its disk");
+                    "it sent a vote that is not on its disk");
         }
     }
 
     private void onDisk(SimSentinel sentinel, String master, long epoch) {
-        require(isOnDisk(sentinel, master, epoch), sentinel, "it told a vote that is not on its disk");
+        require(isOnDisk(sentinel, master, epoch), sentinel, "it sent a vote that is not on its disk");
     }
 
     private static boolean isOnDisk(SimSentinel sentinel, String master, long epoch) {

@@ -52,8 +52,15 @@ abstract class Deployment {
         return server;
     }
 
+    /** Creates the deployment, starts its clients and waits until all copies are in sync. */
+    final void createUnderLoad() {
+        create();
+        runClients();
+        requireAllInSync();
+    }
+
     /** Sends commands to every server, so that a replaced master keeps its clients. */
-    void runClients() {
+    private void runClients() {
         world.after(world.random.nextInt(20, 300), this::runClients);
         int slot = world.random.nextInt(History.SLOTS / 2);
         for (Machine server : servers) {

@@ -17,9 +17,7 @@ class FeatureLevelLinksTest {
         World world = new World(1);
         world.featureLevel = 0;
         GroupDeployment group = new GroupDeployment(world, new Setup(false, 3, false, false, 0));
-        group.create();
-        group.runClients();
-        group.requireAllInSync();
+        group.createUnderLoad();
         CountedLinks links = group.master(0).agent().links();
         Machine replica = group.replicas(0).getFirst();
         CopyIdentity lower = requireNonNull(replica.agent().identity());

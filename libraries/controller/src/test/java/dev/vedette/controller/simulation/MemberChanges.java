@@ -29,9 +29,7 @@ final class MemberChanges {
     }
 
     void run() {
-        deployment.create();
-        deployment.runClients();
-        deployment.requireAllInSync();
+        deployment.createUnderLoad();
         world.require("there are five voters", () -> observer.voters().size() == 5);
         switch (world.random.nextInt(3)) {
             case 0 -> loseZone();

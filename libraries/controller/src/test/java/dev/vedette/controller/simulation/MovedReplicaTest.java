@@ -18,9 +18,7 @@ class MovedReplicaTest {
 
     @BeforeEach
     void create() {
-        cluster.create();
-        cluster.runClients();
-        cluster.requireAllInSync();
+        cluster.createUnderLoad();
         world.run(2000);
         master = cluster.master(0);
         replica = cluster.replicas(History.SLOTS - 1).getFirst();

@@ -45,9 +45,7 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
     /** Returns a scenario that starts with a healthy deployment under load. */
     private static Scenario running(String name, Predicate<Setup> fits, Consumer<Observer> script) {
         return new Scenario(name, fits, deployment -> {
-            deployment.create();
-            deployment.runClients();
-            deployment.requireAllInSync();
+            deployment.createUnderLoad();
             deployment.world.run(deployment.world.random.nextInt(1000, 4000));
             script.accept(new Observer(deployment.world, deployment));
         });

@@ -17,9 +17,7 @@ class ShutdownTest {
     @Test
     void theSavedDataKeepsItsLineage() {
         GroupDeployment group = new GroupDeployment(world, new Setup(false, 3, false, false, FeatureLevel.LATEST));
-        group.create();
-        group.runClients();
-        group.requireAllInSync();
+        group.createUnderLoad();
         world.run(2000);
         Machine master = group.master(0);
         String written = master.store().replid();

@@ -36,9 +36,7 @@ public final class Simulation {
     void run() {
         world.featureLevel = deployment.setup.featureLevel();
         world.ledger.lossRequested = deployment.setup.autoRecover();
-        deployment.create();
-        deployment.runClients();
-        deployment.requireAllInSync();
+        deployment.createUnderLoad();
         world.run(600);
         deployment.requireWrites("in a new deployment");
         if (world.transcript.stream().anyMatch(line -> line.contains("RECOVER-"))) {
