@@ -109,7 +109,7 @@ clean: ## Delete the build output.
 ##@ Long rounds, upgrade and packaging tests
 
 # test-history comes first, because it needs the AOT caches, which test-one deletes.
-test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; 4 h.
+test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; 4.5 h.
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
 	$(MAKE) -j1 --keep-going BASE=$(or $(BASE),mmdebstrap) test-history test-full sim sim-controller sim-migration test-power-cuts test-model \
@@ -119,7 +119,7 @@ test-long: ## Run all targets of this group but test-release with new seeds, eve
 test-full: ## Like test and test-peers, but with the tests marked @LongRound and with all cases of the others; about twice as long.
 	@$(MAKE) --no-print-directory test test-peers ROUND=
 
-test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
+test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 90 min. ARGS="--rounds 1 --cases partition".
 	$(TOOLS) bench/check_history.py $(ARGS)
 
 sim: ## Run the Sentinel simulation: 10,000 new seeds, or one with a transcript (SEED=42).
