@@ -10,7 +10,7 @@
   </parent>
   <artifactId>vedette-net</artifactId>
   <name>Vedette: net</name>
-  <description>Listener backoff and the adapter for Vert.x's internals.</description>
+  <description>Listener backoff, checks for free ports and the adapter for Vert.x's internals.</description>
 
   <dependencies>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.ProcessChurn;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -42,6 +45,20 @@ class FaultsIT {
             redis.master().kill();
             assertThrows(JedisConnectionException.class, jedis::ping);
             assertThrows(ConnectException.class, () -> send(redis.master(), "PING"));
+        }
+    }
+
+    @Test
+    @Needs(Need.LINUX)
+    void aKilledNodeFreesItsPortWhileTheApplicationStartsProcesses() throws Exception {
+        try (VedetteDeployment redis = VedetteDeployment.start();
+                ProcessChurn _ = new ProcessChurn()) {
+            VedetteNode node = redis.master();
+            for (int i = 0; i < 100; i++) {
+                node.kill();
+                assertThrows(ConnectException.class, () -> send(node, "PING"));
+                node.restart();
+            }
         }
     }
 

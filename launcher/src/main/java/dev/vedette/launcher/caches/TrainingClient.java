@@ -1,10 +1,11 @@
 package dev.vedette.launcher.caches;
 
+import dev.vedette.net.LocalPorts;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,9 +135,7 @@ final class TrainingClient {
     }
 
     static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+        return LocalPorts.probe(new InetSocketAddress(0));
     }
 
     /** Sends pipelines of 16 commands, mostly GET and SET, with one write per pipeline. */

@@ -1,9 +1,7 @@
 package dev.vedette.launcher.family;
 
+import dev.vedette.net.LocalPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,14 +169,6 @@ public record FamilyPlan(
 
     /** Returns true if the port is in use on this host. */
     static boolean isTaken(int port) {
-        for (String address : List.of("127.0.0.1", "0.0.0.0")) {
-            try (ServerSocket socket = new ServerSocket()) {
-                socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
-            } catch (IOException taken) {
-                return true;
-            }
-        }
-        return false;
+        return !LocalPorts.isFree("127.0.0.1", port) || !LocalPorts.isFree("0.0.0.0", port);
     }
 }

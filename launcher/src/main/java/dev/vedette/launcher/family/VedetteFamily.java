@@ -13,6 +13,7 @@ import dev.vedette.launcher.node.Installation;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.launcher.node.ServerNode;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
@@ -150,7 +151,13 @@ public final class VedetteFamily implements Family {
 
     /** Stops a node gracefully. The other nodes only see its connections close, as they would after a crash. */
     public void stop(Node node) {
-        await(List.of(end(nodes.remove(node))));
+        stopAll(List.of(node));
+    }
+
+    private void stopAll(List<Node> stopping) {
+        List<Node> listening = stopping.stream().filter(this::isRunning).toList();
+        await(stopping.stream().map(node -> end(nodes.remove(node))).toList());
+        listening.forEach(node -> LocalPorts.awaitRelease("127.0.0.1", node.port()));
     }
 
     /** Returns true if the node was started and has not stopped. */
@@ -276,7 +283,7 @@ public final class VedetteFamily implements Family {
     @Override
     public void close() {
         for (List<Node> kind : List.of(plan.sentinelNodes(), plan.consoles(), plan.servers())) {
-            await(kind.stream().map(node -> end(nodes.remove(node))).toList());
+            stopAll(kind);
         }
         if (membership != null) {
             await(List.of(membership.end()));

@@ -6,6 +6,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -15,9 +16,7 @@ import io.vertx.core.transport.Transport;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -165,12 +164,12 @@ public final class ClusterMember {
         int memberPort =
                 hazelcast.getCluster().getLocalMember().getSocketAddress().getPort();
         int own = file.busPort(memberPort);
-        if (isFree(host, own)) {
+        if (LocalPorts.isFree(host, own)) {
             return own;
         }
         int first = file.busPort(file.config().getNetworkConfig().getPort());
         for (int port = first + ClusterFile.BUS_PORTS - 1; port >= first; port--) {
-            if (isFree(host, port)) {
+            if (LocalPorts.isFree(host, port)) {
                 log.log(Level.WARNING, "Event bus port " + own + " is in use; using " + port);
                 return port;
             }
@@ -178,16 +177,6 @@ public final class ClusterMember {
         throw new IOException("no free event bus port from " + first + " to "
                 + (first + ClusterFile.BUS_PORTS - 1) + "; set the property " + ClusterFile.BUS_PORT + " in " + file
                 + " to use another range");
-    }
-
-    private static boolean isFree(String host, int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(host, port));
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     /** Returns the clustered Vert.x instance. */

@@ -2,6 +2,7 @@ package dev.vedette.launcher.node;
 
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.machine.ProcessLimits;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.store.config.FatalConfigException;
@@ -13,7 +14,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -189,10 +190,7 @@ final class WarmUp {
 
     private int start(String name, boolean appendOnly)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = LocalPorts.probe(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         String directives = String.join(
                 "\n",
                 "port " + port,

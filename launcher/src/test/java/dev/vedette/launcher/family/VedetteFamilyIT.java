@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.ProcessChurn;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ class VedetteFamilyIT {
 
     @Test
     void aServerThatHasStoppedHasLeftItsPort() throws Exception {
-        try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0))) {
+        try (ProcessChurn _ = new ProcessChurn();
+                VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0))) {
             Node server = family.master();
             for (int life = 0; life < 100; life++) {
                 Eventually.equal("answer of " + server, "PONG", () -> TestClient.text(server.port(), "PING"));

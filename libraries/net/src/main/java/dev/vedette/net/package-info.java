@@ -1,5 +1,5 @@
 /**
- * Protocol-independent socket handling: pausing a listener that cannot accept, and access to
+ * Protocol-independent socket handling: pausing a listener that cannot accept, checks for free ports, and access to
  * Vert.x's internals. Each handler belongs to the event loop of its channel.
  */
 @ApiStatus.Internal

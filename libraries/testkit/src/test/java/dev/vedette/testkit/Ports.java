@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +68,11 @@ public final class Ports {
         throw new IllegalStateException("No port with a free cluster port is left");
     }
 
-    private static boolean isFree(int port) {
-        try (ServerSocket _ = new ServerSocket(port)) {
+    /** Does not listen, because a child process that is starting would inherit the socket and block the port. */
+    public static boolean isFree(int port) {
+        try (Socket socket = new Socket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(port));
             return true;
         } catch (IOException taken) {
             return false;

@@ -1,5 +1,6 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.net.LocalPorts;
 import dev.vedette.store.config.ServerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -8,7 +9,6 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -154,9 +154,8 @@ final class ListeningPort {
     private boolean canBind(List<String> addresses, int at) {
         boolean any = addresses.isEmpty();
         for (Bind bind : Bind.of(addresses)) {
-            try (ServerSocket probe = new ServerSocket()) {
-                probe.setReuseAddress(true);
-                probe.bind(new InetSocketAddress(bind.host(), at));
+            try {
+                LocalPorts.probe(new InetSocketAddress(bind.host(), at));
                 any = true;
             } catch (IOException failure) {
                 if (!bind.optional() || isTaken(failure)) {

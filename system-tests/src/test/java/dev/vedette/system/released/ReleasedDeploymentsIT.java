@@ -1,16 +1,16 @@
 package dev.vedette.system.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,9 +87,9 @@ class ReleasedDeploymentsIT {
     }
 
     /** Throws if a port is in use, before any node can connect to the program that has it. */
-    private static void requireFree(List<Integer> ports) throws IOException {
+    private static void requireFree(List<Integer> ports) {
         for (int port : ports) {
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            assertTrue(Ports.isFree(port), "port " + port + " is in use");
         }
     }
 

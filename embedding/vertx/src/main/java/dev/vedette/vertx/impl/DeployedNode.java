@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.net.LocalPorts;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -170,6 +171,10 @@ final class DeployedNode {
                 throw new IOException("The " + this + " has not stopped: " + e.getMessage(), e);
             }
             process = null;
+            LocalPorts.awaitRelease(Plan.HOST, port());
+            if (clusterPort != null) {
+                LocalPorts.awaitRelease(Plan.HOST, clusterPort.port());
+            }
         }
     }
 
