@@ -203,6 +203,9 @@ public final class VedetteFamily implements Family {
 
     /** Passes the Hazelcast member to a node, unless the node has stopped by the time that the member has joined. */
     private void whenJoined(Running running, Consumer<ClusterMember> use) {
+        if (membership == null) {
+            return; // A promise that never completes would retain the node after it stops.
+        }
         member.future().onSuccess(joined -> {
             if (!running.stopping && running.end == null) {
                 use.accept(joined);

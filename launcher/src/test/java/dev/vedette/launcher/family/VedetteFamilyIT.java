@@ -62,6 +62,29 @@ class VedetteFamilyIT {
     }
 
     @Test
+    void aStoppedServerFreesItsHeap() throws Exception {
+        Program.Result result = Program.java(Restarts.class, "-Xmx48m", "-XX:+ExitOnOutOfMemoryError")
+                .in(directory)
+                .run();
+        assertEquals(0, result.status(), result.output());
+    }
+
+    /** Each server takes about 1 MiB of heap. */
+    static final class Restarts {
+        public static void main(String[] arguments) throws Exception {
+            try (VedetteFamily family =
+                    VedetteFamily.start(FamilyPlan.onFreePorts(Path.of("").toAbsolutePath(), 0, 0))) {
+                Node server = family.master();
+                for (int i = 0; i < 60; i++) {
+                    family.stop(server);
+                    family.start(server);
+                    Eventually.equal("reply of " + server, "PONG", () -> TestClient.text(server.port(), "PING"));
+                }
+            }
+        }
+    }
+
+    @Test
     void failsOverAndIsTakenUpAgain() throws Exception {
         FamilyPlan free = FamilyPlan.onFreePorts(directory, 2, 3);
         FamilyPlan plan = new FamilyPlan(directory, free.masterPort(), 2, free.sentinelPort(), 3, 0, 5000);
