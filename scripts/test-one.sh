@@ -25,12 +25,15 @@ touch target/test-one.started
 # shellcheck disable=SC2086 # $goal is a list of words
 mvn -B -ntp -q -T 1C -Dquick -pl "$modules" -am $goal -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
 
-# Maven must accept modules without a matching test, so it also accepts a misspelled method.
-summary=$(find . -path '*/target/*-reports/*' -name "*.$class*.txt" -newer target/test-one.started -exec grep -h 'Tests run' {} + || true)
 if [ -s target/not-run ]; then
   scripts/needs.sh report
-elif ! echo "$summary" | grep -q 'Tests run: [1-9]'; then
-  echo "No test matches '$selector'." >&2
-  exit 2
 fi
-echo "$summary"
+# Maven must accept modules without a matching test, so it also accepts a misspelled class or method.
+echo "$selector" | tr , '\n' | while read -r item; do
+  summary=$(find . -path '*/target/*-reports/*' -name "*.${item%%#*}*.txt" -newer target/test-one.started -exec grep -h 'Tests run' {} + || true)
+  if [ ! -s target/not-run ] && ! echo "$summary" | grep -q 'Tests run: [1-9]'; then
+    echo "No test matches '$item' in $modules." >&2
+    exit 2
+  fi
+  echo "$summary"
+done
