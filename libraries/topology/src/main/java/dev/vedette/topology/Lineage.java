@@ -34,6 +34,11 @@ public record Lineage(
         this(replid, epochs, null);
     }
 
+    /** Returns true if the node is known to have neither led nor replicated its shard since it last joined. */
+    public boolean isNewToShard() {
+        return shardPrefix != null && epochs.isEmpty();
+    }
+
     public static String prefixOf(Shard shard) {
         return shard.id().substring(0, Math.min(shard.id().length(), PREFIX_CHARS));
     }

@@ -118,9 +118,7 @@ final class CopyRanking {
     /** A set at its minimum size still lists a node that has left the shard. If that node returns, its data is no longer the member's. */
     boolean wasInSync(NodeReport copy) {
         Lineage lineage = copy.lineage();
-        boolean returned = lineage != null
-                && lineage.shardPrefix() != null
-                && lineage.epochs().isEmpty();
+        boolean returned = lineage != null && lineage.isNewToShard();
         return !returned && rules.shard().inSyncCopyOf(copy.nodeId()) != null;
     }
 
