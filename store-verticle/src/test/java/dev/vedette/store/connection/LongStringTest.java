@@ -61,7 +61,7 @@ class LongStringTest {
         expect("+OK", value, value + "b");
     }
 
-    /** The clock stands still, so the periodic measurement and the last read fall into one millisecond. */
+    /** The clock is fixed, so the periodic measurement and the last read fall into one millisecond. */
     @ParameterizedTest
     @CsvSource({"noeviction, 4000000", "allkeys-lru, 4000000", "noeviction, 17000000", "allkeys-lru, 17000000"})
     void aCompleteRequestDoesNotCountTowardsMaxmemory(String policy, int length) {
