@@ -53,13 +53,13 @@ class Group:
         self.processes: dict[int, subprocess.Popen[bytes]] = {}
 
     @contextlib.contextmanager
-    def running(self) -> Iterator["Group"]:
+    def running(self, *directives: str, warm_up: bool = False) -> Iterator["Group"]:
         try:
             is_vedette = "build=vedette" in subprocess.run([self.program, "--version"], capture_output=True, text=True).stdout
-            own = ["warm-up no"] * is_vedette + ["write-quorum majority"] * self.quorum
+            own = ["warm-up no"] * (is_vedette and not warm_up) + ["write-quorum majority"] * self.quorum
             for _ in range(3):
                 role = [f"replicaof 127.0.0.1 {self.servers[0]}"] if self.servers else []
-                self.servers.append(self.add(['save ""', "repl-diskless-sync-delay 0", *own, *role]))
+                self.servers.append(self.add(['save ""', "repl-diskless-sync-delay 0", *own, *directives, *role]))
             eventually("the replicas", lambda: require(self.info(self.servers[0])["connected_slaves"] == "2", "not connected"))
             for _ in range(3 if self.quorum else 0):
                 self.sentinels.append(self.add([f"sentinel monitor bench 127.0.0.1 {self.servers[0]} 2",

@@ -171,7 +171,7 @@ class RefusalTest(unittest.TestCase):
     def test_sections_of_one_commit_combine(self) -> None:
         again = tied_run("memory")
         change(again, "memory/1m", RESIDENT, OURS, 7)
-        runs = [tied_run("memory", "commands"), tied_run(*set(session.SECTIONS) - {"memory", "commands"}), again]
+        runs = [tied_run("memory", "commands"), tied_run(*set(page.TITLES) - {"memory", "commands"}), again]
         self.assertEqual([], publishing.refusals(runs))
         self.assertEqual([100, 7], [row.median(OURS) for row in publishing.merge(runs).section("memory")])
 

@@ -11,8 +11,8 @@ from pathlib import Path
 
 from network import STOPPING
 
-from . import catalog, eviction, large, programs, publishing, results, session
-from .plan import QUICK, SUMMARY, Plan, select
+from . import catalog, eviction, large, programs, publishing, results, session, sweep
+from .plan import QUICK, SUMMARY, SWEEP, Plan, select
 
 PEER_HELP = "a server with redis-server's command line, such as another build's bin/vedette-server, or valkey9 or redis8; repeatable."
 DEFAULT_PEERS_HELP = "the PEER variable, or else Valkey 9.1 and Redis 8.8, which are installed from conda-forge"
@@ -33,6 +33,7 @@ The suite, which measures all peers in one run
   quick             Small values, a cold server, failovers and quorum mode; under 10 min. --only selects other cases
   large             3 GiB of large values or in one collection: rate, p99, memory, snapshot and restart; 25 min
   eviction          Vedette's resident memory at maxmemory while value sizes shift, and after deletes; 21 min
+  sweep             Every command family with small and large inputs: CPU and memory against the better peer, worst first; 4 min
   summary           The published cases; needs root; 30 min, and 21 for eviction. --publish also writes every published figure
   page FILE...      Write the published figures from the JSON results of one commit
 
@@ -160,6 +161,20 @@ def run_eviction(arguments: Sequence[str]) -> None:
     measure(eviction.CASES, plan, options)
 
 
+def run_sweep(arguments: Sequence[str]) -> None:
+    parser = suite_parser(SWEEP.name, sweep.method(SWEEP))
+    parser.add_argument("--only", action="append", default=[], metavar="CASES",
+                        help="parts of case names, separated by commas: bitmap, pfcount/dense, 20kb; repeatable")
+    parser.add_argument("--list", action="store_true", help="print the selected cases and exit")
+    add_round_options(parser, SWEEP)
+    options = parser.parse_args(arguments)
+    cases = selected(parser, list(sweep.CASES), options.only or [SWEEP.name])
+    if options.list:
+        print("\n".join(cases))
+    else:
+        measure(cases, replace(SWEEP, rounds=options.rounds or SWEEP.rounds, round_seconds=options.seconds), options)
+
+
 def write_page(arguments: Sequence[str]) -> None:
     parser = argparse.ArgumentParser(prog="bench/run page", description="Writes every published figure from saved results.")
     parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="JSON results; a later file replaces an earlier one's section")
@@ -193,6 +208,8 @@ def main() -> None:
             run_large(arguments)
         elif name == "eviction":
             run_eviction(arguments)
+        elif name == SWEEP.name:
+            run_sweep(arguments)
         elif name == "page":
             write_page(arguments)
         elif name in catalog.BENCHMARKS:

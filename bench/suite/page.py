@@ -3,15 +3,17 @@ import re
 import textwrap
 from collections.abc import Callable, Sequence
 
-from . import charts, cold, eviction, failovers, footprint, large, quorums
+from . import charts, cold, eviction, failovers, footprint, large, quorums, single_client
 from .programs import OURS
 from .results import P99, RATE, RESIDENT, SINGLE_RUN_NOISE, Results, Row
 from .session import PUBLISHED_CASES, SECTIONS, table_of
 from .tables import cell, comparison, number, table, verdict
 
 TITLES = {"commands": "Commands", "cold": "A cold server", "workloads": "Scripts", "large": "Large datasets", "memory": "Resident memory",
-          "eviction": "Eviction", "failover": "Failover", "quorum": "Quorum mode", "history": "Lost writes under faults"}
-MAIN_METRICS = {RATE, P99, RESIDENT, large.PEAK, large.SNAPSHOT, large.RESTART, failovers.FIRST_WRITE, failovers.GAP, failovers.LOST}
+          "eviction": "Eviction", "failover": "Failover", "quorum": "Quorum mode", "single-client": "One client in quorum mode",
+          "history": "Lost writes under faults"}
+MAIN_METRICS = {RATE, P99, RESIDENT, large.PEAK, large.SNAPSHOT, large.RESTART, failovers.FIRST_WRITE, failovers.GAP, failovers.LOST,
+                single_client.MEDIAN}
 NOT_MEASURED = "Not measured in this run."
 LEGEND = ("A cell is the median of its rounds, with their range; a cell without a range is one run. Overlapping ranges are a tie, and so"
           f" are single runs within {SINGLE_RUN_NOISE * 100:.0f} %. Throughput is that of a warm JVM, except in the cold row;"

@@ -11,7 +11,7 @@ class Plan:
     name: str
     rounds: int = 3
     restart_rounds: int = 3  # of failovers and migrations, which start a new deployment for each round
-    single_rounds: int = 1  # of resident memory and of histories, which are not timings
+    single_rounds: int = 1  # of resident memory, histories and the single client
     round_seconds: float = 5
     snapshot_keys: int = 4_000_000
     dataset_gib: float | None = None  # replaces the published size of each large dataset
@@ -42,6 +42,7 @@ class Plan:
 
 QUICK = Plan("quick", restart_rounds=1, snapshot_keys=1_000_000)
 SUMMARY = Plan("summary")
+SWEEP = Plan("sweep", round_seconds=0.07)
 
 
 def matches(term: str, case: str) -> bool:
@@ -54,7 +55,7 @@ def select(cases: Sequence[str], terms: Sequence[str]) -> list[str]:
     """Returns the cases that match any term, in their original order. Raises ValueError if a term matches no case."""
     for term in terms:
         if not any(matches(term, case) for case in cases):
-            raise ValueError(f"no case matches '{term}'; `bench/run quick --all --list` prints the cases")
+            raise ValueError(f"no case matches '{term}'; `bench/run quick --all --list` and `bench/run sweep --list` print the cases")
     return [case for case in cases if any(matches(term, case) for term in terms)]
 
 

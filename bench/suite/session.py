@@ -12,7 +12,8 @@ from typing import NamedTuple
 import report
 from consistency.waiting import require
 
-from . import checkout, clusters, cold, commands, eviction, failovers, footprint, histories, large, lua, quorums, tails, workloads
+from . import (checkout, clusters, cold, commands, eviction, failovers, footprint, histories, large, lua, quorums, single_client, sweep,
+               tails, workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -38,14 +39,17 @@ SECTIONS = {
     "cold": Section(cold.method, cold.measure, [cold.CASE]),
     "failover": Section(failovers.method, failovers.measure, list(failovers.CASES)),
     "quorum": Section(quorums.method, quorums.measure, list(quorums.CASES)),
+    "single-client": Section(single_client.method, single_client.measure, [single_client.CASE]),
     "cluster": Section(clusters.method, clusters.measure, clusters.CASES),
     "history": Section(histories.method, histories.measure, list(histories.CASES), histories.fault_table),
     "large": Section(large.method, large.measure, list(large.CASES), independent_cases=True),
     "eviction": Section(eviction.method, eviction.measure, eviction.CASES, eviction.phase_table),
+    "sweep": Section(sweep.method, sweep.measure, list(sweep.CASES), sweep.ranking),
 }
-ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
+# The sweep has its own command, because it needs much shorter rounds.
+ALL_CASES = [case for name, section in SECTIONS.items() if name != "sweep" for case in section.cases]
 QUICK_CASES = select(ALL_CASES, ["empty", "1m", "set/p1", "set/p16", "job-queue/p1", "cold", "kill", "planned", quorums.WRITES])
-PUBLISHED_CASES = select(ALL_CASES, [*QUICK_CASES, "history", "large", "eviction"])
+PUBLISHED_CASES = select(ALL_CASES, [*QUICK_CASES, "single-client", "history", "large", "eviction"])
 
 
 def table_of(results: Results, name: str) -> str:
