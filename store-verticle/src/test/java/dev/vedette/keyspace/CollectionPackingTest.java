@@ -240,7 +240,7 @@ class CollectionPackingTest {
         for (int left = random.nextInt(30) == 0 ? random.nextInt(300) : 1; left > 0; left--) {
             change(value, add, word(random, key.length % 2 == 0), random);
         }
-        if (value instanceof HashValue hash && random.nextInt(50) == 0) {
+        if (value instanceof HashValue hash && random.nextInt(5) == 0) {
             hash.set(KEY, 0, KEY.length, KEY, 0, 1, 128);
             hash.setExpireAt(KEY, 0, KEY.length, one.keyspace().nowMillis() + 1 + random.nextInt(500));
             one.scheduleFieldExpiry(key, 0, key.length);

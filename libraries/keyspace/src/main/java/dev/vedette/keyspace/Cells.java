@@ -184,6 +184,14 @@ final class Cells {
         return new PackedCollection.Reader(open.factory());
     }
 
+    /** Returns {@link Value#nextFieldExpiryMillis} of the cell's value, which may be open. */
+    long nextFieldExpiryMillis(int cellId) {
+        OpenCollections.Handle handle = open.find(cellId);
+        return handle != null
+                ? handle.value().nextFieldExpiryMillis()
+                : PackedCollection.nextFieldExpiryMillis(address(cellId));
+    }
+
     /** Returns the hash of the cell's key. */
     long hash(int cellId) {
         long address = address(cellId);

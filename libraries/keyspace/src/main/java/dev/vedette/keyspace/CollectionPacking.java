@@ -87,6 +87,9 @@ final class CollectionPacking {
         int upToValue = (int) (PackedString.valueAddress(address, PackedString.header(address)) - address);
         int length = PackedCollection.length(value);
         Segment segment = database.segment(handle.hash);
+        if (segment.fieldTtls() != null || value.nextFieldExpiryMillis() != Long.MAX_VALUE) {
+            database.content().fieldExpiry.update(database, segment, segment.slotOf(handle.hash, cellId));
+        }
         if (cells.hasSizeClassOf(cellId, upToValue + length)
                 && database.keyspace().mayOverwrite(segment, address)) {
             PackedCollection.write(address, value, length);

@@ -201,12 +201,15 @@ public final class Database {
      */
     public boolean hasDeferrableFields(byte[] key, int offset, int length) {
         long now = keyspace.nowMillis();
-        return content.fieldExpiry.mayBeOverdue(now)
-                && keyspace.expiryMode() != ExpiryMode.IGNORE
-                && keyspace.clockOffsetMillis() == 0
-                && peekRaw(key, offset, length) instanceof Entry entry
-                && entry.value.nextFieldExpiryMillis() <= now
-                && (entry.expireAtMillis < 0 || entry.expireAtMillis > now);
+        if (!content.fieldExpiry.mayBeDue(now)
+                || keyspace.expiryMode() == ExpiryMode.IGNORE
+                || keyspace.clockOffsetMillis() != 0) {
+            return false;
+        }
+        long hash = hash(key, offset, length);
+        Segment segment = segment(hash);
+        int slot = segment.find(hash, key, offset, length);
+        return slot >= 0 && segment.hasExpiredFields(slot, now) && !Expiry.isExpired(this, segment, slot);
     }
 
     /** Announces and propagates that the caller has removed an expired hash field. Removes the key if that was the last one. */
@@ -236,15 +239,22 @@ public final class Database {
         if (keyspace.expiryMode() == ExpiryMode.DELETE && Expiry.liveEntry(this, segment, slot) == null) {
             return null;
         }
-        keyspace.beforeChange(content, segment);
-        observeChange(segment, slot);
-        if (segment.cellId(slot) == 0) {
-            prepareForWrite(segment.object(slot));
-        } else if (isPackedCollection(segment, slot) && !open(hash, segment.cellId(slot), true)) {
-            prepareForWrite(toObject(segment, slot));
-        }
+        prepareForWrite(hash, segment, slot);
         touch(segment, slot);
         return segment.entry(slot);
+    }
+
+    /** Notifies snapshots and the observer, and makes the slot's value writable. */
+    void prepareForWrite(long hash, Segment segment, int slot) {
+        keyspace.beforeChange(content, segment);
+        observeChange(segment, slot);
+        if (isPackedCollection(segment, slot) && !open(hash, segment.cellId(slot), true)) {
+            toObject(segment, slot);
+        }
+        if (segment.cellId(slot) == 0) {
+            prepareForWrite(segment.object(slot));
+            content.fieldExpiry.beforeWrite(this, segment, slot);
+        }
     }
 
     /**
@@ -330,6 +340,9 @@ public final class Database {
             if (packed != null) {
                 content.open.openNew(hash, packed.cellId(), collection);
                 keyspace.opened(number);
+                if (value.nextFieldExpiryMillis() != Long.MAX_VALUE) {
+                    scheduleFieldExpiry(key, keyOffset, keyLength);
+                }
                 notifyStored(slot, packed);
                 return;
             }
@@ -453,9 +466,10 @@ public final class Database {
         if (slot >= 0) {
             release(segment, slot);
         }
-        segment.setObject(slot >= 0 ? slot : segment.claim(hash), entry);
+        int target = slot >= 0 ? slot : segment.claim(hash);
+        segment.setObject(target, entry);
         content.bytes.added(entry);
-        Expiry.scheduleFieldExpiry(this, entry);
+        content.fieldExpiry.update(this, segment, target);
         content.features.add(this, entry);
         content.moduleKeys.added(entry);
         notifyStored(slot, entry);
@@ -525,7 +539,8 @@ public final class Database {
         keyspace.free(content.cells, segment, cellId);
         content.packing.offer(entry);
         content.bytes.added(entry);
-        Expiry.scheduleFieldExpiry(this, entry);
+        content.fieldExpiry.update(this, segment, slot);
+        content.features.add(this, entry);
         return entry;
     }
 
@@ -813,12 +828,12 @@ public final class Database {
 
     /** Schedules active expiry for the key's hash fields. Call after setting a field TTL. */
     public void scheduleFieldExpiry(byte[] key, int offset, int length) {
-        Expiry.scheduleFieldExpiry(this, key, offset, length);
+        content.fieldExpiry.update(this, key, offset, length);
     }
 
-    /** Returns the number of hashes with field TTLs, estimated if there are many. */
+    /** Returns the number of hashes with field TTLs. */
     public long fieldTtlKeyCount() {
-        return FeatureIndex.countFieldTtls(this);
+        return content.fieldExpiry.count(this);
     }
 
     /** Returns a key whose value has the feature at the given time, or null. */
@@ -848,10 +863,11 @@ public final class Database {
     }
 
     /**
-     * Removes expired keys and hash fields. Resumes where the previous call stopped, and ends after a full pass or at
-     * the deadline ({@link System#nanoTime}). A segment without expired keys costs one comparison.
+     * Removes expired keys and hash fields. Resumes where the previous call stopped, and stops at the end of the table or at
+     * the deadline ({@link System#nanoTime}). A segment without expired keys or fields costs two comparisons. Must not be called
+     * during a command.
      *
-     * @return true if a full pass was completed
+     * @return true if the pass over the table is complete
      */
     public boolean expireDue(long deadlineNanos) {
         return content.expiryCycle.run(this, deadlineNanos);

@@ -1,6 +1,7 @@
 package dev.vedette.keyspace;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Sets the TTLs of a {@link Database}, and hides or removes its expired keys and hash fields. See also {@link ExpiryCycle}. */
@@ -28,23 +29,24 @@ final class Expiry {
 
     /** Returns the slot's entry without its expired hash fields, or null if all fields have expired. */
     static @Nullable Object liveEntry(Database db, Segment segment, int slot) {
-        return db.content().fieldExpiry.mayBeOverdue(db.keyspace().nowMillis()) && segment.cellId(slot) == 0
+        return segment.hasExpiredFields(slot, db.keyspace().nowMillis())
                 ? withoutExpiredFields(db, segment, slot)
                 : segment.entry(slot);
     }
 
-    private static @Nullable Entry withoutExpiredFields(Database db, Segment segment, int slot) {
-        Entry entry = segment.object(slot);
-        if (entry.value.nextFieldExpiryMillis() > db.keyspace().nowMillis()
-                || db.keyspace().expiryMode() == ExpiryMode.IGNORE
-                || db.table().isHidden(segment)) {
-            return entry;
+    private static @Nullable Object withoutExpiredFields(Database db, Segment segment, int slot) {
+        if (db.keyspace().expiryMode() == ExpiryMode.IGNORE || db.table().isHidden(segment)) {
+            return segment.entry(slot);
         }
         if (db.keyspace().expiryMode() == ExpiryMode.DELETE) {
-            return expireFields(db, segment, slot, Integer.MAX_VALUE) ? entry : null;
+            return expireFields(db, segment, slot, Integer.MAX_VALUE) ? segment.entry(slot) : null;
         }
-        Value rest = entry.value.unexpiredView(db.keyspace().nowMillis());
-        return rest.size() == 0 ? null : new Entry(entry.key, rest, entry.expireAtMillis, entry.access);
+        Object entry = segment.entry(slot);
+        Value rest = Objects.requireNonNull(Entries.pinnableValue(entry))
+                .unexpiredView(db.keyspace().nowMillis());
+        return rest.size() == 0
+                ? null
+                : new Entry(Entries.key(entry), rest, segment.expireAt(slot), segment.access(slot));
     }
 
     /**
@@ -52,30 +54,16 @@ final class Expiry {
      * and was removed.
      */
     static boolean expireFields(Database db, Segment segment, int slot, int max) {
-        db.keyspace().beforeChange(db.content(), segment);
-        db.observeChange(segment, slot);
-        Entry entry = segment.object(slot);
-        db.prepareForWrite(entry);
-        List<byte[]> fields = entry.value.expireFields(db.keyspace().nowMillis(), max);
-        boolean emptied = entry.value.size() == 0;
+        byte[] key = Entries.key(segment.entry(slot));
+        db.prepareForWrite(db.hash(key, 0, key.length), segment, slot);
+        Value value = Objects.requireNonNull(Entries.value(segment.entry(slot)));
+        List<byte[]> fields = value.expireFields(db.keyspace().nowMillis(), max);
+        boolean emptied = value.size() == 0;
         if (emptied) {
             db.removeAt(segment, slot);
-        } else {
-            scheduleFieldExpiry(db, entry);
         }
-        db.keyspace().listener().fieldsExpired(db, entry.key, fields, emptied);
+        db.keyspace().listener().fieldsExpired(db, key, fields, emptied);
         return !emptied;
-    }
-
-    static void scheduleFieldExpiry(Database db, byte[] key, int offset, int length) {
-        if (db.peekRaw(key, offset, length) instanceof Entry entry) {
-            scheduleFieldExpiry(db, entry);
-            db.content().features.add(db, entry);
-        }
-    }
-
-    static void scheduleFieldExpiry(Database db, Entry entry) {
-        db.content().fieldExpiry.schedule(entry.key, entry.value.nextFieldExpiryMillis());
     }
 
     /** Removes the expired entry in the slot and notifies the listener. */

@@ -1,78 +1,97 @@
 package dev.vedette.keyspace;
 
-/** Active expiry for one database: removes expired keys that no command accesses. Thread: the event loop. */
+/** Active expiry for one database: removes expired keys and hash fields that no command accesses. Thread: the event loop. */
 final class ExpiryCycle {
 
     /** Maximum number of hash fields removed from one key per step. */
     private static final int FIELDS_PER_STEP_MAX = 1000;
 
-    /** The delay after which a hash in a hidden slot is checked again. */
-    private static final long HIDDEN_RETRY_MILLIS = 1000;
+    /** The clock is read after this many segments without expired data. */
+    private static final int CHECKS_PER_CLOCK_READ = 1024;
+
+    /** Scanning a segment counts as this many checks. */
+    private static final int CHECKS_PER_SCAN = 256;
 
     /** The table position at which the next call resumes. */
     private long cursor;
 
     /** See {@link Database#expireDue}. */
     boolean run(Database database, long deadlineNanos) {
-        if (!expireDueFields(database, deadlineNanos)) {
-            return false;
-        }
-        if (database.ttlCount() == 0) {
+        long now = database.keyspace().nowMillis();
+        FieldExpiry fields = database.content().fieldExpiry;
+        if (database.ttlCount() == 0 && !fields.mayBeDue(now)) {
+            cursor = 0;
             return true;
         }
-        long now = database.keyspace().nowMillis();
         KeyTable table = database.table();
-        long start = cursor;
-        boolean wrapped = false;
         int checks = 0;
         do {
-            Segment segment = table.segmentAt(cursor);
-            if (segment.expiryLowerBound <= now && !table.isHidden(segment)) {
-                expireSegment(database, segment, now);
-                checks += 256;
-            }
-            cursor = table.after(cursor, segment);
-            if (cursor == 0 && wrapped) {
-                return true;
-            }
-            wrapped |= cursor == 0;
-            if (++checks > 1024) {
+            if (++checks > CHECKS_PER_CLOCK_READ) {
                 checks = 0;
                 if (System.nanoTime() - deadlineNanos >= 0) {
                     return false;
                 }
             }
-        } while (!wrapped || Long.compareUnsigned(cursor, start) < 0);
+            Segment segment = table.segmentAt(cursor);
+            if (segment.expiryLowerBound <= now && !table.isHidden(segment)) {
+                expireKeys(database, segment, now);
+                checks += CHECKS_PER_SCAN;
+            }
+            if (segment.fieldExpiryLowerBound <= now && !table.isHidden(segment)) {
+                if (!expireFields(database, segment, now, deadlineNanos)) {
+                    return false;
+                }
+                checks += CHECKS_PER_SCAN;
+            }
+            fields.visited(segment);
+            cursor = table.after(cursor, segment);
+        } while (cursor != 0);
+        fields.passCompleted();
         return true;
     }
 
-    private static boolean expireDueFields(Database database, long deadlineNanos) {
+    /** Returns false if the deadline was reached before the end of the segment. */
+    private static boolean expireFields(Database database, Segment segment, long now, long deadlineNanos) {
+        FieldTtlSlots hashes = segment.fieldTtls();
+        long earliest = Long.MAX_VALUE;
+        for (int first = 0; hashes != null && first < segment.slotCount(); first += FieldTtlSlots.GROUP_SLOTS) {
+            if (hashes.groupBound(first) <= now && !expireGroup(database, segment, hashes, first, deadlineNanos)) {
+                return false;
+            }
+            earliest = Math.min(earliest, hashes.groupBound(first));
+        }
+        segment.fieldExpiryLowerBound = earliest;
+        segment.shrinkIfSparse();
+        return true;
+    }
+
+    private static boolean expireGroup(
+            Database database, Segment segment, FieldTtlSlots hashes, int first, long deadlineNanos) {
         long now = database.keyspace().nowMillis();
-        while (database.content().fieldExpiry.isDue(now)) {
-            byte[] key = database.content().fieldExpiry.poll(now);
-            if (key == null) {
-                return true;
+        long earliest = Long.MAX_VALUE;
+        int slot = first;
+        while (slot < first + FieldTtlSlots.GROUP_SLOTS) {
+            long at = hashes.contains(slot) ? segment.nextFieldExpiryMillis(slot) : Long.MAX_VALUE;
+            if (at == Long.MAX_VALUE) {
+                database.table().setFieldExpiry(segment, slot, at);
             }
-            long hash = database.hash(key, 0, key.length);
-            Segment segment = database.segment(hash);
-            int slot = segment.find(hash, key, 0, key.length);
-            if (slot >= 0 && segment.cellId(slot) == 0) {
-                if (database.table().isHidden(segment)) {
-                    database.content().fieldExpiry.postpone(key, now + HIDDEN_RETRY_MILLIS);
-                } else if (segment.object(slot).value.nextFieldExpiryMillis() <= now) {
-                    Expiry.expireFields(database, segment, slot, FIELDS_PER_STEP_MAX);
-                } else {
-                    Expiry.scheduleFieldExpiry(database, segment.object(slot));
-                }
+            if (at > now) {
+                earliest = Math.min(earliest, at);
+                slot++;
+                continue;
             }
+            // The slot is checked again: its hash may have more expired fields, or another key may move into it.
+            Expiry.expireFields(database, segment, slot, FIELDS_PER_STEP_MAX);
+            database.writeBack();
             if (System.nanoTime() - deadlineNanos >= 0) {
                 return false;
             }
         }
+        hashes.setGroupBound(first, earliest);
         return true;
     }
 
-    private static void expireSegment(Database database, Segment segment, long now) {
+    private static void expireKeys(Database database, Segment segment, long now) {
         database.keyspace().beforeChange(database.content(), segment);
         long earliest = Long.MAX_VALUE;
         int slot = 0;

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class FeatureIndex {
 
     private static final int CLEANUP_SIZE_MIN = 1024;
-    private static final int COUNT_SAMPLES = 256;
 
     private final Map<ValueFeature, Set<ByteBuffer>> keys = new EnumMap<>(ValueFeature.class);
     private int additionsUntilCleanup = CLEANUP_SIZE_MIN;
@@ -45,9 +44,10 @@ final class FeatureIndex {
 
     /** Returns a key that uses the feature at the given time, or null. */
     byte @Nullable [] find(Database database, ValueFeature feature, long nowMillis) {
-        Set<ByteBuffer> candidates = feature == ValueFeature.FIELD_TTL
-                ? database.content().fieldExpiry.keys()
-                : keys.getOrDefault(feature, Set.of());
+        if (feature == ValueFeature.FIELD_TTL) {
+            return database.content().fieldExpiry.anyKey(database);
+        }
+        Set<ByteBuffer> candidates = keys.getOrDefault(feature, Set.of());
         for (Iterator<ByteBuffer> names = candidates.iterator(); names.hasNext(); ) {
             ByteBuffer name = names.next();
             if (uses(database, name, feature, nowMillis)) {
@@ -59,16 +59,6 @@ final class FeatureIndex {
             }
         }
         return null;
-    }
-
-    /** Counts the hashes with field TTLs. Beyond {@link #COUNT_SAMPLES} candidates, the count is an estimate. */
-    static long countFieldTtls(Database database) {
-        Set<ByteBuffer> candidates = database.content().fieldExpiry.keys();
-        long found = candidates.stream()
-                .limit(COUNT_SAMPLES)
-                .filter(name -> uses(database, name, ValueFeature.FIELD_TTL, 0))
-                .count();
-        return candidates.size() <= COUNT_SAMPLES ? found : found * candidates.size() / COUNT_SAMPLES;
     }
 
     private static boolean uses(Database database, ByteBuffer name, ValueFeature feature, long nowMillis) {

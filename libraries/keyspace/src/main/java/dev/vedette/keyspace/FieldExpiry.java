@@ -1,82 +1,92 @@
 package dev.vedette.keyspace;
 
-import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules expiry checks for the hashes in one database that have fields with a TTL.
+ * Tracks the hashes in one database that have fields with a TTL. It keeps no object per key: each {@link Segment} marks the slots
+ * of these hashes, and has a lower bound on their field expiry times.
  *
- * <p>A key's check is never later than its earliest field expiry, unless it was {@linkplain #postpone postponed}. It may be earlier, because removing or extending a
- * TTL does not update the schedule. A check that finds no expired field must reschedule the key.
+ * <p>Removing or extending a TTL does not raise a bound. The {@link ExpiryCycle} does so when the bound is reached.
  */
 final class FieldExpiry {
 
-    private record Look(long atMillis, ByteBuffer key) {}
-
-    private final PriorityQueue<Look> queue = new PriorityQueue<>((a, b) -> Long.compare(a.atMillis, b.atMillis));
-    /** The time of each key's current check. Queue entries with another time are stale. */
-    private final Map<ByteBuffer, Long> next = new HashMap<>();
-
-    private long firstMillis = Long.MAX_VALUE;
-    private long postponedUntilMillis = Long.MIN_VALUE;
-
-    /** Returns a live view of the scheduled keys. A key that has no field TTL may be removed from it. */
-    Set<ByteBuffer> keys() {
-        return next.keySet();
-    }
+    /** Lower bound on all field expiry times in the database. */
+    private long lowerBoundMillis = Long.MAX_VALUE;
+    /** The same for the segments that the expiry cycle's current pass has visited, and for the times set during that pass. */
+    private long passBoundMillis = Long.MAX_VALUE;
+    /** The key of the marked heap entry that was written last. The write may have removed its last field TTL. */
+    private byte @Nullable [] lastWritten;
 
     /** Returns whether any hash may have expired fields. */
-    boolean mayBeOverdue(long nowMillis) {
-        return isDue(nowMillis) || nowMillis <= postponedUntilMillis;
+    boolean mayBeDue(long nowMillis) {
+        return lowerBoundMillis <= nowMillis;
     }
 
-    /** Schedules a later check of a key whose fields may already have expired. */
-    void postpone(byte[] key, long atMillis) {
-        postponedUntilMillis = atMillis;
-        schedule(key, atMillis);
+    /** Marks or unmarks a used slot according to its value. Returns {@link Segment#nextFieldExpiryMillis}. */
+    long update(Database database, Segment segment, int slot) {
+        long next = segment.nextFieldExpiryMillis(slot);
+        database.table().setFieldExpiry(segment, slot, next);
+        lowerBoundMillis = Math.min(lowerBoundMillis, next);
+        passBoundMillis = Math.min(passBoundMillis, next);
+        return next;
     }
 
-    /** Returns whether a check is due. */
-    boolean isDue(long nowMillis) {
-        return firstMillis <= nowMillis;
-    }
-
-    /**
-     * Schedules a check of the key, unless an earlier one is already scheduled.
-     *
-     * @param key must not be modified afterwards
-     * @param atMillis the earliest field expiry time, or {@link Long#MAX_VALUE} if there is none
-     */
-    void schedule(byte[] key, long atMillis) {
-        if (atMillis == Long.MAX_VALUE) {
-            return;
-        }
-        ByteBuffer name = ByteBuffer.wrap(key);
-        Long known = next.get(name);
-        if (known == null || atMillis < known) {
-            next.put(name, atMillis);
-            queue.add(new Look(atMillis, name));
-            firstMillis = Math.min(firstMillis, atMillis);
+    /** Updates the mark of a key, if it exists, and records the features of a heap entry. */
+    void update(Database database, byte[] key, int offset, int length) {
+        long hash = database.hash(key, offset, length);
+        Segment segment = database.segment(hash);
+        int slot = segment.find(hash, key, offset, length);
+        if (slot >= 0 && update(database, segment, slot) != Long.MAX_VALUE && segment.cellId(slot) == 0) {
+            database.content().features.add(database, segment.object(slot));
         }
     }
 
-    /** Removes and returns a key whose check is due, or returns null. */
-    byte @Nullable [] poll(long nowMillis) {
-        byte[] due = null;
-        Look first = queue.peek();
-        while (due == null && first != null && first.atMillis <= nowMillis) {
-            queue.remove();
-            if (next.remove(first.key, first.atMillis)) {
-                due = new byte[first.key.remaining()];
-                first.key.get(due);
+    /** Must be called before a command modifies a heap entry, which has no write-back that would update its mark. */
+    void beforeWrite(Database database, Segment segment, int slot) {
+        if (segment.hasFieldTtls(slot) && segment.object(slot).key != lastWritten) {
+            updateLastWritten(database);
+            lastWritten = segment.object(slot).key;
+        }
+    }
+
+    private void updateLastWritten(Database database) {
+        if (lastWritten != null) {
+            update(database, lastWritten, 0, lastWritten.length);
+        }
+    }
+
+    /** Records that the expiry cycle has finished with a segment. */
+    void visited(Segment segment) {
+        passBoundMillis = Math.min(passBoundMillis, segment.fieldExpiryLowerBound);
+    }
+
+    /** Records that the expiry cycle has {@link #visited} every segment. */
+    void passCompleted() {
+        lowerBoundMillis = passBoundMillis;
+        passBoundMillis = Long.MAX_VALUE;
+    }
+
+    /** Returns the number of hashes with field TTLs. */
+    long count(Database database) {
+        updateLastWritten(database);
+        return database.table().fieldTtlCount();
+    }
+
+    /** Returns the key of a hash with field TTLs, or null. */
+    byte @Nullable [] anyKey(Database database) {
+        if (count(database) == 0) {
+            return null;
+        }
+        long position = 0;
+        do {
+            Segment segment = database.table().segmentAt(position);
+            for (int slot = 0; segment.fieldTtls() != null && slot < segment.slotCount(); slot++) {
+                if (segment.hasFieldTtls(slot) && segment.nextFieldExpiryMillis(slot) != Long.MAX_VALUE) {
+                    return Entries.key(segment.entry(slot));
+                }
             }
-            first = queue.peek();
-        }
-        firstMillis = first == null ? Long.MAX_VALUE : first.atMillis;
-        return due;
+            position = database.table().after(position, segment);
+        } while (position != 0);
+        return null;
     }
 }

@@ -32,6 +32,7 @@ abstract sealed class KeyTable permits SingleTable, SlotTable {
     final Cells cells;
     private long size;
     private long ttlCount;
+    private long fieldTtlCount;
     /** Accumulates prefetched values so that the JIT cannot eliminate the loads. Never read. */
     private int unusedSum;
 
@@ -47,6 +48,10 @@ abstract sealed class KeyTable permits SingleTable, SlotTable {
 
     long ttlCount() {
         return ttlCount;
+    }
+
+    long fieldTtlCount() {
+        return fieldTtlCount;
     }
 
     void prefetchSlots(long[] hashes, int count) {
@@ -102,6 +107,8 @@ abstract sealed class KeyTable permits SingleTable, SlotTable {
                 }
             }
             countKeys(segment, 1);
+        } else {
+            setFieldExpiry(segment, slot, Long.MAX_VALUE);
         }
         countExpiry(segment, hadTtl, expireAt);
         return segment;
@@ -117,8 +124,18 @@ abstract sealed class KeyTable permits SingleTable, SlotTable {
         }
     }
 
+    /** Calls {@link Segment#setFieldExpiry}, and updates the count of hashes with field TTLs. */
+    void setFieldExpiry(Segment segment, int slot, long millis) {
+        boolean had = segment.hasFieldTtls(slot);
+        if (had != (millis != Long.MAX_VALUE)) {
+            fieldTtlCount += had ? -1 : 1;
+        }
+        segment.setFieldExpiry(slot, millis);
+    }
+
     /** Empties a slot whose storage has been released. */
     void remove(Segment segment, int slot) {
+        setFieldExpiry(segment, slot, Long.MAX_VALUE);
         segment.removeAt(slot);
         countKeys(segment, -1);
     }

@@ -51,6 +51,9 @@ public abstract class PackableValue extends Value {
      */
     protected abstract int unpack(byte[] array, int format, int elements, int bytes);
 
+    /** Restores {@link #nextFieldExpiryMillis} after {@link #unpack}. Called only for a value that has field TTLs. */
+    protected void unpackFieldExpiry(long nextMillis) {}
+
     /** Moves all data out of the array given to {@link #unpack} into exactly sized arrays. */
     protected abstract void leaveBuffer();
 

@@ -3,6 +3,7 @@ package dev.vedette.keyspace;
 import static dev.vedette.keyspace.NativeMemory.ALL;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_CHAR_UNALIGNED;
+import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   0       1..2      3
- *   format  elements  the packed form, defined by the collection's class
+ *   format  elements  [earliest field expiry (8)]  the packed form, defined by the collection's class
  * </pre>
+ *
+ * <p>The top bit of the element count is set if the expiry time is present.
  */
 final class PackedCollection {
 
     private static final int HEADER_BYTES = 3;
+    private static final int FIELD_TTLS = 0x8000;
     private static final int TYPE_SHIFT = Integer.numberOfTrailingZeros(PackedString.TYPE);
     private static final ValueType[] TYPES = {
         ValueType.STRING, ValueType.LIST, ValueType.SET, ValueType.ZSET, ValueType.HASH
@@ -35,7 +39,23 @@ final class PackedCollection {
     }
 
     static int elements(long address) {
-        return ALL.get(JAVA_CHAR_UNALIGNED, PackedString.valueAddress(address, PackedString.header(address)) + 1);
+        return ALL.get(JAVA_CHAR_UNALIGNED, valueAddress(address) + 1) & ~FIELD_TTLS;
+    }
+
+    /** Returns {@link Value#nextFieldExpiryMillis} for a cell of any type. */
+    static long nextFieldExpiryMillis(long address) {
+        long from = valueAddress(address);
+        return isAt(address) && (ALL.get(JAVA_CHAR_UNALIGNED, from + 1) & FIELD_TTLS) != 0
+                ? ALL.get(JAVA_LONG_UNALIGNED, from + HEADER_BYTES)
+                : Long.MAX_VALUE;
+    }
+
+    private static long valueAddress(long address) {
+        return PackedString.valueAddress(address, PackedString.header(address));
+    }
+
+    private static int headerBytes(long nextFieldExpiryMillis) {
+        return nextFieldExpiryMillis == Long.MAX_VALUE ? HEADER_BYTES : HEADER_BYTES + Long.BYTES;
     }
 
     private static int typeCode(long address) {
@@ -58,7 +78,9 @@ final class PackedCollection {
      */
     static int length(PackableValue value) {
         int bytes = value.packedBytes();
-        return bytes > PackableValue.PACKED_BYTES_MAX ? CellSizes.BYTES_MAX + 1 : HEADER_BYTES + bytes;
+        return bytes > PackableValue.PACKED_BYTES_MAX
+                ? CellSizes.BYTES_MAX + 1
+                : headerBytes(value.nextFieldExpiryMillis()) + bytes;
     }
 
     /** Returns the cell size for the key and value, or 0 if they cannot be packed. */
@@ -76,11 +98,18 @@ final class PackedCollection {
      */
     static void write(long address, PackableValue value, int length) {
         byte[] array = value.packedArray();
-        long to = PackedString.valueAddress(address, PackedString.header(address));
+        long to = valueAddress(address);
         PackedString.setValueLength(address, length);
         ALL.set(JAVA_BYTE, to, (byte) value.packedFormat());
-        ALL.set(JAVA_CHAR_UNALIGNED, to + 1, (char) value.size());
-        PackedString.copyIn(array, value.packedOffset(), to + HEADER_BYTES, length - HEADER_BYTES);
+        long fieldExpiry = value.nextFieldExpiryMillis();
+        int elements = (int) value.size();
+        if (fieldExpiry != Long.MAX_VALUE) {
+            elements |= FIELD_TTLS;
+            ALL.set(JAVA_LONG_UNALIGNED, to + HEADER_BYTES, fieldExpiry);
+        }
+        ALL.set(JAVA_CHAR_UNALIGNED, to + 1, (char) elements);
+        int headerBytes = headerBytes(fieldExpiry);
+        PackedString.copyIn(array, value.packedOffset(), to + headerBytes, length - headerBytes);
     }
 
     /** Reads the cell's collection into a new object. */
@@ -94,9 +123,13 @@ final class PackedCollection {
     private static void readInto(PackableValue value, long address, byte[] array) {
         long header = PackedString.header(address);
         long from = PackedString.valueAddress(address, header);
-        int bytes = PackedString.valueLength(header) - HEADER_BYTES;
+        long fieldExpiry = nextFieldExpiryMillis(address);
+        int bytes = PackedString.valueLength(header) - headerBytes(fieldExpiry);
         int at = value.unpack(array, ALL.get(JAVA_BYTE, from) & 0xff, elements(address), bytes);
-        PackedString.copyOut(from + HEADER_BYTES, array, at, bytes);
+        PackedString.copyOut(from + headerBytes(fieldExpiry), array, at, bytes);
+        if (fieldExpiry != Long.MAX_VALUE) {
+            value.unpackFieldExpiry(fieldExpiry);
+        }
     }
 
     /** Reads collections one at a time into reused objects. Not thread-safe. */

@@ -39,6 +39,9 @@ final class Segment {
     private int slotCount;
 
     private @Nullable Entry @Nullable [] objects;
+    /** Null if no hash has field TTLs; see {@link FieldExpiry}. */
+    private @Nullable FieldTtlSlots fieldTtls;
+
     int used;
     final int depth;
 
@@ -46,6 +49,8 @@ final class Segment {
     final short hashSlot;
     /** Lower bound on the expiry times in this segment, in Unix milliseconds. */
     long expiryLowerBound = Long.MAX_VALUE;
+    /** The same for the expiry times of hash fields. */
+    long fieldExpiryLowerBound = Long.MAX_VALUE;
     /** The number of the newest snapshot that has visited this segment. */
     long visitedBySnapshot;
     /** Whether any cell may be flagged as newer than the active snapshots. */
@@ -199,6 +204,48 @@ final class Segment {
         }
     }
 
+    // ------------------------------------------------------------------ hash field TTLs
+
+    /** Returns {@link Value#nextFieldExpiryMillis} for a used slot, without copying a packed value. */
+    long nextFieldExpiryMillis(int slot) {
+        int cellId = cellIds[slot];
+        return cellId != 0
+                ? cells.nextFieldExpiryMillis(cellId)
+                : object(slot).value.nextFieldExpiryMillis();
+    }
+
+    boolean hasExpiredFields(int slot, long nowMillis) {
+        return fieldExpiryLowerBound <= nowMillis && nextFieldExpiryMillis(slot) <= nowMillis;
+    }
+
+    boolean hasFieldTtls(int slot) {
+        return fieldTtls != null && fieldTtls.contains(slot);
+    }
+
+    @Nullable
+    FieldTtlSlots fieldTtls() {
+        return fieldTtls;
+    }
+
+    private long fieldExpiryBound(int slot) {
+        return fieldTtls != null && fieldTtls.contains(slot) ? fieldTtls.groupBound(slot) : Long.MAX_VALUE;
+    }
+
+    /** Records a lower bound on the slot's field expiry times, or {@link Long#MAX_VALUE} if it has none. */
+    void setFieldExpiry(int slot, long millis) {
+        if (fieldTtls == null && millis != Long.MAX_VALUE) {
+            fieldTtls = new FieldTtlSlots(slotCount);
+        }
+        if (fieldTtls != null) {
+            fieldExpiryLowerBound = Math.min(fieldExpiryLowerBound, millis);
+            fieldTtls.set(slot, millis);
+            if (fieldTtls.isEmpty()) {
+                fieldTtls = null;
+                fieldExpiryLowerBound = Long.MAX_VALUE;
+            }
+        }
+    }
+
     // ------------------------------------------------------------------ writing
 
     boolean isFull() {
@@ -267,12 +314,14 @@ final class Segment {
         cellIds = resized.cellIds;
         slotCount = slots;
         objects = resized.objects;
+        fieldTtls = resized.fieldTtls;
     }
 
     /** Inserts the entry from a slot of another segment. This segment must not be full. */
     private void insertFrom(Segment other, int from, long hash) {
         int cellId = other.cellIds[from];
         int slot = claim(hash);
+        setFieldExpiry(slot, other.fieldExpiryBound(from));
         if (cellId != 0) {
             cellIds[slot] = cellId;
         } else {
@@ -335,6 +384,7 @@ final class Segment {
                     objects[hole] = objects[next];
                 }
                 tags[hole] = tags[next];
+                setFieldExpiry(hole, fieldExpiryBound(next));
                 hole = next;
             }
         }
@@ -343,6 +393,7 @@ final class Segment {
             objects[hole] = null;
         }
         tags[hole] = 0;
+        setFieldExpiry(hole, Long.MAX_VALUE);
         used--;
     }
 
@@ -372,6 +423,7 @@ final class Segment {
 
     /** Returns the size of the segment in bytes, excluding keys and values. */
     long tableBytes() {
-        return 88 + (objects == null ? 5L : 9L) * tags.length;
+        long marks = fieldTtls == null ? 0 : fieldTtls.heapBytes();
+        return 96 + marks + (objects == null ? 5L : 9L) * tags.length;
     }
 }

@@ -429,7 +429,12 @@ public final class HashValue extends BlobCollection {
     }
 
     private PackedTable useTable() {
-        PackedTable t = new PackedTable(this);
+        byte[] buffer = isBorrowed() && packed.isWrapper() ? packed.heapArray() : null;
+        if (buffer != null) {
+            // The table takes over the buffer, so that it need not grow field by field.
+            packed = Blob.wrap(packed.toArray(0, used));
+        }
+        PackedTable t = buffer == null ? new PackedTable(this) : PackedTable.over(this, buffer, 0, null);
         forEach((field, value, _) -> t.set(
                 field.array(), field.offset(), field.length(), value.array(), value.offset(), value.length(), true));
         free(packed);
@@ -545,6 +550,11 @@ public final class HashValue extends BlobCollection {
         used = listpack ? bytes : 0;
         count = listpack ? elements : 0;
         return 0;
+    }
+
+    @Override
+    protected void unpackFieldExpiry(long nextMillis) {
+        Objects.requireNonNull(table).restoreExpiry(nextMillis);
     }
 
     @Override

@@ -61,9 +61,9 @@ public final class PackedTable extends BucketDirectory {
 
     // ------------------------------------------------------------------ cell storage
 
-    /** Returns whether {@link #packedArray} and the size are the table's entire state. */
+    /** Returns whether {@link #packedArray}, the size and {@link #earliestExpiryMillis} are the table's entire state. */
     public boolean isContiguous() {
-        return directory.length == 1 && pages == null && earliestExpiryMillis() == Long.MAX_VALUE;
+        return directory.length == 1 && pages == null && !hasFarExpiry();
     }
 
     public int packedBytes() {
@@ -82,6 +82,12 @@ public final class PackedTable extends BucketDirectory {
         table.pages = null;
         table.size = entries;
         return table;
+    }
+
+    /** Restores {@link #earliestExpiryMillis} of a table from {@link #over}. */
+    public void restoreExpiry(long earliestMillis) {
+        expiries = new ExpiryIndex(1);
+        expiries.set(0, earliestMillis);
     }
 
     /** Releases spare capacity and stops using a borrowed array. */
