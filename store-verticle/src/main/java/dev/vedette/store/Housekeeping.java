@@ -2,9 +2,12 @@ package dev.vedette.store;
 
 import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.platform.heap.CompactionPolicy;
+import dev.vedette.store.state.client.ClientRotation;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Periodic background work, like Redis's serverCron: active expiry, save points, returning memory and INFO statistics.
@@ -14,6 +17,8 @@ final class Housekeeping {
 
     /** The interval at which {@link #cycle} must be called. */
     static final long CYCLE_MILLIS = 100;
+
+    private static final int CYCLES_PER_SECOND = (int) (1000 / CYCLE_MILLIS);
 
     private static final long EXPIRE_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     /** Pause between expiry slices while more keys are due. Expiry then takes a quarter of the time, as in Redis. */
@@ -34,21 +39,25 @@ final class Housekeeping {
 
     private final StoreServer server;
     private final CompactionPolicy garbage;
+    private final ClientRotation clients;
+    private final Consumer<Session> connectionCheck;
     private boolean expiring;
     private boolean defragmenting;
     private long cycles;
     private long commandsCounted;
 
-    Housekeeping(StoreServer server, CompactionPolicy garbage) {
+    Housekeeping(StoreServer server, CompactionPolicy garbage, Consumer<Session> connectionCheck) {
         this.server = server;
         this.garbage = garbage;
+        this.clients = new ClientRotation(server.clients.registry, CYCLES_PER_SECOND);
+        this.connectionCheck = connectionCheck;
     }
 
     void cycle() {
         server.instance.clock.tick();
         server.instance.clock.alive();
         server.stats.sample(server.instance.clock.nowMillis());
-        server.memory.clients.measure();
+        clients.tick(this::checkClient);
         server.memory.clients.evict();
         server.clients.tracking.forgetKeysBeyondLimit();
         server.memory.headroom.measure();
@@ -63,7 +72,7 @@ final class Housekeeping {
             defragment();
         }
         long commands = countCommands();
-        if (++cycles % (1000 / CYCLE_MILLIS) == 0
+        if (++cycles % CYCLES_PER_SECOND == 0
                 && !server.dataset.keyspace.isSnapshotActive()
                 && !server.dataset.persistence.isLoading()) {
             Runtime heap = Runtime.getRuntime();
@@ -72,6 +81,11 @@ final class Housekeeping {
                     - server.memory.usage.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
         }
+    }
+
+    private void checkClient(Session session) {
+        server.memory.clients.measure(session);
+        connectionCheck.accept(session);
     }
 
     /** A master rejects writes when a snapshot retains too many old values. A replica cannot, so it gives up the snapshot. */

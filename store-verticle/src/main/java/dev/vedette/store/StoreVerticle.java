@@ -138,7 +138,7 @@ public final class StoreVerticle extends VerticleBase {
                 encrypting,
                 this::later);
         clients = serving;
-        Housekeeping housekeeping = new Housekeeping(made, garbage);
+        Housekeeping housekeeping = new Housekeeping(made, garbage, serving::check);
         made.scripting.connect(this::later, NestedIteration.of(VertxInternals.eventLoop(context)));
         // Addresses are bound one by one, so clients can connect before the load starts.
         made.loader.announce();

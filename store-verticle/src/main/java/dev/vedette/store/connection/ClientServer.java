@@ -161,7 +161,12 @@ public final class ClientServer {
         }
     }
 
-    /** Runs periodic client maintenance. Call once per second. */
+    /** Applies the idle timeout and the output limits to a client. Call at least once per second. */
+    public void check(Session session) {
+        clients.check(session);
+    }
+
+    /** Frees unused shared buffers. Call once per second. */
     public void everySecond() {
         clients.everySecond();
     }

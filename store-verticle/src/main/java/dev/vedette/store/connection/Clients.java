@@ -259,37 +259,36 @@ final class Clients {
 
     // ------------------------------------------------------------------ periodic work
 
-    /**
-     * Closes clients that have timed out or exceeded a soft output limit, and frees idle clients' buffers. Call once
-     * per second.
-     */
+    /** Closes the client if it has timed out or exceeded a soft output limit, and frees its buffers if it is idle. */
+    void check(Session session) {
+        if (!(session.connection() instanceof ClientConnection connection)
+                || connection.isHandedOver()
+                || connection.isRunning()) {
+            return;
+        }
+        long now = instance.clock.nowMillis();
+        long timeoutSeconds = instance.settings().timeoutSeconds;
+        // Like Redis, compare whole seconds of the clock.
+        if (timeoutSeconds > 0
+                && now / 1000 - session.lastInteractionMillis() / 1000 > timeoutSeconds
+                && !session.isBlocked()
+                && !session.isSubscribed()
+                && session.kind() == Session.Kind.NORMAL) {
+            log(Level.DEBUG, "Closing idle client");
+            connection.closeNow();
+            return;
+        }
+        if (now - session.lastInteractionMillis() > IDLE_MILLIS) {
+            connection.releaseBuffers();
+        }
+        connection.checkOutputLimits();
+    }
+
+    /** Frees unused shared buffers. Call once per second. */
     void everySecond() {
         writeBuffers.freeUnused();
         readBuffers.freeUnused();
         inputArrays.dropUnused();
-        long now = instance.clock.nowMillis();
-        long timeoutMillis = instance.settings().timeoutSeconds * 1000L;
-        for (Session session : new ArrayList<>(registry.all())) {
-            if (!(session.connection() instanceof ClientConnection connection)
-                    || connection.isHandedOver()
-                    || connection.isRunning()) {
-                continue;
-            }
-            long idleMillis = now - session.lastInteractionMillis();
-            if (timeoutMillis > 0
-                    && idleMillis > timeoutMillis
-                    && !session.isBlocked()
-                    && !session.isSubscribed()
-                    && session.kind() == Session.Kind.NORMAL) {
-                log(Level.DEBUG, "Closing idle client");
-                connection.closeNow();
-                continue;
-            }
-            if (idleMillis > IDLE_MILLIS) {
-                connection.releaseBuffers();
-            }
-            connection.checkOutputLimits();
-        }
         if (replyArray != null && replyArray.length > REPLY_BYTES) {
             replyArray = null;
         }

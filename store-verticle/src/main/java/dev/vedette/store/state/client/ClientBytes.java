@@ -4,7 +4,7 @@ import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.Session;
 
 /**
- * Tracks the memory held on behalf of clients. All clients are measured ten times a second, and one that has grown in
+ * Tracks the memory held on behalf of clients. All clients are measured periodically, and one that has grown in
  * between is recounted after its commands. Thread: the event loop.
  */
 public final class ClientBytes {
@@ -77,18 +77,16 @@ public final class ClientBytes {
 
     /** Remeasures all clients. */
     public void measure() {
-        total = 0;
-        trackedOutput = 0;
-        long now = clock.nowMillis();
-        for (Session session : clients.all()) {
-            if (now - session.lastInteractionMillis() > PEAK_MILLIS) {
-                session.replies().resetPeak();
-            }
-            session.counted.update(of(session), trackedOutputOf(session));
-            total += session.counted.total();
-            trackedOutput += session.counted.trackedOutput();
+        clients.all().forEach(this::measure);
+        measuredMillis = clock.nowMillis();
+    }
+
+    /** Remeasures one client. */
+    public void measure(Session session) {
+        if (clock.nowMillis() - session.lastInteractionMillis() > PEAK_MILLIS) {
+            session.replies().resetPeak();
         }
-        measuredMillis = now;
+        count(session, of(session));
     }
 
     /** Records a client's current usage and updates the totals. */

@@ -68,6 +68,11 @@ public final class ClientMemory {
         bytes.setActive(session);
     }
 
+    /** Remeasures one client. */
+    public void measure(Session session) {
+        bytes.measure(session);
+    }
+
     /** Remeasures all clients. */
     public void measure() {
         bytes.measure();
