@@ -170,7 +170,7 @@ public final class StoreServer {
         instance = new Instance(config, keyspace, log, clock, RandomId.next());
         commandLogs = CommandLogs.of(config);
         latency = new LatencyMonitor(instance);
-        clients = new ClientState(instance);
+        clients = new ClientState(instance, keyspace);
         dataset = new Dataset(keyspace, changes, clients, instance, stats);
         dataset.persistence.saved(0, clock.startMillis());
         memory = new MemoryState(instance, dataset, clients.registry, stats);

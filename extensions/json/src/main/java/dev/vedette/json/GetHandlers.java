@@ -49,7 +49,7 @@ final class GetHandlers {
         Consumer<Printer> content = pathCount > 1
                 ? selections.byPath(document.root(), paths)
                 : selections.required(document.root(), first, first.legacy());
-        printer.reply(json.out, document, printer.measure(content), content);
+        printer.reply(json.out, printer.measure(content), content);
     }
 
     private static byte[] option(Args args, int arg) {
@@ -82,7 +82,7 @@ final class GetHandlers {
             return json.out::nil;
         }
         long length = printer.measure(content);
-        return () -> printer.reply(json.out, document, length, content);
+        return () -> printer.reply(json.out, length, content);
     }
 
     /** Returns content that prints an object with one member per path. */

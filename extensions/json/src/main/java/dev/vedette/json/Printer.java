@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class Printer {
 
     private static final byte[] NONE = {};
-    private static final int ZERO_COPY_BYTES_MIN = 256 << 10;
 
     byte[] indent = NONE;
     byte[] newline = NONE;
@@ -21,8 +20,6 @@ final class Printer {
     private final Budget budget;
     /** Null while measuring. */
     private @Nullable BulkSink out;
-
-    private @Nullable JsonValue source;
 
     private long measuredBytes;
     private int depth;
@@ -41,9 +38,8 @@ final class Printer {
     }
 
     /** Writes one document's measured content as a bulk string. */
-    void reply(ReplyWriter replies, JsonValue document, long length, Consumer<Printer> content) {
+    void reply(ReplyWriter replies, long length, Consumer<Printer> content) {
         out = new BulkSink(replies);
-        source = document;
         replies.beginBulk(length);
         content.accept(this);
         replies.endBulk();
@@ -113,8 +109,6 @@ final class Printer {
     private void write(Node value) {
         if (out == null) {
             count(value.textLength());
-        } else if (source != null && value.textLength() >= ZERO_COPY_BYTES_MIN) {
-            ZeroCopySink.write(value, source, out.out());
         } else {
             value.writeTo(out);
         }

@@ -1,12 +1,13 @@
 package dev.vedette.json;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.management.ThreadMXBean;
 import dev.vedette.store.extension.CommandWriter;
+import dev.vedette.store.state.session.OutputParts;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -121,25 +122,17 @@ class LargeDocumentTest {
     }
 
     @Test
-    void aLongReplyPinsTheDocumentInsteadOfCopyingIt() {
+    void aLongReplyLeasesTheDocumentInsteadOfCopyingIt() {
         server.set("[" + join(100_000, i -> "" + i) + "," + string(50_000) + "]");
         Replies replies = new Replies();
-        replies.setOutlet(new Replies.Outlet() {
-            @Override
-            public boolean wants(long bytes) {
-                return true;
-            }
-
-            @Override
-            public void take(byte[] array, int length, List<Replies.Lent> lent) {
-                throw new AssertionError("the reply was copied");
-            }
-        });
-        JsonValue document = (JsonValue) server.value();
-        ZeroCopySink.write(document.root(), document, replies);
-        assertEquals("[\"\"]", new String(replies.buffer(), 0, replies.length(), UTF_8));
+        replies.output().useParts(new OutputParts(() -> fail("the reply was copied"), OutputParts.SHARED_BYTES_MIN));
+        Node root = ((JsonValue) server.value()).root();
+        replies.beginBulk(root.textLength());
+        root.writeTo(new BulkSink(replies));
+        long shared = replies.output().sharedBytes();
+        assertTrue(shared > root.textLength() - 5000, shared + " of " + root.textLength());
         server.set("1");
-        assertTrue(server.offHeapBytes() > 1_000_000);
+        assertTrue(server.offHeapBytes() >= shared);
         replies.clear();
         assertEquals(0, server.offHeapBytes());
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every access is bounds-checked, and a freed blob has length 0. A use after free therefore throws {@link
  * IndexOutOfBoundsException}, and never returns another value's bytes. Only {@link StringValue} reuses its
- * handles, which it never exposes.
+ * handles, which no reader keeps.
  */
 public final class Blob {
 
@@ -57,6 +57,9 @@ public final class Blob {
     @Nullable
     Blob next;
 
+    @Nullable
+    BlobLease lease;
+
     Blob(ValueMemory owner, long generation) {
         this.owner = owner;
         this.generation = generation;
@@ -74,7 +77,7 @@ public final class Blob {
         return blob;
     }
 
-    /** Returns whether this blob came from {@link #wrap}. */
+    /** Returns whether this blob belongs to no value, like one from {@link #wrap}. */
     public boolean isWrapper() {
         return owner == NO_OWNER;
     }
@@ -93,6 +96,39 @@ public final class Blob {
     /** Returns whether a pinned reader may see this blob. A frozen blob can be read and freed, but not modified. */
     public boolean isFrozen() {
         return owner.isFrozen(this);
+    }
+
+    /**
+     * Keeps the {@linkplain #view views} taken before the next write valid until the lease is released. Returns null for
+     * a blob of a small or unstored value, whose bytes must be copied instead.
+     */
+    public @Nullable BlobLease lease() {
+        BlobHeap heap = owner.heap();
+        if (heap == null) {
+            return null;
+        }
+        if (lease == null) {
+            lease = new BlobLease(heap.allocator, this);
+        }
+        lease.retain();
+        return lease;
+    }
+
+    boolean isLeased() {
+        return lease != null && lease.hasReaders();
+    }
+
+    /** Moves the storage to a new handle that belongs to no value. */
+    Blob detach() {
+        Blob detached = new Blob(NO_OWNER, 0);
+        detached.length = length;
+        Region present = region;
+        if (present != null) {
+            present.add(detached, address);
+            present.remove(this);
+            length = 0;
+        }
+        return detached;
     }
 
     /** Returns this blob if it may be modified. Otherwise frees it and returns a copy. */
@@ -184,7 +220,7 @@ public final class Blob {
 
     /**
      * Returns a read-only view of a range, without copying. The view does not notice a resize, free or move: keep it
-     * only during the current call, or while holding a {@link ValueMemory.Pin}.
+     * only during the current call, or while holding a {@link ValueMemory.Pin} or a {@link #lease}.
      */
     public MemorySegment view(int at, int count) {
         return segment(at, count).asReadOnly();
@@ -259,6 +295,9 @@ public final class Blob {
     private void checkWritable() {
         if (BlobAllocator.AUDIT && isFrozen()) {
             throw new IllegalStateException("write to a blob that a pinned reader can see");
+        }
+        if (isLeased()) {
+            owner.relocate(this);
         }
     }
 

@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * mapping of its own, in which it can grow to twice its size without a copy. {@link #compact} evacuates sparse regions
  * and returns them to the OS.
  *
- * <p>Thread: the thread that owns the keyspace.
+ * <p>Thread: the thread that owns the keyspace, except for {@link #leaseEnded}.
  */
 final class BlobAllocator {
 
@@ -40,6 +43,9 @@ final class BlobAllocator {
     /** The shared regions, by range ID. */
     private final List<@Nullable Region> regions = new ArrayList<>();
 
+    private final Queue<Blob> endedLeases = new ConcurrentLinkedQueue<>();
+    private final AtomicLong leasedBytes = new AtomicLong();
+
     private int dedicatedCount;
     private long usedBytes;
     private long gapBytes;
@@ -50,6 +56,11 @@ final class BlobAllocator {
     /** Returns the total length of all blobs. */
     long usedBytes() {
         return usedBytes;
+    }
+
+    /** Returns the bytes that only {@link BlobLease}s keep alive. */
+    long leasedBytes() {
+        return leasedBytes.get();
     }
 
     /** Returns the resident bytes that hold no blob. */
@@ -66,6 +77,7 @@ final class BlobAllocator {
         Region present = blob.region;
         if (present != null
                 && present.dedicated
+                && !blob.isLeased()
                 && length >= blob.length
                 && length <= present.memory.bytes()
                 && present.memory.makeWritable(length)) {
@@ -141,8 +153,28 @@ final class BlobAllocator {
         usedBytes += length;
     }
 
-    /** Frees the blob's off-heap storage, if it has any. */
+    void leaseEnded(Blob storage) {
+        leasedBytes.addAndGet(-storage.length);
+        endedLeases.add(storage);
+    }
+
+    /** Frees the storage of one lease that has ended. Returns false if there is none. */
+    boolean freeEndedLease() {
+        Blob storage = endedLeases.poll();
+        if (storage != null) {
+            free(storage);
+        }
+        return storage != null;
+    }
+
+    /** Frees the blob's off-heap storage, if it has any, or passes it to the blob's lease. */
     void free(Blob blob) {
+        BlobLease lease = blob.lease;
+        blob.lease = null;
+        if (lease != null && lease.hasReaders()) {
+            leasedBytes.addAndGet(blob.length);
+            lease.inherit(blob.detach());
+        }
         Region region = blob.region;
         if (region == null) {
             return;
@@ -175,7 +207,8 @@ final class BlobAllocator {
             return true;
         }
         Blob blob = region.blobs.get(--unvisited);
-        if (!blob.isFrozen() && blob.length <= SHARED_BYTES_MAX) {
+        boolean hasReaders = blob.isFrozen() || blob.isLeased() || blob.isWrapper();
+        if (!hasReaders && blob.length <= SHARED_BYTES_MAX) {
             placeShared(blob, blob.length, blob.length);
         }
         return true;

@@ -143,6 +143,9 @@ final class BlobHeap {
     }
 
     private boolean sweep() {
+        if (allocator.freeEndedLease()) {
+            return true;
+        }
         ValueMemory memory = sweepable.peek();
         if (memory != null && !memory.sweep()) {
             sweepable.remove();

@@ -220,6 +220,7 @@ public final class Keyspace {
             return offHeapBytes();
         }
         long bytes = allocatedBlobBytes()
+                - leasedBytes()
                 + blobs.reservedBytes()
                 + sum(database -> database.content().cells.blockBytes());
         for (Database.Content content : discarded.keySet()) {
@@ -235,9 +236,17 @@ public final class Keyspace {
         return unused > Math.max(FRAGMENTED_BYTES_MIN, (packedBytes() + blobs.liveBytes()) / FRAGMENTED_DIVISOR);
     }
 
-    /** Returns the part of {@link #allocatedBlobBytes} that no current value uses. */
-    public long obsoleteBlobBytes() {
-        return allocatedBlobBytes() - blobs.liveBytes();
+    private long obsoleteBlobBytes() {
+        return Math.max(0, allocatedBlobBytes() - blobs.liveBytes() - leasedBytes());
+    }
+
+    /** Returns the bytes that no value uses any more, and that only {@link BlobLease}s keep alive. */
+    public long leasedBytes() {
+        long bytes = blobs.allocator.leasedBytes();
+        for (int i = 0; i < replacedBlobs.size(); i++) {
+            bytes += replacedBlobs.get(i).allocator.leasedBytes();
+        }
+        return bytes;
     }
 
     /** Returns the length of all off-heap blobs, including those that wait for a pinned reader or for {@link #defragment}. */

@@ -87,6 +87,11 @@ public final class StringValue extends Value {
         return views;
     }
 
+    /** Returns the page that contains an offset, for reading during the current command. */
+    public Blob pageAt(int at) {
+        return pages[Objects.checkIndex(at, length) / PAGE_BYTES];
+    }
+
     /** Returns how many bytes of a range lie in its first page. */
     private static int inPage(int at, int count) {
         return Math.min(count, PAGE_BYTES - at % PAGE_BYTES);

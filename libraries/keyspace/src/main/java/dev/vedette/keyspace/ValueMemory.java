@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <blockquote>
  * A blob belongs to its value, and a value belongs to its key. Both stay valid until the current command ends. Any
- * reader that outlives the command, or runs on another thread, holds a {@link Pin}.
+ * reader that outlives the command, or runs on another thread, holds a {@link Pin} on the value or a {@link
+ * BlobLease} on the blob.
  * </blockquote>
  *
  * <p>While a value is pinned, the blobs that the reader can see are <em>frozen</em>: they are not modified, moved or
@@ -134,6 +135,11 @@ public final class ValueMemory {
         return blob;
     }
 
+    /** Copies a leased blob to new storage, which may then be modified. */
+    void relocate(Blob blob) {
+        place(blob, blob.length, blob.length);
+    }
+
     /** Frees the storage of a blob that is not frozen. The blob stays live, with length 0. */
     void vacate(Blob blob) {
         count(blob, -1);
@@ -146,7 +152,7 @@ public final class ValueMemory {
             free(blob);
             return copyOf(from, offset, length);
         }
-        if (length != blob.length) {
+        if (length != blob.length || blob.isLeased()) {
             vacate(blob);
             place(blob, length, length);
         }

@@ -68,7 +68,8 @@ public final class CommandRecorder {
 
     /** Records the cost of a command that a client sent, including any commands nested in it. */
     void answered(Session session, Command command, Args args, long nanos, long requestBytes) {
-        long replyBytes = session.replies().lastReplyEnd() - session.replies().lastReplyStart();
+        long replyBytes = session.replies().stream().lastReplyEnd()
+                - session.replies().stream().lastReplyStart();
         stats.add(Counter.COMMAND_NANOS, nanos);
         log(commandLogs.largeRequests(), session, command, args, requestBytes);
         log(commandLogs.largeReplies(), session, command, args, replyBytes);

@@ -183,8 +183,7 @@ public final class CommandRunner {
         call.propagation().setEncoded(encoded, from, length);
         setExpiryMode(session, command);
         recorder.starting(session, command, args);
-        int before = session.replies().length();
-        long position = session.replies().position();
+        long before = session.replies().position();
         long errors = session.replies().errors() - errorsCounted;
         if (depth == suspendedDepth + 1) {
             session.replies().beginReply();
@@ -196,6 +195,9 @@ public final class CommandRunner {
         try {
             handler.run(call);
             call.finish();
+            if (depth == suspendedDepth + 1) {
+                session.replies().checkReply();
+            }
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError bug) {
             crashed(session, command, bug, before);
         } finally {
@@ -229,7 +231,7 @@ public final class CommandRunner {
             recorder.answered(session, command, args, nanos, encoded == null ? args.encodedLength() : length);
         } else if (session.caller() == null) {
             recorder.answeredInTransaction(
-                    command, args, nanos, Math.max(0, session.replies().position() - position));
+                    command, args, nanos, Math.max(0, session.replies().position() - before));
         }
     }
 
@@ -239,13 +241,14 @@ public final class CommandRunner {
         call.begin(session, args, command, false);
         call.propagation().suppress();
         setExpiryMode(session, command);
-        int before = session.replies().length();
+        long before = session.replies().position();
         boolean served;
         session.replies().beginReply();
         clients.tracking.begin(session);
         try {
             served = attempt.serve(call, key);
             call.finish();
+            session.replies().checkReply();
         } catch (RuntimeException bug) {
             crashed(session, command, bug, before);
             served = true;
@@ -256,10 +259,11 @@ public final class CommandRunner {
 
     /** Writes the reply of a command whose handler has returned. */
     void writeLateReply(Session session, Command command, Consumer<ReplyWriter> reply) {
-        int before = session.replies().length();
+        long before = session.replies().position();
         session.replies().beginReply();
         try {
             reply.accept(session.replies());
+            session.replies().checkReply();
         } catch (RuntimeException | OutOfMemoryError bug) {
             crashed(session, command, bug, before);
         }
@@ -328,7 +332,7 @@ public final class CommandRunner {
         return command.has(CommandFlag.WRITE) ? ExpiryMode.DELETE : ExpiryMode.HIDE;
     }
 
-    private void crashed(Session session, Command command, Throwable bug, int replyStart) {
+    private void crashed(Session session, Command command, Throwable bug, long replyStart) {
         String what = bug instanceof OutOfMemoryError ? "Out of memory in" : "Bug in";
         try {
             instance.log.log(
@@ -342,7 +346,7 @@ public final class CommandRunner {
                 memory.reportOutOfMemory(full);
             }
         }
-        session.replies().truncate(Math.min(replyStart, session.replies().length()));
+        session.replies().truncate(replyStart);
         session.replies().error("ERR internal error, see the server's log");
         session.markClosing();
         session.connection().closeAfterFlush();

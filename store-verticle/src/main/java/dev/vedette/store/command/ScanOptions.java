@@ -137,14 +137,13 @@ public final class ScanOptions {
 
     /** Starts a reply whose next cursor is not yet known. Returns the mark to pass to {@link #close}. */
     public static int open(Call call) {
+        call.out().array(2);
         return call.out().open();
     }
 
     /** Finishes the reply started at {@code mark} by inserting the cursor and the element count before the elements. */
     public static void close(Call call, int mark, long nextCursor, int replies) {
-        call.out().closeArray(mark, replies);
         byte[] cursor = Long.toUnsignedString(nextCursor).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
-        call.out().insertBulk(mark, cursor);
-        call.out().closeArray(mark, 2);
+        call.out().closeArray(mark, cursor, replies);
     }
 }

@@ -72,7 +72,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
         connection.session = session;
         connection.output = new ClientOutput(clients, connection, session);
         connection.input = new ClientInput(clients, connection, session, connection.output);
-        session.replies().setOutlet(connection.output);
         return connection;
     }
 
@@ -377,7 +376,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     void releaseBuffers() {
 
         if (session.replies().length() == 0) {
-            session.replies().release();
+            session.replies().output().release();
         }
     }
 
@@ -415,11 +414,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     @Override
     public long heldOutputBytes() {
         return output.heldBytes();
-    }
-
-    @Override
-    public long pinnedOutputBytes() {
-        return output.pinnedBytes();
     }
 
     @Override

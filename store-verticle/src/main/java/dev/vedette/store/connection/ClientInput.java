@@ -239,8 +239,8 @@ final class ClientInput {
         batch = bytes;
         batchAt = from;
         batchEnd = end;
-        if (client.replies().length() == 0 && !client.replies().isBorrowing()) {
-            client.replies().borrow(clients.borrowReplyArray());
+        if (client.replies().output().canBorrow()) {
+            client.replies().output().borrow(clients.borrowReplyArray());
         }
         Lookahead ahead = clients.borrowLookahead();
         clients.dispatcher.runner().beginRun();
@@ -248,8 +248,7 @@ final class ClientInput {
         try {
             while (!ended && !client.isClosing() && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
                 commands++;
-                if (client.replies().length() > GATHERED_BYTES
-                        || !client.replies().lent().isEmpty()) {
+                if (client.replies().length() > GATHERED_BYTES) {
                     output.send();
                 }
             }

@@ -1,35 +1,33 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.store.state.gate.HeldReplies;
-import dev.vedette.store.state.session.PinnedBytes;
+import dev.vedette.store.state.memory.ClientMemory;
+import dev.vedette.store.state.session.OutputParts;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.ReplyStream;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.store.state.stats.Counter;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a client's replies to its socket once they have passed the reply gate. It splits large ones, and applies
+ * Writes a client's replies to its socket once they have passed the reply gate. It applies
  * backpressure and output limits to slow readers. Thread: the store's event loop.
  *
  * <p>The replies to one read are sent with one write and one flush. A large reply is written in pieces, as fast as the
  * kernel accepts them.
  */
-final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
+final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
 
-    /** Replies larger than this are written in pieces. */
-    private static final int PIECE_BYTES = 256 * 1024;
     /** No further piece is written while this many bytes are pending in the channel. */
     private static final int IN_FLIGHT_BYTES_MAX = 1024 * 1024;
     /** A client's commands are paused while its unsent replies exceed this size or its share of client memory. */
     private static final long UNREAD_REPLIES_BYTES_MAX = 64L * 1024 * 1024;
     /** Unsent replies up to this size never cause backpressure. */
     private static final int UNREAD_ALWAYS_BYTES = 128 * 1024;
-    /** Hard limit on one reply, regardless of configuration, so that heap remains for other clients. */
-    private static final long REPLY_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
     /** As in Redis, this much of a reply does not count towards the output limits. */
     private static final int UNCOUNTED_BYTES = 16 * 1024;
 
@@ -61,8 +59,6 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
     private final ArrayDeque<ByteBuf> pieces = new ArrayDeque<>(2);
 
     private long piecesBytes;
-    /** The bytes of the current reply that have already been taken from {@link Replies}. */
-    private long takenBytes;
 
     ClientOutput(Clients clients, ClientConnection connection, Session client) {
         this.clients = clients;
@@ -70,6 +66,8 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         this.client = client;
         this.held = new HeldReplies(clients.dataset.gate, client, this);
         this.outputLimit = new OutputLimitWatch(clients.instance, clients.stats);
+        client.replies().output().useParts(new OutputParts(clients.writeBuffers::take, OutputParts.SHARED_BYTES_MIN));
+        client.replies().stream().setLimit(this);
     }
 
     // ------------------------------------------------------------------ the path
@@ -102,7 +100,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
     void close() {
         closed = true;
         held.close();
-        client.replies().stopLending();
+        client.replies().stream().close();
         pieces.forEach(ByteBuf::release);
         pieces.clear();
         piecesBytes = 0;
@@ -190,7 +188,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
     }
 
     void giveBackReplyArray() {
-        byte[] lent = client.replies().giveBack();
+        byte[] lent = client.replies().output().giveBack();
         if (lent != null) {
             clients.giveBack(lent);
         }
@@ -201,8 +199,11 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
     /** Submits the session's buffered replies to the gate. Small ones that pass are sent by the next {@link #flush}. */
     void send() {
         Replies replies = client.replies();
-        if (replies.length() > 0 || takenBytes > 0) {
-            submit(replies, replies.length());
+        if (replies.isIncomplete()) {
+            return;
+        }
+        if (replies.length() > 0) {
+            submit(replies);
         } else if (held.hasUncheckedWrite() && !held.passesNow()) {
             held.submit(ranCommands); // a slow disk must also pause a client that gets no replies
         }
@@ -213,35 +214,25 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         }
     }
 
-    private void submit(Replies replies, int length) {
-        takenBytes = 0;
+    private void submit(Replies replies) {
+        long length = replies.output().size();
         clients.stats.add(Counter.NET_OUTPUT_BYTES, length);
-        connection.beforeWrite(replies.lent().isEmpty() ? length : replies.heldBytes());
-        long withLent = replies.position() - replies.takenBytes();
-        if (withLent > UNCOUNTED_BYTES) {
-            checkOutputLimits(pendingBytes() + withLent - UNCOUNTED_BYTES);
+        connection.beforeWrite(length);
+        if (length > UNCOUNTED_BYTES) {
+            checkOutputLimits(pendingBytes() + length - UNCOUNTED_BYTES);
         }
-        List<Replies.Lent> lent = replies.lent();
         if (closed) {
-            replies.clear();
             return;
         }
-        if (lent.isEmpty()
-                && length <= PIECE_BYTES
+        if (replies.output().isContiguous()
                 && pieces.isEmpty()
                 && inFlightBytes() < IN_FLIGHT_BYTES_MAX
                 && held.passesNow()) {
-            path.write(replies.buffer(), length);
+            path.write(replies.buffer(), replies.length());
             replies.clear();
             wrote = true;
         } else {
-            if (length > Replies.PART_BYTES) {
-                addPieces(replies.buffer(), length, lent, true);
-                replies.release();
-            } else {
-                addPieces(replies.buffer(), length, lent, false);
-                replies.clear();
-            }
+            replies.output().drainTo(held::add);
             held.submit(ranCommands);
             writePieces();
         }
@@ -254,7 +245,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         if (!(path instanceof RelayPath relay)
                 || closed
                 || piecesBytes > 0
-                || !replies.isIdle()
+                || !replies.stream().isIdle()
                 || !held.isOpen()
                 || !relay.share(message, replies.protocol() == 3)) {
             return false;
@@ -265,65 +256,43 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         return true;
     }
 
-    /**
-     * Queues the array's content, interleaved with the zero-copy parts.
-     *
-     * @param owned whether the array may be kept instead of being copied
-     */
-    private void addPieces(byte[] array, int length, List<Replies.Lent> lent, boolean owned) {
-        int from = 0;
-        for (Replies.Lent part : lent) {
-            addRange(array, from, part.at(), owned);
-            clients.stats.add(Counter.NET_OUTPUT_BYTES, part.bytes().readableBytes());
-            held.add(part.bytes().retainedSlice());
-            from = part.at();
-        }
-        addRange(array, from, length, owned);
-    }
-
-    private void addRange(byte[] array, int from, int end, boolean owned) {
-        int at = from;
-        while (!owned && end - at > DirectPath.BUFFER_BYTES / 2) {
-            int count = Math.min(end - at, DirectPath.BUFFER_BYTES);
-            held.add(clients.writeBuffers.take().writeBytes(array, at, count));
-            at += count;
-        }
-        if (at < end) {
-            held.add(owned ? Unpooled.wrappedBuffer(array, at, end - at) : Unpooled.copiedBuffer(array, at, end - at));
-        }
-    }
-
+    /** Called during a command. A client whose output cannot be replaced with an error is closed after the command. */
     @Override
-    public void take(byte[] array, int length, List<Replies.Lent> lent) {
-        clients.stats.add(Counter.NET_OUTPUT_BYTES, length);
-        takenBytes += length;
-        addPieces(array, length, lent, true);
-    }
-
-    /** Called during a command. A client that exceeds its limit is closed after the command. */
-    @Override
-    public boolean wants(long bytes) {
-        if (takenBytes + bytes > Math.min(REPLY_BYTES_MAX, clients.memory.headroom.clientBytesMax())) {
+    public @Nullable String refusal(long moreBytes, long replyBytes) {
+        long unsent = pendingBytes() + client.replies().output().size() + moreBytes;
+        if (outputLimit.isOver(client, unsent - UNCOUNTED_BYTES)) {
+            closeAfterCommand();
+            return null;
+        }
+        // Backpressure limits a pipeline of short replies.
+        if ((replyBytes < 0 ? unsent : replyBytes) <= ClientMemory.ADMITTED_BYTES
+                || clients.memory.clients.hasRoomForOutput(client, moreBytes)) {
+            return null;
+        }
+        String limit = clients.memory.clients.describeOutputLimit();
+        clients.log(
+                Level.WARNING,
+                "The output for client id=" + client.id() + " addr=" + connection.remoteAddress() + " cmd="
+                        + client.lastCommand() + " exceeds " + limit);
+        if (replyBytes < 0) {
             outputLimit.report(client);
-        } else if (!outputLimit.isOver(client, pendingBytes() + bytes - UNCOUNTED_BYTES)) {
-            return true;
+            closeAfterCommand();
         }
+        return "ERR the command was executed, but its reply exceeds " + limit + "; request less data at once";
+    }
+
+    private void closeAfterCommand() {
         overLimit = true;
+        client.replies().stream().close();
         held.close();
         client.markClosing();
         clients.later(connection::closeNow);
-        return false;
     }
 
     private void writePieces() {
         while (!pieces.isEmpty() && inFlightBytes() < IN_FLIGHT_BYTES_MAX) {
-            ByteBuf first = pieces.getFirst();
-            int count = Math.min(PIECE_BYTES, first.readableBytes());
-            piecesBytes -= count;
-            ByteBuf piece = first.readRetainedSlice(count);
-            if (!first.isReadable()) {
-                pieces.removeFirst().release();
-            }
+            ByteBuf piece = pieces.remove();
+            piecesBytes -= piece.readableBytes();
             path.write(piece);
             wrote = true;
             if (inFlightBytes() >= IN_FLIGHT_BYTES_MAX) {
@@ -333,6 +302,9 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         if (wrote) {
             wrote = false;
             path.flush();
+        }
+        if (pieces.isEmpty() && held.isEmpty()) {
+            client.replies().output().releaseChunk();
         }
         if (!closed && (readingStopped && held.isEmpty() || !pieces.isEmpty())) {
             path.awaitWritable();
@@ -414,9 +386,5 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         return connection.isHandedOver()
                 ? 0
                 : inFlightBytes() + piecesBytes + held.bytes(); // a replica's output is counted with the backlog
-    }
-
-    long pinnedBytes() {
-        return PinnedBytes.in(pieces) + held.pinnedBytes();
     }
 }

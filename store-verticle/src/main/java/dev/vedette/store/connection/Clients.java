@@ -14,7 +14,6 @@ import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
-import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
@@ -115,8 +114,7 @@ final class Clients {
     }
 
     void giveBack(byte[] borrowedReplyArray) {
-        // An array that a long reply has enlarged is kept until everySecond().
-        if (borrowedReplyArray.length >= REPLY_BYTES && borrowedReplyArray.length <= Replies.PART_BYTES) {
+        if (borrowedReplyArray.length == REPLY_BYTES) {
             replyArray = borrowedReplyArray;
         }
     }
@@ -289,8 +287,5 @@ final class Clients {
         writeBuffers.freeUnused();
         readBuffers.freeUnused();
         inputArrays.dropUnused();
-        if (replyArray != null && replyArray.length > REPLY_BYTES) {
-            replyArray = null;
-        }
     }
 }

@@ -1,11 +1,8 @@
 package dev.vedette.store.extension;
 
 import dev.vedette.keyspace.Blob;
-import dev.vedette.keyspace.Value;
 import dev.vedette.syntax.Doubles;
 import dev.vedette.wire.resp.Reply;
-import java.lang.foreign.MemorySegment;
-import java.util.List;
 
 /** Encodes a reply in the client's protocol. The header of an aggregate must be followed by all of its elements. */
 public interface ReplyWriter {
@@ -16,7 +13,7 @@ public interface ReplyWriter {
     /** Writes {@code +OK}. */
     void ok();
 
-    /** Writes a simple string, which must not contain line breaks. */
+    /** Writes a simple string. Line breaks are replaced with spaces. */
     void simple(String text);
 
     /**
@@ -39,14 +36,8 @@ public interface ReplyWriter {
     /** Writes an array range as a bulk string. */
     void bulk(byte[] array, int offset, int count);
 
-    /** Writes a copy of a blob range as a bulk string. */
+    /** Writes a blob range as a bulk string. A long range is {@linkplain Blob#lease leased} instead of being copied. */
     void bulk(Blob blob, int at, int count);
-
-    /**
-     * Writes a range of one of the value's blobs as a bulk string. A long range is not copied: the value is {@linkplain
-     * Value#pin pinned} until it has been sent, so the current command must not modify the value afterwards.
-     */
-    void bulk(Value owner, Blob blob, int at, int count);
 
     /** Starts a bulk string whose bytes follow in calls to {@link #bulkPart}. It ends with {@link #endBulk}. */
     void beginBulk(long length);
@@ -54,11 +45,8 @@ public interface ReplyWriter {
     /** Copies the next bytes of a bulk string. */
     void bulkPart(byte[] array, int offset, int count);
 
-    /** Copies the next bytes of a bulk string. */
+    /** Adds the next bytes of a bulk string; see {@link #bulk(Blob, int, int)}. */
     void bulkPart(Blob blob, int at, int count);
-
-    /** Adds {@linkplain Blob#view views} of the value's blobs to a bulk string; see {@link #bulk(Value, Blob, int, int)}. */
-    void bulkParts(Value owner, List<MemorySegment> views);
 
     /** Ends a bulk string after its last part. */
     void endBulk();
@@ -76,7 +64,8 @@ public interface ReplyWriter {
     void map(int pairs);
 
     /**
-     * Starts an aggregate whose length is not known yet. Returns a mark to pass to {@link #closeArray}.
+     * Starts an aggregate whose length is not known yet. Returns a mark to pass to {@link #closeArray}. Marks are closed
+     * innermost first.
      */
     int open();
 

@@ -151,7 +151,7 @@ class LongStringTest {
         slow.stall();
         slow.send("MGET" + " a".repeat((int) (budget / length) + 2));
         server.store.memory.clients.evict();
-        assertTrue(slow.connection.pinnedOutputBytes() > budget);
+        assertTrue(slow.connection.session().replies().output().sharedBytes() > budget);
         client.send("CONFIG SET maxmemory-clients 1mb");
         server.store.memory.clients.evict();
         assertFalse(slow.channel.isOpen());

@@ -138,7 +138,7 @@ final class TopKHandlers {
         int[] ranking = sketch.top.ranking();
         call.out().array(ranking.length * (withCounts ? 2L : 1L));
         for (int slot : ranking) {
-            sketch.top.reply(call.out(), sketch, slot);
+            sketch.top.reply(call.out(), slot);
             if (withCounts) {
                 call.out().integer(sketch.top.count(slot));
             }

@@ -1,6 +1,5 @@
 package dev.vedette.probabilistic.topk;
 
-import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.probabilistic.sketch.SketchBytes;
 import dev.vedette.probabilistic.sketch.SketchLoader;
@@ -88,9 +87,9 @@ final class TopList {
     }
 
     /** Replies with the item of an occupied slot. */
-    void reply(ReplyWriter out, Value owner, int slot) {
+    void reply(ReplyWriter out, int slot) {
         TopItems.Item item = Objects.requireNonNull(items.get(id(slot)));
-        out.bulk(owner, item.blob(), item.at(), item.length());
+        out.bulk(item.blob(), item.at(), item.length());
     }
 
     /** Returns an item's slot, or -1. */

@@ -22,15 +22,14 @@ final class UnsentReplies {
         writers.clear();
         for (Session client : registry.all()) {
             if (client.kind() == Session.Kind.NORMAL && client.traffic.hasWritten()) {
-                writers.add(new Writer(
-                        client, client.replies().takenBytes() + client.replies().length()));
+                writers.add(new Writer(client, client.replies().position()));
             }
         }
     }
 
     boolean areSent() {
         writers.removeIf(writer -> registry.get(writer.client.id()) == null
-                || writer.client.replies().takenBytes()
+                || writer.client.replies().output().takenBytes()
                                 - writer.client.connection().pendingOutputBytes()
                         >= writer.replyBytes);
         return writers.isEmpty();

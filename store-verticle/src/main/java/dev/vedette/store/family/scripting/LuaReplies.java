@@ -288,9 +288,7 @@ final class LuaReplies {
 
         /** Replaces the partial reply with an error. */
         private void abort() {
-            out.truncate(marks[0]);
-            out.closeArray(marks[0], 0);
-            out.truncate(marks[0]);
+            out.discard(marks[0]);
             out.error("ERR the script's reply is too large");
         }
 
@@ -303,8 +301,7 @@ final class LuaReplies {
                 case ARRAY -> {
                     Lua.rawGet(thread, -1, counts[level] + 1);
                     if (Lua.type(thread, -1) == Lua.NIL) {
-                        out.closeArray(marks[level], counts[level]);
-                        close(2);
+                        out.closeArray(close(2), counts[level]);
                     } else {
                         counts[level]++;
                         value();
@@ -316,8 +313,7 @@ final class LuaReplies {
                         Lua.copy(thread, -2);
                         value();
                     } else {
-                        out.closeMap(marks[level], counts[level]);
-                        close(1);
+                        out.closeMap(close(1), counts[level]);
                     }
                 }
                 case MAP_VALUE -> {
@@ -332,16 +328,17 @@ final class LuaReplies {
                         Lua.copy(thread, -1);
                         value();
                     } else {
-                        out.closeSet(marks[level], counts[level]);
-                        close(1);
+                        out.closeSet(close(1), counts[level]);
                     }
                 }
             }
         }
 
-        private void close(int values) {
-            movedBytes += out.length() - marks[--depth];
+        /** Leaves the innermost aggregate, and returns its mark. */
+        private int close(int values) {
             pop(values);
+            movedBytes += out.bytesSince(marks[--depth]);
+            return marks[depth];
         }
 
         private void open(Kind kind) {

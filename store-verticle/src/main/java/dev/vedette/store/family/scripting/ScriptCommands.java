@@ -179,8 +179,7 @@ public final class ScriptCommands {
             return false;
         }
         if (call.mayBlock()) {
-            call.out().array(1);
-            call.out().simple("<endsession>");
+            call.out().notice("*1\r\n+<endsession>\r\n".getBytes(StandardCharsets.US_ASCII));
             call.dispatcher().closeAfterReply(call.session());
         }
         call.fail("ERR this server has no debugger for scripts: nothing was run, and nothing was changed");

@@ -447,12 +447,8 @@ public final class DebugCommands {
         String text = new String(call.bytes(2), StandardCharsets.ISO_8859_1)
                 .replace('\r', ' ')
                 .replace('\n', ' ');
-        raw(call.out(), "-" + text + "\r\n");
-    }
-
-    private static void raw(Replies out, String resp) {
-        byte[] bytes = resp.getBytes(StandardCharsets.ISO_8859_1);
-        out.raw(bytes, 0, bytes.length);
+        byte[] reply = ("-" + text + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+        call.out().raw(reply, 0, reply.length);
     }
 
     private static void protocol(Call call) {
@@ -497,7 +493,7 @@ public final class DebugCommands {
 
     private static void attribute(Replies out) {
         if (out.protocol() == 3) {
-            raw(out, "|1\r\n");
+            out.attribute(1);
             out.bulk("key-popularity");
             out.array(2);
             out.bulk("key:123");

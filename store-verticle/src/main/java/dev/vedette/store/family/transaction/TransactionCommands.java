@@ -110,8 +110,7 @@ public final class TransactionCommands {
         }
         watches.unwatch(session);
         Replies out = call.out();
-        int start = out.length();
-        long taken = out.takenBytes();
+        long start = out.position();
         out.array(transaction.queued().size());
         aofState.deferRewrites(true);
         for (Args args : transaction.queued()) {
@@ -120,8 +119,8 @@ public final class TransactionCommands {
         aofState.deferRewrites(false);
         if (session.waiting() instanceof DeferredExec wait
                 && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0
-                && out.takenBytes() == taken
-                && out.position() - taken <= Replies.PART_BYTES) {
+                && !out.isMuted()
+                && out.position() - start <= DeferredExec.HELD_BYTES_MAX) {
             wait.holdExecReply(out, start);
         }
         watches.endTransaction(session);

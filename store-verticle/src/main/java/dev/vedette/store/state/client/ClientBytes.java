@@ -1,10 +1,15 @@
 package dev.vedette.store.state.client;
 
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.CountedBytes;
 import dev.vedette.store.state.session.Session;
 
 /**
- * Tracks the memory held on behalf of clients. All clients are measured periodically, and one that has grown in
+ * The account of the bytes in transit: requests, replies, and removed values that readers still need. Shared bytes count
+ * once.
+ *
+ * <p>All clients are measured periodically, and one that has grown in
  * between is recounted after its commands. Thread: the event loop.
  */
 public final class ClientBytes {
@@ -12,17 +17,21 @@ public final class ClientBytes {
     /** Approximate fixed overhead per client: its session, connection and table entries. */
     public static final int FIXED_BYTES = 1024;
 
+    /** A client's output is assumed to be on the heap up to this size. */
+    private static final int HEAP_OUTPUT_BYTES = 32 * 1024;
+
     /** A client's peak reply size is reset after it has been idle for this long. */
     private static final long PEAK_MILLIS = 5000;
 
     private final ClientRegistry clients;
     private final ServerClock clock;
-    private long total;
-    private long trackedOutput;
+    private final Keyspace keyspace;
+    private final CountedBytes sum = new CountedBytes();
     private long measuredMillis;
     private long activeId;
 
-    public ClientBytes(ClientRegistry clients, ServerClock clock) {
+    public ClientBytes(ClientRegistry clients, ServerClock clock, Keyspace keyspace) {
+        this.keyspace = keyspace;
         this.clients = clients;
         this.clock = clock;
     }
@@ -33,26 +42,24 @@ public final class ClientBytes {
      */
     public static long of(Session session) {
         return FIXED_BYTES
-                + session.replies().heldBytes()
-                + session.connection().heldOutputBytes()
+                + session.replies().output().overheadBytes()
+                + outputOf(session)
                 + session.connection().heldInputBytes()
                 + session.heldBytes();
     }
 
-    private static long trackedOutputOf(Session session) {
-        return session.tracking() == null
-                ? 0
-                : session.replies().heldBytes() + session.connection().heldOutputBytes();
+    private static long outputOf(Session session) {
+        return session.replies().output().size() + session.connection().heldOutputBytes();
     }
 
-    /** Returns the total for all clients. */
+    /** Returns the memory that would be free without any client. */
     public long total() {
-        return total;
+        return sum.own() + keyspace.leasedBytes();
     }
 
-    /** Returns the part of {@link #total} that is output for clients with CLIENT TRACKING on. */
-    public long trackedOutput() {
-        return trackedOutput;
+    /** Returns the sum over all clients. */
+    public CountedBytes sum() {
+        return sum;
     }
 
     /** Records whose commands are about to run. */
@@ -71,7 +78,7 @@ public final class ClientBytes {
         }
         Session active = clients.get(activeId);
         if (active != null) {
-            count(active, of(active));
+            count(active);
         }
     }
 
@@ -84,16 +91,25 @@ public final class ClientBytes {
     /** Remeasures one client. */
     public void measure(Session session) {
         if (clock.nowMillis() - session.lastInteractionMillis() > PEAK_MILLIS) {
-            session.replies().resetPeak();
+            session.replies().output().resetPeak();
         }
-        count(session, of(session));
+        count(session);
     }
 
     /** Records a client's current usage and updates the totals. */
-    public void count(Session session, long bytes) {
-        total += bytes - session.counted.total();
-        trackedOutput -= session.counted.trackedOutput();
-        session.counted.update(bytes, trackedOutputOf(session));
-        trackedOutput += session.counted.trackedOutput();
+    public void count(Session session) {
+        long output = outputOf(session);
+        long shared = Math.min(output, session.replies().output().sharedBytes());
+        long copied = output - shared;
+        forget(session);
+        session.counted.set(
+                of(session), shared, Math.max(0, copied - HEAP_OUTPUT_BYTES), session.tracking() == null ? 0 : copied);
+        sum.add(session.counted, 1);
+    }
+
+    /** Removes a client from the totals. */
+    public void forget(Session session) {
+        sum.add(session.counted, -1);
+        session.counted.set(0, 0, 0, 0);
     }
 }

@@ -31,7 +31,7 @@ public final class ClientLine {
     private static String line(Session session, long nowMillis, long commandBytes, long argumentBytes) {
         long input = session.connection().pendingInputBytes() + commandBytes;
         // Clients share one reply buffer, so report the size that Redis's per-client buffer would have.
-        int buffer = Math.clamp(session.replies().peakLength(), REPLY_BUFFER_MIN, REPLY_BUFFER_MAX);
+        int buffer = Math.clamp(session.replies().output().peakLength(), REPLY_BUFFER_MIN, REPLY_BUFFER_MAX);
         long unsent = session.connection().pendingOutputBytes();
         long queued = queuedBytes(session.transaction());
         StringBuilder line = new StringBuilder(256);
@@ -76,7 +76,7 @@ public final class ClientLine {
         line.append(" lib-name=").append(session.options.libraryName());
         line.append(" lib-ver=").append(session.options.libraryVersion());
         line.append(" tot-net-in=").append(session.traffic.receivedBytes());
-        line.append(" tot-net-out=").append(session.replies().takenBytes());
+        line.append(" tot-net-out=").append(session.replies().output().takenBytes());
         line.append(" tot-cmds=").append(session.traffic.commands());
         if (session.options.has(Flag.FOLLOWS_REDIRECTS)) {
             line.append(" capa=r");

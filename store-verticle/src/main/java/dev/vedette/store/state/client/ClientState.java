@@ -1,5 +1,6 @@
 package dev.vedette.store.state.client;
 
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
@@ -13,7 +14,7 @@ public final class ClientState {
     public final Watches watches = new Watches();
     public final KeyWaits keyWaits = new KeyWaits();
     public final CommitRounds commits = new CommitRounds();
-    public final PubSub pubSub = new PubSub(commits);
+    public final PubSub pubSub;
     /** Clients that sent MONITOR. */
     public final Set<Session> monitors = new LinkedHashSet<>();
 
@@ -22,7 +23,8 @@ public final class ClientState {
     public final Migrations migrations;
     public final HeldSlots heldSlots;
 
-    public ClientState(Instance instance) {
+    public ClientState(Instance instance, Keyspace keyspace) {
+        pubSub = new PubSub(commits, keyspace);
         tracking = new Tracking(registry, instance, commits);
         pauses = new Pauses(instance.clock, registry);
         migrations = new Migrations(pauses);

@@ -1,7 +1,10 @@
 package dev.vedette.store.state.client;
 
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.StringValue;
 import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.session.ByteKey;
+import dev.vedette.store.state.session.OutputParts;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Subscriptions.Kind;
@@ -22,21 +25,22 @@ public final class PubSub {
     private static final byte[] MESSAGE = "message".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PATTERN_MESSAGE = "pmessage".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] SHARD_MESSAGE = "smessage".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CRLF = {'\r', '\n'};
 
     /** With at least this many receivers, each I/O loop gets one shared message instead of a copy per receiver. */
     private static final int SHARED_RECEIVERS_MIN = 8;
-    /** Longer messages need no sharing, because reply buffers already reference them without copying. */
-    private static final int SHARED_BYTES_MAX = 256 * 1024;
 
     private final Map<ByteKey, Set<Session>> channels = new LinkedHashMap<>();
     private final Map<ByteKey, Set<Session>> patterns = new LinkedHashMap<>();
     private final Map<ByteKey, Set<Session>> shardChannels = new LinkedHashMap<>();
     private final Replies encoded = new Replies();
     private final CommitRounds commits;
+    private final Keyspace keyspace;
     private Consumer<byte[]> helloListener = _ -> {};
     private boolean relaying;
 
-    PubSub(CommitRounds commits) {
+    PubSub(CommitRounds commits, Keyspace keyspace) {
+        this.keyspace = keyspace;
         this.commits = commits;
     }
 
@@ -72,7 +76,7 @@ public final class PubSub {
         encoded.bulk(kind.off);
         encoded.bulk(channel);
         encoded.integer(countShown(session, kind));
-        session.replies().message(encoded.toBytes(), 0, encoded.length());
+        session.replies().message(encoded, null);
         session.push();
     }
 
@@ -111,8 +115,7 @@ public final class PubSub {
 
     private void confirm(Session session, Kind kind, String word, byte @Nullable [] channel) {
         Replies out = session.replies();
-        boolean muted = out.isMuted();
-        out.setMuted(false);
+        boolean muted = out.setMuted(false);
         out.push(3);
         out.bulk(word);
         if (channel == null) {
@@ -173,16 +176,30 @@ public final class PubSub {
         return sessions == null ? 0 : send(sessions, word, channel, message);
     }
 
-    /** Sends a message to all receivers, encoding it only once. */
-    private int send(Set<Session> receivers, byte[]... parts) {
+    /** Encodes a message. A long one ends in the returned string, which lasts as long as any receiver needs it. */
+    private @Nullable StringValue encode(byte[][] parts) {
         encoded.clear();
         encoded.array(parts.length);
-        for (byte[] part : parts) {
-            encoded.bulk(part);
+        for (int i = 0; i < parts.length - 1; i++) {
+            encoded.bulk(parts[i]);
         }
-        byte[] shared = receivers.size() >= SHARED_RECEIVERS_MIN && encoded.length() <= SHARED_BYTES_MAX
-                ? encoded.toBytes()
-                : null;
+        byte[] payload = parts[parts.length - 1];
+        if (payload.length < OutputParts.SHARED_BYTES_MIN) {
+            encoded.bulk(payload);
+            return null;
+        }
+        encoded.beginBulk(payload.length);
+        StringValue rest = new StringValue();
+        keyspace.attach(rest);
+        rest.append(payload, 0, payload.length, payload.length + CRLF.length);
+        rest.append(CRLF, 0, CRLF.length, payload.length + CRLF.length);
+        return rest;
+    }
+
+    /** Sends a message to all receivers, encoding it only once. */
+    private int send(Set<Session> receivers, byte[]... parts) {
+        StringValue rest = encode(parts);
+        byte[] shared = receivers.size() >= SHARED_RECEIVERS_MIN && rest == null ? encoded.toBytes() : null;
         // Sentinels need their hello messages most while the master cannot commit.
         boolean held = commits.isEnabled() && !relaying && !Arrays.equals(parts[parts.length - 2], HELLO);
         for (Session session : receivers) {
@@ -190,7 +207,7 @@ public final class PubSub {
                 commits.await(session);
             }
             if (shared == null || !session.connection().share(shared)) {
-                session.replies().message(encoded.buffer(), 0, encoded.length());
+                session.replies().message(encoded, rest);
             }
             session.push();
         }

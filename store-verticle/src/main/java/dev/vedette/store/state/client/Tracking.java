@@ -370,7 +370,7 @@ public final class Tracking {
 
     private void send(Session session) {
         commits.await(session);
-        session.replies().message(encoded.buffer(), 0, encoded.length());
+        session.replies().message(encoded, null);
         session.push();
     }
 }

@@ -2,8 +2,7 @@ package dev.vedette.store.state.gate;
 
 import dev.vedette.store.state.gate.ReplyGate.Position;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
-import dev.vedette.store.state.session.PinnedBytes;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.ReplyStream;
 import dev.vedette.store.state.session.Session;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
@@ -98,7 +97,7 @@ public final class HeldReplies {
 
     /** Lets a reader replace the client's last reply with an error if the write that ends at {@code sequence} fails. */
     public void awaitConfirmation(long sequence) {
-        Replies replies = client.replies();
+        ReplyStream replies = client.replies().stream();
         if (replies.lastReplyEnd() > replies.lastReplyStart()) {
             writes = writes == null ? new UnconfirmedWrites() : writes;
             writes.add(sequence, replies.lastReplyStart(), replies.lastReplyEnd());
@@ -143,8 +142,8 @@ public final class HeldReplies {
         }
         Position position = position();
         boolean pauses = mayPause && gate.check(position) == Verdict.HOLD;
-        batches.add(
-                new Batch(position, pieces, piecesBytes, client.replies().takenBytes() - piecesBytes, writes, pauses));
+        batches.add(new Batch(
+                position, pieces, piecesBytes, client.replies().output().takenBytes() - piecesBytes, writes, pauses));
         pausingBatches += pauses ? 1 : 0;
         batchedBytes += piecesBytes;
         pieces = new ArrayDeque<>(1);
@@ -224,13 +223,5 @@ public final class HeldReplies {
 
     public long bytes() {
         return batchedBytes + piecesBytes;
-    }
-
-    /** Returns the part of {@link #bytes} that is {@link PinnedBytes}. */
-    public long pinnedBytes() {
-        return PinnedBytes.in(pieces)
-                + batches.stream()
-                        .mapToLong(batch -> PinnedBytes.in(batch.pieces))
-                        .sum();
     }
 }

@@ -1,22 +1,23 @@
 package dev.vedette.store.state.memory;
 
-import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ClientOptions.Flag;
+import dev.vedette.store.state.session.CountedBytes;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * Evicts clients, largest first, when their combined memory exceeds {@code maxmemory-clients} or a built-in limit of at
- * most a quarter of the heap.
+ * Evicts clients, largest first, when their combined memory exceeds {@code maxmemory-clients} or one of the
+ * built-in limits: for the heap, for direct buffers, and for the memory that the data leaves free.
  *
  * <p>A client is also checked after its commands and whenever it is sent output, so that it cannot fill the heap
  * between two periodic measurements ({@link ClientBytes}). Thread: the event loop.
@@ -29,28 +30,31 @@ public final class ClientMemory {
     /** Smaller changes in a client's usage are left to the next periodic measurement. */
     private static final int RECOUNT_BYTES_MIN = 16 * 1024;
 
+    /** Output up to this size is never refused. If memory is short, larger clients are evicted afterwards instead. */
+    public static final int ADMITTED_BYTES = 1024 * 1024;
+
     private final ClientRegistry clients;
     private final ClientBytes bytes;
+    private final MemoryUse usage;
     private final MemoryHeadroom room;
     private final Instance instance;
     private final ServerStats stats;
-    private final Keyspace keyspace;
     /** Whether the next check must run eviction even if its client's usage is unchanged. */
     private boolean evictionDue;
 
     ClientMemory(
             ClientRegistry clients,
             ClientBytes bytes,
+            MemoryUse usage,
             MemoryHeadroom room,
             Instance instance,
-            ServerStats stats,
-            Keyspace keyspace) {
+            ServerStats stats) {
         this.clients = clients;
         this.bytes = bytes;
         this.room = room;
         this.instance = instance;
         this.stats = stats;
-        this.keyspace = keyspace;
+        this.usage = usage;
     }
 
     /** Called when maxmemory or maxmemory-clients changes. */
@@ -80,26 +84,57 @@ public final class ClientMemory {
 
     /** Updates the client's usage and evicts clients if a limit is exceeded. Must not be called during a command. */
     public void check(Session session) {
-        long now = ClientBytes.of(session);
-        long more = now - session.counted.total();
+        long more = ClientBytes.of(session) - session.counted.total();
         if (more > RECOUNT_BYTES_MIN || more < -RECOUNT_BYTES_MIN || evictionDue) {
             evictionDue = false;
-            bytes.count(session, now);
+            bytes.count(session);
             evict();
         }
     }
 
     /** Removes a disconnected client from the totals. */
     public void forget(Session session) {
-        bytes.count(session, 0);
+        bytes.forget(session);
     }
 
     // ------------------------------------------------------------------ limits
 
-    private long limitBytes() {
-        long configured = configuredBytes();
-        long heap = room.clientBytesMax();
-        return configured == 0 ? heap : Math.min(configured, heap);
+    /** Returns the limit for {@link #totalBytes}. It leaves an eighth of the free memory, so that writes can continue. */
+    private long totalBytesMax() {
+        long free = usage.valueLeftBytes() + bytes.total();
+        return Math.max(free - free / 8, usage.bounds().heapBytes() / 16);
+    }
+
+    /** The JVM limits all direct buffers to the size of the heap, and replication needs them too. */
+    private long outputBytesMax() {
+        return usage.bounds().heapBytes() / 2;
+    }
+
+    /** Returns the bytes by which clients exceed the tightest built-in limit, or a negative number. */
+    private long excessBytes() {
+        CountedBytes sum = bytes.sum();
+        // Without zero-copy output, any leased bytes belong to closed connections and are about to be freed.
+        long total = sum.shared() == 0 ? sum.own() : bytes.total();
+        long ofJvm = Math.max(sum.onHeap() - room.clientBytesMax(), sum.offHeapOutput() - outputBytesMax());
+        return Math.max(ofJvm, total - totalBytesMax());
+    }
+
+    /** Recounts the client, and returns whether its output may grow. May be called during a command. */
+    public boolean hasRoomForOutput(Session session, long moreBytes) {
+        bytes.count(session);
+        evictionDue = true;
+        // The margin keeps an admitted reply from causing an eviction.
+        if (session.counted.own() + moreBytes <= ADMITTED_BYTES || excessBytes() + moreBytes + ADMITTED_BYTES <= 0) {
+            return true;
+        }
+        bytes.refresh();
+        return excessBytes() + moreBytes + ADMITTED_BYTES <= 0;
+    }
+
+    /** Names the limit of {@link #hasRoomForOutput}, for an error message. */
+    public String describeOutputLimit() {
+        return "the memory left for replies (" + (Math.min(outputBytesMax(), totalBytesMax()) >> 20)
+                + " MB for all clients; the server has " + usage.bounds() + ")";
     }
 
     /** Returns {@code maxmemory-clients} in bytes, or 0 for no limit. */
@@ -116,74 +151,66 @@ public final class ClientMemory {
      * flushed.
      */
     public long unreadBytesMax(Session session, long most) {
-        bytes.count(session, ClientBytes.of(session));
+        bytes.count(session);
         evictionDue = true;
-        long left = room.clientBytesMax() / 2 - bytes.total() + session.counted.total();
+        long left = Math.min(room.clientBytesMax(), totalBytesMax()) / 2 - bytes.total() + session.counted.own();
         return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
     }
 
     /** Returns whether there is enough memory to receive an argument of this length. */
     public boolean hasRoomFor(long length) {
-        long excess = bytes.total() + length - room.clientBytesMax();
-        return (excess <= 0 || excess <= sharedBytes()) && room.hasRoomFor(length);
-    }
-
-    /** Returns a lower bound on the output that takes no memory of its own, because it is part of the current data. */
-    private long sharedBytes() {
-        long pinned = 0;
-        for (Session session : clients.all()) {
-            pinned += session.connection().pinnedOutputBytes();
-        }
-        return Math.max(0, pinned - keyspace.obsoleteBlobBytes());
+        return bytes.sum().onHeap() + length <= room.clientBytesMax() && room.hasRoomFor(length);
     }
 
     // ------------------------------------------------------------------ eviction
 
     /** Disconnects the largest clients until the total is within the limits. */
     public void evict() {
-        if (bytes.total() <= limitBytes()) {
-            return;
-        }
-        measure();
         long configured = configuredBytes();
-        if (configured != 0) {
-            evict(configured, false);
+        if (configured != 0 && bytes.sum().total() > configured) {
+            measure();
+            evict(bytes.sum().total() - configured, CountedBytes::total, false);
         }
-        // A full heap would kill the server, so CLIENT NO-EVICT is honored only if evicting the other clients frees
-        // enough.
-        long heap = room.clientBytesMax() + sharedBytes();
-        boolean othersHoldEnough = evictableBytes() >= bytes.total() - heap;
-        evict(heap, !othersHoldEnough);
-        evict(heap, othersHoldEnough);
+        if (bytes.total() > ADMITTED_BYTES && excessBytes() > 0) {
+            measure();
+            evictForMemory(excessBytes());
+        }
     }
 
-    private long evictableBytes() {
-        long sum = 0;
-        for (Session session : clients.all()) {
-            sum += session.options.has(Flag.NO_EVICT) ? 0 : session.counted.total();
-        }
-        return sum;
+    private void evictForMemory(long excess) {
+        // The readers of zero-copy output are charged for the removed values among it.
+        double leasedShare = (double) (bytes.total() - bytes.sum().own())
+                / Math.max(1, bytes.sum().shared());
+        ToLongFunction<CountedBytes> cost = counted -> counted.own() + (long) (leasedShare * counted.shared());
+        long evictable = candidates(false)
+                .mapToLong(session -> cost.applyAsLong(session.counted))
+                .sum();
+        // Running out of memory would kill the server, so CLIENT NO-EVICT is honored only if the others hold enough.
+        boolean othersHoldEnough = evictable >= excess;
+        evict(evict(excess, cost, !othersHoldEnough), cost, othersHoldEnough);
     }
 
-    private void evict(long limit, boolean spared) {
-        if (bytes.total() <= limit) {
-            return;
-        }
-        List<Session> largest = new ArrayList<>();
-        for (Session session : clients.all()) {
-            if (session.kind() == Session.Kind.NORMAL && session.options.has(Flag.NO_EVICT) == spared) {
-                largest.add(session);
-            }
-        }
-        largest.sort(Comparator.comparingLong((Session session) -> session.counted.total())
-                .reversed());
-        for (int i = 0; i < largest.size() && bytes.total() > limit; i++) {
+    private Stream<Session> candidates(boolean spared) {
+        return clients.all().stream()
+                .filter(session ->
+                        session.kind() == Session.Kind.NORMAL && session.options.has(Flag.NO_EVICT) == spared);
+    }
+
+    /** Evicts clients until their costs reach {@code excess}, and returns the remaining excess. */
+    private long evict(long excess, ToLongFunction<CountedBytes> cost, boolean spared) {
+        List<Session> largest = candidates(spared)
+                .sorted(Comparator.comparingLong(session -> -cost.applyAsLong(session.counted)))
+                .toList();
+        long left = excess;
+        for (int i = 0; i < largest.size() && left > 0; i++) {
             Session session = largest.get(i);
+            left -= cost.applyAsLong(session.counted);
             instance.log.log(Level.INFO, "Evicting client: " + ClientLine.of(session, instance.clock.nowMillis()));
             stats.increment(Counter.EVICTED_CLIENTS);
             session.markClosing();
             session.connection().closeNow();
             forget(session);
         }
+        return left;
     }
 }

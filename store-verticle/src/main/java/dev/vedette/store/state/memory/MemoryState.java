@@ -17,10 +17,10 @@ public final class MemoryState {
     private Consumer<OutOfMemoryError> outOfMemory = error -> {};
 
     public MemoryState(Instance instance, Dataset dataset, ClientRegistry registry, ServerStats stats) {
-        ClientBytes bytes = new ClientBytes(registry, instance.clock);
+        ClientBytes bytes = new ClientBytes(registry, instance.clock, dataset.keyspace);
         usage = new MemoryUse(dataset, bytes, instance.config);
         headroom = new MemoryHeadroom(usage, instance.clock, instance.log);
-        clients = new ClientMemory(registry, bytes, headroom, instance, stats, dataset.keyspace);
+        clients = new ClientMemory(registry, bytes, usage, headroom, instance, stats);
     }
 
     public void onOutOfMemory(Consumer<OutOfMemoryError> listener) {

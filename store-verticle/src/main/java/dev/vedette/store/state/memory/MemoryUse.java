@@ -63,7 +63,11 @@ public final class MemoryUse {
         }
         return Math.max(
                 0,
-                used - notCountedBytes() - clients.trackedOutput() - dataset.extensions.evictionCreditBytes() - limit);
+                used
+                        - notCountedBytes()
+                        - clients.sum().trackedOutput()
+                        - dataset.extensions.evictionCreditBytes()
+                        - limit);
     }
 
     /** Returns mem_not_counted_for_evict: used memory that does not count towards maxmemory. */
@@ -140,7 +144,7 @@ public final class MemoryUse {
         return heapDataBytes()
                 + dataset.keyspace.heapCopyOnWriteBytes()
                 + dataset.extensions.viewBytes()
-                + clients.total();
+                + clients.sum().onHeap();
     }
 
     /** Returns the heap bytes used by data, including the extensions' state. */
@@ -154,7 +158,11 @@ public final class MemoryUse {
      */
     long offHeapBytes() {
         long occupied = dataset.keyspace.occupiedOffHeapBytes();
-        return occupied + occupied / 8 + replicationBytes();
+        return occupied
+                + occupied / 8
+                + replicationBytes()
+                + clients.total()
+                - clients.sum().onHeap();
     }
 
     /** Returns the limits of the heap and of the whole process. */

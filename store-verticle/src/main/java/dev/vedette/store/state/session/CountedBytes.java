@@ -1,20 +1,53 @@
 package dev.vedette.store.state.session;
 
-/** A client's memory usage at the last measurement. Written only by {@code ClientBytes}. */
+/** The memory usage of one client at its last measurement, or a sum of those. Written only by {@code ClientBytes}. */
 public final class CountedBytes {
     private long total;
+    private long shared;
+    private long offHeapOutput;
     private long trackedOutput;
 
-    public void update(long bytes, long trackedOutputBytes) {
-        total = bytes;
-        trackedOutput = Math.min(bytes, trackedOutputBytes);
+    public void set(long totalBytes, long sharedBytes, long offHeapOutputBytes, long trackedOutputBytes) {
+        total = totalBytes;
+        shared = sharedBytes;
+        offHeapOutput = offHeapOutputBytes;
+        trackedOutput = trackedOutputBytes;
     }
 
+    /** Adds another count, or subtracts it if {@code sign} is -1. */
+    public void add(CountedBytes other, int sign) {
+        total += sign * other.total;
+        shared += sign * other.shared;
+        offHeapOutput += sign * other.offHeapOutput;
+        trackedOutput += sign * other.trackedOutput;
+    }
+
+    /** The usage if nothing were shared: {@code tot-mem} in CLIENT LIST. */
     public long total() {
         return total;
     }
 
-    /** The output buffer part of the total, if the client has CLIENT TRACKING on. */
+    /** The zero-copy output. */
+    public long shared() {
+        return shared;
+    }
+
+    /** The memory that belongs to the client alone. */
+    public long own() {
+        return total - shared;
+    }
+
+    /** The part of {@link #own} that is output in direct buffers. */
+    public long offHeapOutput() {
+        return offHeapOutput;
+    }
+
+    /** The part of {@link #own} that is on the heap. */
+    public long onHeap() {
+        return own() - offHeapOutput;
+    }
+
+    /** The part of {@link #own} that is output for a client with CLIENT TRACKING on. */
     public long trackedOutput() {
         return trackedOutput;
     }

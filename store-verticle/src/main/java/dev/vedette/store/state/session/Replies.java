@@ -3,31 +3,21 @@ package dev.vedette.store.state.session;
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.StringValue;
-import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Doubles;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import java.io.ByteArrayOutputStream;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a session's replies as RESP2 or RESP3 into a growable buffer. All replies are written through this class.
+ * Encodes a session's replies as RESP2 or RESP3 into its {@link ReplyStream}. All replies are written through this class.
  *
  * <p>Most methods write one complete reply. Those that start an aggregate ({@link #array}, {@link #map} and so on) must
  * be followed by that many replies, or twice as many for a map. In RESP2, missing types are encoded as in Redis: maps
@@ -43,85 +33,25 @@ public final class Replies implements ReplyWriter {
     private static final byte[] NULL_ARRAY = "*-1\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NULL = "_\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CRLF = {'\r', '\n'};
-    private static final byte[] NONE = new byte[0];
-    private static final int FIRST_BYTES = 1024;
-    /** Strings of at least this length are added to a reply by reference instead of being copied. */
-    static final int LENT_BYTES_MIN = 64 * 1024;
-
-    /** The same for an element of a collection. It is higher, because a write to a pinned collection copies its index. */
-    private static final int LENT_ELEMENT_BYTES_MIN = 256 * 1024;
-    /**
-     * Once the buffer holds this many bytes, each attempt to grow it first checks with the outlet whether to continue.
-     */
-    static final int OUTLET_CHECK_BYTES_MIN = 16 * 1024;
-    /** The approximate size of the parts in which a long reply is passed to the outlet. */
-    public static final int PART_BYTES = 4 * 1024 * 1024;
-
-    private static final int PART_BYTES_MIN = PART_BYTES / 2;
-
-    /** A long string is copied in pieces of this size, so that the buffer never has to hold all of it. */
-    private static final int PIECE_BYTES = 256 * 1024;
     /** Doubles of this magnitude or more are formatted with an exponent. */
     private static final long MAX_PLAIN_INTEGER = 100_000_000_000_000_000L;
 
-    private byte[] buffer = NONE;
-    private int length;
+    private final ReplyStream stream = new ReplyStream();
+    private final OutputBuffer output = stream.buffer;
+    private final ReplyShape shape = new ReplyShape();
     private int protocol = 2;
     private long errors;
     private String lastError = "";
     private boolean lastErrorCounted;
-    private boolean borrowing;
-    private int peakLength;
-    /** Bytes that have left the buffer since the start. */
-    private long takenBytes;
+    /** Whether the string since {@link #beginBulk} is long enough to be sent without a copy. */
+    private boolean inLongBulk;
 
-    private long lastReplyStart;
-    private long lastReplyEnd;
-    private boolean muted;
-    private boolean replying;
-    private int replyStart;
-    private byte[] messages = NONE;
-    private int messagesLength;
-    private @Nullable Outlet outlet;
-    /** The offset of the outermost open aggregate of unknown length, or -1 if there is none. */
-    private int openAt = -1;
-    /** Whether the outlet has refused further output, which is then discarded. */
-    private boolean dropped;
-
-    private List<Lent> lent = List.of();
-    private long lentBytes;
-    private boolean lending;
-
-    /**
-     * A zero-copy reference to bytes that are part of the output.
-     *
-     * @param at the offset in {@link #buffer} before which the bytes are inserted
-     * @param bytes released when the buffer is emptied, so a receiver must retain them
-     */
-    public record Lent(int at, ByteBuf bytes) {}
-
-    /** The destination of replies. It receives a long reply in parts while the reply is still being written. */
-    public interface Outlet {
-        /**
-         * Returns whether to continue a reply that has {@code bytes} buffered so far. False discards it and all later
-         * output.
-         */
-        boolean wants(long bytes);
-
-        /** Receives the output written so far, and takes ownership of the array. */
-        void take(byte[] array, int length, List<Lent> lent);
+    public ReplyStream stream() {
+        return stream;
     }
 
-    /** Sets the outlet, which enables streaming of long replies and zero-copy strings. */
-    public void setOutlet(Outlet newOutlet) {
-        outlet = newOutlet;
-        lending = true;
-    }
-
-    /** Discards the zero-copy parts, which unpins their values, and adds no more. Call when the connection closes. */
-    public void stopLending() {
-        lending = false;
-        releaseLent(-1);
+    public OutputBuffer output() {
+        return output;
     }
 
     /** Sets the protocol version for subsequent replies: 2 or 3 (HELLO). */
@@ -134,14 +64,15 @@ public final class Replies implements ReplyWriter {
         return protocol;
     }
 
-    /** While muted, replies are discarded, but errors are still counted (CLIENT REPLY OFF). */
-    public void setMuted(boolean muted) {
-        this.muted = muted || dropped;
+    /** While muted, replies are discarded, but errors are still counted (CLIENT REPLY OFF). Returns the previous setting. */
+    public boolean setMuted(boolean muted) {
+        shape.exempt();
+        return stream.setMuted(muted);
     }
 
     /** Returns whether replies are being discarded. Code that generates a long reply can then stop early. */
     public boolean isMuted() {
-        return muted;
+        return stream.isDiscarding();
     }
 
     /** Returns the total number of error replies written. */
@@ -161,313 +92,112 @@ public final class Replies implements ReplyWriter {
 
     // ------------------------------------------------------------------ buffer
 
-    /** Returns the array whose first {@link #length()} bytes are the replies. */
+    /** Returns the array whose first {@link #length()} bytes are the replies, if they are {@linkplain OutputBuffer#isContiguous contiguous}. */
     public byte[] buffer() {
-        return buffer;
+        return output.tail;
     }
 
-    /** Returns the memory used by the buffers and by zero-copy strings. */
-    public long heldBytes() {
-        return lentBytes + messages.length + (borrowing ? length : buffer.length);
-    }
-
-    /** Returns the highest buffer usage since {@link #resetPeak}. */
-    public int peakLength() {
-        return Math.max(peakLength, length);
-    }
-
-    /** Resets {@link #peakLength}. */
-    public void resetPeak() {
-        peakLength = 0;
-    }
-
-    /** Returns the number of buffered bytes. */
+    /** Returns the number of buffered bytes, up to {@link Integer#MAX_VALUE}. */
     public int length() {
-        return dropped ? 0 : length; // the write that triggered the drop may have left bytes behind
+        return (int) Math.min(output.size(), Integer.MAX_VALUE);
     }
 
-    /** Returns the zero-copy parts, in output order. */
-    public List<Lent> lent() {
-        return lent;
+    /** See {@link OutputBuffer#position}. */
+    public long position() {
+        return output.position();
     }
 
-    /** Empties the buffer. Keeps the array for reuse, unless it has grown large and is not borrowed. */
+    /** Empties the buffer. */
     public void clear() {
-        peakLength = Math.max(peakLength, length);
-        takenBytes = position();
-        length = 0;
-        releaseLent(-1);
-        // A long array may have been passed to message(), which keeps it.
-        if (buffer.length >= LENT_BYTES_MIN && !borrowing) {
-            buffer = NONE;
-        }
-    }
-
-    /** Empties the buffer and releases the array, so that an idle client holds no memory. */
-    public void release() {
-        peakLength = Math.max(peakLength, length);
-        takenBytes = position();
-        length = 0;
-        releaseLent(-1);
-        buffer = NONE;
-        borrowing = false;
-    }
-
-    /** Uses the caller's array as the buffer until {@link #giveBack}. The current buffer must be empty. */
-    public void borrow(byte[] array) {
-        if (length != 0) {
-            throw new IllegalStateException("cannot borrow an array while replies are buffered");
-        }
-        buffer = array;
-        borrowing = true;
-    }
-
-    /** Returns whether the buffer is an array supplied through {@link #borrow}. */
-    public boolean isBorrowing() {
-        return borrowing;
-    }
-
-    /**
-     * Stops using the array supplied through {@link #borrow}.
-     *
-     * @return that array or its larger replacement, or null if it was released or still holds replies
-     */
-    public byte @Nullable [] giveBack() {
-        if (!borrowing || length != 0) {
-            borrowing = false;
-            return null;
-        }
-        byte[] lent = buffer;
-        release();
-        return lent;
-    }
-
-    /** Discards everything from {@code position} onwards. */
-    public void truncate(int position) {
-        length = Math.min(position, length);
-        releaseLent(position);
-    }
-
-    private void addLent(ByteBuf bytes) {
-        lent = lent.isEmpty() ? new ArrayList<>() : lent;
-        lent.add(new Lent(length, bytes));
-        lentBytes += bytes.readableBytes();
-    }
-
-    /** Discards the zero-copy parts after an offset. */
-    private void releaseLent(int after) {
-        while (lentBytes > 0 && lent.getLast().at > after) {
-            ByteBuf bytes = lent.removeLast().bytes;
-            lentBytes -= bytes.readableBytes();
-            bytes.release();
-        }
-    }
-
-    /** Moves the zero-copy parts after an offset at which {@code count} bytes were inserted. */
-    private void shiftLent(int after, int count) {
-        for (int i = lent.size() - 1; i >= 0 && lent.get(i).at > after; i--) {
-            lent.set(i, new Lent(lent.get(i).at + count, lent.get(i).bytes));
-        }
-    }
-
-    /** Returns a copy of the output from an offset of the buffer on, including the zero-copy parts. */
-    byte[] copyFrom(int start) {
-        ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        int from = start;
-        for (Lent part : lent) {
-            if (part.at > start) {
-                copy.write(buffer, from, part.at - from);
-                copy.writeBytes(ByteBufUtil.getBytes(part.bytes));
-                from = part.at;
-            }
-        }
-        copy.write(buffer, from, length - from);
-        return copy.toByteArray();
+        output.clear();
     }
 
     /** Returns a copy of the buffered bytes. */
     public byte[] toBytes() {
-        return Arrays.copyOf(buffer, length);
+        return output.copyFrom(output.takenBytes());
+    }
+
+    // ------------------------------------------------------------------ replies and messages
+
+    /** Marks the start of a command's reply. Messages are held back until {@link #endReply}, so that they cannot split it. */
+    public void beginReply() {
+        stream.beginReply();
+        shape.begin();
+    }
+
+    /** Returns whether the buffer ends within a reply, and therefore must not be sent yet. */
+    public boolean isIncomplete() {
+        return stream.isInReply() && !shape.isComplete();
+    }
+
+    /** Throws if the command has written anything other than one complete reply, or none. */
+    public void checkReply() {
+        if (stream.isInReply()) {
+            shape.checkComplete();
+        }
+    }
+
+    /** Withdraws the output from the position at which a command began. */
+    public void truncate(long position) {
+        shape.exempt();
+        output.truncate(position);
+    }
+
+    /** Marks the end of a command's reply. A reply that exceeded its {@link ReplyStream.Limit} becomes an error. */
+    public void endReply() {
+        String refusal = stream.endContent();
+        if (refusal != null) {
+            error(refusal);
+        }
+        stream.endReply();
     }
 
     /**
-     * Ensures capacity for {@code more} bytes. May pass the buffered output to the outlet, which invalidates offsets.
+     * Appends an out-of-band message, such as a pub/sub message, even while muted. It is given as a RESP2 array and
+     * becomes a push in RESP3.
+     *
+     * @param rest the end of a long message, which its receivers share
      */
-    private void ensure(int more) {
-        if (buffer.length - length < more) {
-            flushToOutlet();
-            grow(more);
-        }
+    public void message(Replies encoded, @Nullable StringValue rest) {
+        stream.message(encoded.buffer(), encoded.length(), protocol == 3, rest);
     }
 
-    /** Passes a large buffer to the outlet, or discards it if the outlet refuses it. */
-    private void flushToOutlet() {
-        Outlet to = outlet;
-        if (to == null || length < OUTLET_CHECK_BYTES_MIN || dropped) {
-            length = dropped ? 0 : length;
-        } else if (!to.wants(length)) {
-            dropped = true;
-            muted = true;
-            length = 0;
-            stopLending();
-        } else if (length >= PART_BYTES_MIN && openAt < 0) {
-            to.take(buffer, length, lent);
-            release();
-            buffer = new byte[PART_BYTES];
-            replyStart = Integer.MAX_VALUE; // already sent, so held-back messages go after the reply
-        }
+    /** Appends a message that is encoded identically in both protocols, such as a MONITOR line. */
+    public void notice(byte[] resp) {
+        stream.message(resp, resp.length, false, null);
     }
 
-    /** Ensures capacity for {@code more} bytes without flushing, so offsets stay valid. */
-    private void grow(int more) {
-        if (buffer.length - length < more) {
-            long wanted = Math.max(Math.max(FIRST_BYTES, (long) buffer.length * 2), (long) length + more);
-            if ((long) length + more > Integer.MAX_VALUE - 16) {
-                throw new OutOfMemoryError("reply exceeds 2 GiB");
-            }
-            buffer = Arrays.copyOf(buffer, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
-        }
+    /** Appends one reply that is already RESP-encoded. */
+    public void raw(byte[] resp, int offset, int count) {
+        shape.value(0);
+        stream.write(resp, offset, count);
     }
 
-    private void put(byte[] bytes) {
-        if (muted) {
-            return;
-        }
-        ensure(bytes.length);
-        System.arraycopy(bytes, 0, buffer, length, bytes.length);
-        length += bytes.length;
+    private void put(byte[] reply) {
+        raw(reply, 0, reply.length);
     }
 
-    private void header(char type, long number) {
-        if (muted) {
-            return;
+    /** Writes a value's first line, and reserves {@code more} bytes after it. Returns false if output is being discarded. */
+    private boolean header(char type, long number, int more) {
+        if (!stream.reserve(3 + Decimals.LENGTH_MAX + more)) {
+            return false;
         }
-        ensure(3 + Decimals.LENGTH_MAX);
-        byte[] to = buffer;
-        int at = length;
+        byte[] to = output.tail;
+        int at = output.tailLength;
         to[at++] = (byte) type;
         if (number >= 0 && number < 10) {
             to[at++] = (byte) ('0' + number);
         } else {
             at = Decimals.write(number, to, at);
         }
-        to[at++] = '\r';
-        to[at++] = '\n';
-        length = at;
+        endLine(at);
+        return true;
     }
 
-    /** Appends bytes that are already RESP-encoded. */
-    public void raw(byte[] resp, int offset, int count) {
-        if (muted) {
-            return;
-        }
-        ensure(count);
-        System.arraycopy(resp, offset, buffer, length, count);
-        length += count;
-    }
-
-    // ------------------------------------------------------------------ messages
-
-    /** Returns whether no reply is buffered or in progress, so that a message may bypass the buffer. */
-    public boolean isIdle() {
-        return length == 0 && !replying && !dropped;
-    }
-
-    /**
-     * Marks the start of a command's reply. Messages are held back until {@link #endReply} so that they cannot split
-     * it.
-     */
-    public void beginReply() {
-        replying = true;
-        openAt = -1;
-        replyStart = length;
-        lastReplyStart = position();
-    }
-
-    /** Returns the number of bytes written since the start, including those passed by reference. */
-    public long position() {
-        return takenBytes + length + lentBytes;
-    }
-
-    /** Returns the number of bytes that have left the buffer since the start. */
-    public long takenBytes() {
-        return takenBytes;
-    }
-
-    /** Returns where the last command's reply starts, on the scale of {@link #takenBytes}. */
-    public long lastReplyStart() {
-        return lastReplyStart;
-    }
-
-    public long lastReplyEnd() {
-        return lastReplyEnd;
-    }
-
-    /** Marks the end of a command's reply, and inserts the held-back messages before it. */
-    public void endReply() {
-        replying = false;
-        lastReplyEnd = position();
-        if (messagesLength > 0) {
-            if (replyStart != Integer.MAX_VALUE) {
-                lastReplyStart += messagesLength;
-                lastReplyEnd += messagesLength;
-            }
-            int at = Math.min(replyStart, length);
-            grow(messagesLength);
-            System.arraycopy(buffer, at, buffer, at + messagesLength, length - at);
-            System.arraycopy(messages, 0, buffer, at, messagesLength);
-            length += messagesLength;
-            shiftLent(at, messagesLength);
-            messagesLength = 0;
-            messages = NONE;
-        }
-    }
-
-    /**
-     * Appends an out-of-band message, such as a pub/sub message, even while muted. It is given as a RESP2 array and
-     * becomes a push in RESP3. A long message is not copied, so its array must not be modified afterwards.
-     */
-    public void message(byte[] array, int offset, int count) {
-        appendMessage(array, offset, count, protocol == 3);
-    }
-
-    /** Appends a message that is encoded identically in both protocols, such as a MONITOR line. */
-    public void notice(byte[] resp) {
-        appendMessage(resp, 0, resp.length, false);
-    }
-
-    private void appendMessage(byte[] array, int offset, int count, boolean asPush) {
-        if (dropped) {
-            return;
-        }
-        int at;
-        byte[] to;
-        if (!replying && lending && count >= LENT_BYTES_MIN) {
-            lend(array, offset, count, asPush);
-            return;
-        }
-        if (replying) {
-            at = messagesLength;
-            messages = messages.length - at < count ? Arrays.copyOf(messages, (at + count) * 2) : messages;
-            messagesLength += count;
-            to = messages;
-        } else {
-            ensure(count);
-            at = length;
-            length += count;
-            to = buffer;
-        }
-        System.arraycopy(array, offset, to, at, count);
-        if (asPush) {
-            to[at] = '>';
-        }
-    }
-
-    /** Adds a long message by reference. Only its first byte, the RESP type, differs between receivers. */
-    private void lend(byte[] array, int offset, int count, boolean asPush) {
-        ensure(1);
-        buffer[length++] = asPush ? (byte) '>' : array[offset];
-        addLent(Unpooled.wrappedBuffer(array, offset + 1, count - 1));
+    private void endLine(int at) {
+        output.tail[at] = '\r';
+        output.tail[at + 1] = '\n';
+        output.tailLength = at + 2;
     }
 
     // ------------------------------------------------------------------ simple replies
@@ -499,24 +229,26 @@ public final class Replies implements ReplyWriter {
 
     @Override
     public void simple(String text) {
-        if (muted) {
+        int count = text.length();
+        if (!stream.reserve(count + 3)) {
             return;
         }
-        int count = text.length();
-        ensure(count + 3);
-        int at = length;
-        buffer[at++] = '+';
+        int at = output.tailLength;
+        output.tail[at++] = '+';
         for (int i = 0; i < count; i++) {
             char c = text.charAt(i);
-            if (c >= 0x80) {
-                put(("+" + text + "\r\n").getBytes(StandardCharsets.UTF_8));
+            if (c >= 0x80 || c < ' ') {
+                put(("+" + oneLine(text) + "\r\n").getBytes(StandardCharsets.UTF_8));
                 return;
             }
-            buffer[at++] = (byte) c;
+            output.tail[at++] = (byte) c;
         }
-        buffer[at++] = '\r';
-        buffer[at++] = '\n';
-        length = at;
+        shape.value(0);
+        endLine(at);
+    }
+
+    private static String oneLine(String text) {
+        return text.replace('\r', ' ').replace('\n', ' ');
     }
 
     @Override
@@ -533,14 +265,13 @@ public final class Replies implements ReplyWriter {
         errors++;
         lastError = text;
         lastErrorCounted = counted;
-        byte[] bytes =
-                ("-" + text.replace('\r', ' ').replace('\n', ' ') + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
-        put(bytes);
+        put(("-" + oneLine(text) + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Override
     public void integer(long value) {
-        header(':', value);
+        shape.value(0);
+        header(':', value, 0);
     }
 
     @Override
@@ -571,96 +302,62 @@ public final class Replies implements ReplyWriter {
 
     @Override
     public void bulk(byte[] array, int offset, int count) {
-        if (muted) {
-            return;
+        if (!output.isShort(count)) {
+            bulk(Blob.wrap(array), offset, count);
+        } else if (beginShortBulk(count)) {
+            if (count <= Long.BYTES && offset <= array.length - Long.BYTES) {
+                // Copying one word is faster than arraycopy. The excess bytes are overwritten later.
+                LONGS.set(output.tail, output.tailLength, (long) LONGS.get(array, offset));
+            } else {
+                System.arraycopy(array, offset, output.tail, output.tailLength, count);
+            }
+            endLine(output.tailLength + count);
         }
-        header('$', count);
-        ensure(count + 2);
-        byte[] to = buffer;
-        int at = length;
-        if (count <= Long.BYTES && offset <= array.length - Long.BYTES && at <= to.length - Long.BYTES) {
-            // Copying one word is faster than arraycopy. The excess bytes are overwritten later.
-            LONGS.set(to, at, (long) LONGS.get(array, offset));
-        } else {
-            System.arraycopy(array, offset, to, at, count);
-        }
-        to[at + count] = '\r';
-        to[at + count + 1] = '\n';
-        length = at + count + 2;
     }
 
     @Override
     public void bulk(Blob blob, int at, int count) {
-        if (muted) {
-            return;
-        }
-        header('$', count);
-        if (count > PIECE_BYTES) {
+        if (!output.isShort(count)) {
+            beginBulk(count);
             bulkPart(blob, at, count);
             endBulk();
-            return;
+        } else if (beginShortBulk(count)) {
+            if (count <= Long.BYTES && at <= blob.length() - Long.BYTES) {
+                LONGS.set(output.tail, output.tailLength, blob.getLong(at)); // the excess bytes are overwritten later
+            } else {
+                blob.read(at, output.tail, output.tailLength, count);
+            }
+            endLine(output.tailLength + count);
         }
-        ensure(count + 2);
-        if (count <= Long.BYTES && at <= blob.length() - Long.BYTES && length <= buffer.length - Long.BYTES) {
-            LONGS.set(buffer, length, blob.getLong(at)); // the excess bytes are overwritten later
-        } else {
-            blob.read(at, buffer, length, count);
-        }
-        length += count;
-        buffer[length++] = '\r';
-        buffer[length++] = '\n';
     }
 
-    @Override
-    public void bulk(Value owner, Blob blob, int at, int count) {
-        if (count < LENT_ELEMENT_BYTES_MIN || !lending || muted) {
-            bulk(blob, at, count);
-            return;
-        }
-        header('$', count);
-        if (lending) { // the header may have exceeded an output limit
-            addLent(new PinnedBytes(owner, List.of(blob.view(at, count))));
-        }
-        endBulk();
+    /** Writes a string's header, and reserves its content and a spare word in the tail. */
+    private boolean beginShortBulk(int count) {
+        shape.value(0);
+        return header('$', count, count + Long.BYTES);
     }
 
     @Override
     public void beginBulk(long count) {
-        header('$', count);
+        beginString('$', count);
+    }
+
+    private void beginString(char type, long count) {
+        shape.bulkBytes(count);
+        inLongBulk = !output.isShort(count);
+        header(type, count, 0);
     }
 
     @Override
     public void bulkPart(byte[] array, int offset, int count) {
-        raw(array, offset, count);
+        shape.bulkBytes(-count);
+        stream.write(array, offset, count);
     }
 
     @Override
     public void bulkPart(Blob blob, int at, int count) {
-        for (int done = 0; done < count && !muted; ) {
-            int piece = Math.min(count - done, PIECE_BYTES);
-            ensure(piece);
-            blob.read(at + done, buffer, length, piece);
-            length += piece;
-            done += piece;
-        }
-    }
-
-    @Override
-    public void bulkParts(Value owner, List<MemorySegment> views) {
-        if (lending
-                && !muted
-                && views.stream().mapToLong(MemorySegment::byteSize).sum() >= LENT_BYTES_MIN) {
-            addLent(new PinnedBytes(owner, views));
-            return;
-        }
-        for (MemorySegment view : views) {
-            for (long done = 0; done < view.byteSize() && !muted; done += PIECE_BYTES) {
-                int piece = (int) Math.min(view.byteSize() - done, PIECE_BYTES);
-                ensure(piece);
-                MemorySegment.copy(view, ValueLayout.JAVA_BYTE, done, buffer, length, piece);
-                length += piece;
-            }
-        }
+        shape.bulkBytes(-count);
+        stream.write(blob, at, count, inLongBulk);
     }
 
     @Override
@@ -675,20 +372,14 @@ public final class Replies implements ReplyWriter {
 
     /** Writes a range of a string entry as a bulk string. */
     public void bulkOf(Object entry, int from, int count) {
-        if (muted) {
-            return;
+        if (!output.isShort(count) && Entries.value(entry) instanceof StringValue string) {
+            header('$', count, 0);
+            stream.write(string, from, count);
+            endBulk();
+        } else if (beginShortBulk(count)) {
+            Entries.copyString(entry, from, output.tail, output.tailLength, count);
+            endLine(output.tailLength + count);
         }
-        header('$', count);
-        if (count >= LENT_BYTES_MIN && lending && Entries.value(entry) instanceof StringValue string) {
-            addLent(new PinnedBytes(string, string.views(from, count)));
-            ensure(2);
-        } else {
-            ensure(count + 2);
-            Entries.copyString(entry, from, buffer, length, count);
-            length += count;
-        }
-        buffer[length++] = '\r';
-        buffer[length++] = '\n';
     }
 
     @Override
@@ -698,32 +389,20 @@ public final class Replies implements ReplyWriter {
 
     /** Writes an integer as a bulk string of decimal digits. */
     public void bulkInteger(long value) {
-        if (muted) {
-            return;
+        if (beginShortBulk(Decimals.length(value))) {
+            endLine(Decimals.write(value, output.tail, output.tailLength));
         }
-        header('$', Decimals.length(value));
-        ensure(Decimals.LENGTH_MAX + 2);
-        length = Decimals.write(value, buffer, length);
-        buffer[length++] = '\r';
-        buffer[length++] = '\n';
     }
 
     /** Writes a stream ID as a bulk string: two unsigned numbers joined by a hyphen. */
     public void bulkPair(long first, long second) {
         if (first < 0 || second < 0) {
             bulk(Long.toUnsignedString(first) + "-" + Long.toUnsignedString(second));
-            return;
+        } else if (beginShortBulk(Decimals.length(first) + 1 + Decimals.length(second))) {
+            int hyphen = Decimals.write(first, output.tail, output.tailLength);
+            output.tail[hyphen] = '-';
+            endLine(Decimals.write(second, output.tail, hyphen + 1));
         }
-        if (muted) {
-            return;
-        }
-        header('$', Decimals.length(first) + 1 + Decimals.length(second));
-        ensure(2 * Decimals.LENGTH_MAX + 3);
-        length = Decimals.write(first, buffer, length);
-        buffer[length++] = '-';
-        length = Decimals.write(second, buffer, length);
-        buffer[length++] = '\r';
-        buffer[length++] = '\n';
     }
 
     @Override
@@ -751,9 +430,7 @@ public final class Replies implements ReplyWriter {
     public void plainDouble(BigDecimal value) {
         byte[] text = LongDoubles.text(value);
         if (protocol == 3) {
-            put(new byte[] {','});
-            put(text);
-            put(new byte[] {'\r', '\n'});
+            put(("," + ByteText.of(text) + "\r\n").getBytes(StandardCharsets.US_ASCII));
         } else {
             bulk(text);
         }
@@ -771,18 +448,11 @@ public final class Replies implements ReplyWriter {
     /** Writes a verbatim string with its three-letter format (txt or mkd). It is a bulk string in RESP2. */
     public void verbatim(String format, byte[] text) {
         if (protocol == 3) {
-            byte[] whole = new byte[text.length + 4];
-            for (int i = 0; i < 3; i++) {
-                whole[i] = (byte) format.charAt(i);
-            }
-            whole[3] = ':';
-            System.arraycopy(text, 0, whole, 4, text.length);
-            if (muted) {
-                return;
-            }
-            header('=', whole.length);
-            put(whole);
-            put(new byte[] {'\r', '\n'});
+            byte[] prefix = (format.substring(0, 3) + ":").getBytes(StandardCharsets.ISO_8859_1);
+            beginString('=', (long) prefix.length + text.length);
+            bulkPart(prefix, 0, prefix.length);
+            bulkPart(text, 0, text.length);
+            endBulk();
         } else {
             bulk(text);
         }
@@ -792,83 +462,88 @@ public final class Replies implements ReplyWriter {
 
     @Override
     public void array(long count) {
-        header('*', count);
+        aggregate('*', count, count);
     }
 
     @Override
     public void map(int pairs) {
         if (protocol == 3) {
-            header('%', pairs);
+            aggregate('%', pairs, 2L * pairs);
         } else {
-            header('*', 2L * pairs);
+            array(2L * pairs);
         }
     }
 
     /** Starts a set of {@code count} replies. */
     public void set(int count) {
-        header(protocol == 3 ? '~' : '*', count);
+        aggregate(protocol == 3 ? '~' : '*', count, count);
     }
 
     /** Starts a push message of {@code count} replies. It is an array in RESP2. */
     public void push(int count) {
-        header(protocol == 3 ? '>' : '*', count);
+        shape.exempt();
+        aggregate(protocol == 3 ? '>' : '*', count, count);
+    }
+
+    /** Starts a RESP3 attribute. The reply that it describes follows its pairs. */
+    public void attribute(int pairs) {
+        aggregate('|', pairs, 2L * pairs + 1);
+    }
+
+    private void aggregate(char type, long count, long elements) {
+        shape.value(elements);
+        header(type, count, 0);
     }
 
     @Override
     public int open() {
-        openAt = openAt < 0 ? length : openAt;
-        return length;
+        return shape.open(position());
     }
 
     @Override
     public void closeArray(int mark, int count) {
-        close(mark, '*', count);
+        long end = position();
+        array(count);
+        moveToMark(end, mark);
+    }
+
+    /** Like {@link #closeArray}, and also inserts a cursor before the array, as a bulk string. */
+    public void closeArray(int mark, byte[] cursor, int count) {
+        long end = position();
+        bulk(cursor);
+        array(count);
+        moveToMark(end, mark);
     }
 
     /** Like {@link #closeArray}, for a map. */
     public void closeMap(int mark, int pairs) {
-        if (protocol == 3) {
-            close(mark, '%', pairs);
-        } else {
-            close(mark, '*', 2L * pairs);
-        }
+        long end = position();
+        map(pairs);
+        moveToMark(end, mark);
     }
 
     /** Like {@link #closeArray}, for a set. */
     public void closeSet(int mark, int count) {
-        close(mark, protocol == 3 ? '~' : '*', count);
+        long end = position();
+        set(count);
+        moveToMark(end, mark);
     }
 
-    /** Inserts a bulk string at {@code mark}. */
-    public void insertBulk(int mark, byte[] bytes) {
-        if (muted) {
-            return;
+    private void moveToMark(long from, int mark) {
+        long to = shape.close(mark);
+        if (!isMuted()) {
+            output.moveBack(from, to);
         }
-        int more = 5 + Decimals.length(bytes.length) + bytes.length;
-        grow(more);
-        System.arraycopy(buffer, mark, buffer, mark + more, length - mark);
-        shiftLent(mark, more);
-        int end = length + more;
-        length = mark;
-        bulk(bytes);
-        length = end;
     }
 
-    private void close(int mark, char type, long count) {
-        if (mark == openAt) {
-            openAt = -1;
-        }
-        if (muted) {
-            return;
-        }
-        int headerLength = 3 + Decimals.length(count);
-        grow(headerLength);
-        System.arraycopy(buffer, mark, buffer, mark + headerLength, length - mark);
-        shiftLent(mark, headerLength);
-        int end = length + headerLength;
-        length = mark;
-        header(type, count);
-        length = end;
+    /** Closes a mark and all later ones, and withdraws the output since. */
+    public void discard(int mark) {
+        output.truncate(shape.discard(mark));
+    }
+
+    /** Returns the number of bytes written since an open mark. */
+    public long bytesSince(int mark) {
+        return position() - shape.position(mark);
     }
 
     /** Writes a name and its value, as one pair of a map. */

@@ -88,9 +88,4 @@ public interface SessionTransport {
 
     /** See {@link #handOver}. */
     record HandedOver(io.vertx.core.net.NetSocket socket, io.vertx.core.buffer.Buffer unread) {}
-
-    /** Returns the part of {@link #heldOutputBytes} that is the values' own memory. Scans the queued output. */
-    default long pinnedOutputBytes() {
-        return 0;
-    }
 }

@@ -33,9 +33,6 @@ final class HashCommands {
 
     private static final byte[] HSET = "HSET".getBytes(StandardCharsets.US_ASCII);
 
-    /** An upper bound for the heap memory that {@link HashValue#successor} copies. */
-    private static final int SUCCESSOR_BYTES_PER_FIELD = 16;
-
     public static final List<Command> FAMILY = List.of(
             hash("hset", "Sets hash fields, creating the hash if needed.")
                     .since("2.0.0")
@@ -374,18 +371,9 @@ final class HashCommands {
 
     private static void reply(Call call, @Nullable HashValue hash, int fieldArg, Slice found) {
         if (hash != null && find(call, hash, fieldArg, found)) {
-            replyValue(call.out(), hash, found);
+            found.writeTo(call.out());
         } else {
             call.out().nil();
-        }
-    }
-
-    /** Sends a value, without a copy if that would cost more than a successor for the pinned hash. For read-only commands. */
-    private static void replyValue(Replies out, HashValue hash, Slice value) {
-        if (!hash.isPacked() && !value.blob().isWrapper() && value.length() > SUCCESSOR_BYTES_PER_FIELD * hash.size()) {
-            out.bulk(hash, value.blob(), value.at(), value.length());
-        } else {
-            value.writeTo(out);
         }
     }
 
@@ -423,7 +411,7 @@ final class HashCommands {
         if (hash != null) {
             hash.forEach((field, value, _) -> {
                 field.writeTo(out);
-                replyValue(out, hash, value);
+                value.writeTo(out);
             });
         }
     }
@@ -445,7 +433,7 @@ final class HashCommands {
         call.out().array(hash == null ? 0 : (int) hash.size());
         if (hash != null) {
             Replies out = call.out();
-            hash.forEach(values ? (_, value, _) -> replyValue(out, hash, value) : (field, _, _) -> field.writeTo(out));
+            hash.forEach(values ? (_, value, _) -> value.writeTo(out) : (field, _, _) -> field.writeTo(out));
         }
     }
 

@@ -288,11 +288,11 @@ final class ListCommands {
             call.out().nil();
             return;
         }
-        list.read(index, 1, new ReplyElements(call.out(), list, 1));
+        list.read(index, 1, new ReplyElements(call.out()));
     }
 
-    /** Writes a reply's {@code count} elements. The command must not modify the list. */
-    private record ReplyElements(Replies out, ListValue list, int count) implements ElementSink<RuntimeException> {
+    /** Writes each element as a bulk string. */
+    private record ReplyElements(Replies out) implements ElementSink<RuntimeException> {
         @Override
         public void element(byte[] array, int offset, int length) {
             out.bulk(array, offset, length);
@@ -300,13 +300,7 @@ final class ListCommands {
 
         @Override
         public void element(Blob blob, int at, int length) {
-            // A zero-copy reply pins the list, so the next write copies its ring of chunks.
-            // That must be the smaller copy.
-            if ((long) count * length > ListValue.PACKED_BYTES_MAX + 16L * list.chunks()) {
-                out.bulk(list, blob, at, length);
-            } else {
-                out.bulk(blob, at, length);
-            }
+            out.bulk(blob, at, length);
         }
     }
 
@@ -335,7 +329,7 @@ final class ListCommands {
         }
         int count = (int) (to - from + 1);
         out.array(count);
-        list.read(from, count, new ReplyElements(out, list, count));
+        list.read(from, count, new ReplyElements(out));
     }
 
     private static void lpos(Call call) {

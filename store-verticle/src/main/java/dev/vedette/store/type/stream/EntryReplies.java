@@ -51,32 +51,31 @@ final class EntryReplies {
     /** Writes the cursor's current entry: its ID and a flat array of fields and values. */
     static void entry(Replies out, StreamCursor cursor) {
         out.array(2);
-        idAndFields(out, cursor, false);
+        idAndFields(out, cursor);
     }
 
     /** Like {@link #entry}, followed by the idle time and delivery count that XREADGROUP CLAIM reports. */
     static void entry(Replies out, StreamCursor cursor, long idleMillis, long deliveries) {
         out.array(4);
-        idAndFields(out, cursor, false);
+        idAndFields(out, cursor);
         out.integer(idleMillis);
         out.integer(deliveries);
     }
 
-    private static void idAndFields(Replies out, StreamCursor cursor, boolean readOnly) {
+    private static void idAndFields(Replies out, StreamCursor cursor) {
         out.bulkPair(cursor.millis(), cursor.sequence());
         out.array(2L * cursor.fields());
         while (cursor.nextElement()) {
-            cursor.replyElement(out, readOnly);
+            cursor.replyElement(out);
         }
     }
 
-    /** Writes an array of the cursor's remaining entries, at most {@code count} of them (0 for no limit). The command must not modify the stream. */
+    /** Writes an array of the cursor's remaining entries, at most {@code count} of them (0 for no limit). */
     static void entries(Replies out, StreamCursor cursor, long count) {
         int mark = out.open();
         int written = 0;
         while ((count == 0 || written < count) && !out.isMuted() && cursor.next()) {
-            out.array(2);
-            idAndFields(out, cursor, true);
+            entry(out, cursor);
             written++;
         }
         out.closeArray(mark, written);

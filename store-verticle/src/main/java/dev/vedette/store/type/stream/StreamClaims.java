@@ -475,8 +475,7 @@ final class StreamClaims {
             place = group.nextPending(place);
         }
         claim.finish();
-        out.closeArray(mark, claimed);
-        out.insertBulk(mark, EntryReplies.word(place < 0 ? StreamId.MIN : group.pendingId(place)));
+        out.closeArray(mark, EntryReplies.word(place < 0 ? StreamId.MIN : group.pendingId(place)), claimed);
         out.array(deleted.size());
         for (StreamId id : deleted) {
             EntryReplies.id(out, id);

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamCursor {
 
-    /** A write to a pinned stream copies its lists of blobs. Each of them costs as much as copying this many bytes. */
-    private static final int PIN_COST_BYTES = 32;
-
     private final StreamValue stream;
     private final StreamId start;
     private final StreamId end;
@@ -190,20 +187,14 @@ public final class StreamCursor {
                 : pack.view(BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
     }
 
-    /** Writes the current element as a bulk string. A {@code readOnly} command may send it without copying. */
-    void replyElement(Replies out, boolean readOnly) {
+    /** Writes the current element as a bulk string. */
+    void replyElement(Replies out) {
         Blob pack = pack();
         if (BlobListpack.isInteger(pack, elementAt)) {
             out.bulkInteger(BlobListpack.integer(pack, elementAt));
             return;
         }
-        int from = BlobListpack.textOffset(pack, elementAt);
-        int length = BlobListpack.textLength(pack, elementAt);
-        if (readOnly && length / PIN_COST_BYTES > stream.freeEffort()) {
-            out.bulk(stream, pack, from, length);
-        } else {
-            out.bulk(pack, from, length);
-        }
+        out.bulk(pack, BlobListpack.textOffset(pack, elementAt), BlobListpack.textLength(pack, elementAt));
     }
 
     void digestElement(ValueDigest digest) {

@@ -134,9 +134,11 @@ final class StreamReads {
                 served++;
             }
         }
-        if (served > 0 && out.protocol() == 3) {
+        if (served == 0) {
+            out.discard(mark);
+        } else if (out.protocol() == 3) {
             out.closeMap(mark, served);
-        } else if (served > 0) {
+        } else {
             out.closeArray(mark, served);
         }
         return served > 0;

@@ -106,7 +106,7 @@ class ClientMemoryTest {
         assertTrue(ClientBytes.of(waiting.session()) - before > NAME.length());
         server.client().command("RPUSH", NAME, "x");
         waiting.all();
-        waiting.session().replies().release();
+        waiting.session().replies().output().release();
         assertTrue(ClientBytes.of(waiting.session()) < before + 2000);
     }
 
