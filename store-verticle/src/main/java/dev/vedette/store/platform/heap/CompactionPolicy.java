@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to compact the heap ({@link HeapCompaction}). Under load it compacts when there is much garbage.
+ * Decides when to compact the heap ({@link HeapCompaction}). Under load it compacts when much is garbage or free.
  * On an idle server it compacts whenever memory can be returned to the OS.
  *
  * <p>The GC only considers heap occupancy, so under constant eviction it would let the handles of dead values grow to
@@ -21,6 +21,12 @@ public final class CompactionPolicy {
     private static final long BUSY_BYTES_MIN = 48L << 20;
 
     private static final int BUSY_SHARE = 5;
+
+    /**
+     * Free heap that is always tolerated under load. G1 expands the heap when young collections are frequent. Each expansion
+     * moves the young generation to new regions, and the former ones stay resident.
+     */
+    private static final long BUSY_FREE_BYTES_MIN = 128L << 20;
 
     private static final long REST_BYTES_MIN = 3L << 20;
     private static final int REST_SHARE = 16;
@@ -98,7 +104,7 @@ public final class CompactionPolicy {
             restDataBytes = Math.max(restDataBytes, dataBytes);
         } else if (quietLooks == QUIET_LOOKS
                 ? isWorthItAtRest(usedBytes, committedBytes, dataBytes)
-                : isWorthItUnderLoad(usedBytes, dataBytes)) {
+                : isWorthItUnderLoad(usedBytes, committedBytes, dataBytes)) {
             begin(quietLooks == QUIET_LOOKS);
             restDataBytes = dataBytes;
         }
@@ -118,8 +124,10 @@ public final class CompactionPolicy {
         quietLooks = 0;
     }
 
-    private boolean isWorthItUnderLoad(long usedBytes, long dataBytes) {
-        return usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE;
+    private boolean isWorthItUnderLoad(long usedBytes, long committedBytes, long dataBytes) {
+        long freeBytes = committedBytes - Math.max(usedBytes, restCommittedBytes);
+        return usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE
+                || busy && freeBytes > BUSY_FREE_BYTES_MIN + 2 * dataBytes;
     }
 
     /**

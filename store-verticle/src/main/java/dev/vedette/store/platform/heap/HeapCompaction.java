@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the next marking. The store allocates so little that they may never run. This class therefore fills the young
  * generation itself, and then triggers another marking, at which G1 shrinks the heap.
  *
- * <p>Thread: never an event loop, because a cycle takes as long as marking the heap twice.
+ * <p>A cycle never runs on an event loop, because it takes as long as marking the heap twice.
  */
 public final class HeapCompaction {
 
@@ -74,7 +74,7 @@ public final class HeapCompaction {
     }
 
     /** Allocates until a collection occurs. Returns false if none does. */
-    private static boolean fillYoungGeneration() {
+    static boolean fillYoungGeneration() {
         try {
             long before = usedBytes();
             for (int i = 0; i < FILLERS_MAX; i++) {
@@ -93,7 +93,7 @@ public final class HeapCompaction {
         }
     }
 
-    private static long usedBytes() {
+    static long usedBytes() {
         Runtime heap = Runtime.getRuntime();
         return heap.totalMemory() - heap.freeMemory();
     }

@@ -45,6 +45,18 @@ class CompactionPolicyTest {
     }
 
     @Test
+    void aBusyHeapThatIsMostlyFreeIsShrunkUnlessThatHasFailed() {
+        watch.look(30 << 20, 120 << 20, 0, 10_000);
+        assertEquals(0, asked.size());
+        watch.look(30 << 20, 600 << 20, 0, 20_000);
+        finishOne(20, 600); // as with -Xms600m
+        for (long second = 3; second < 10; second++) {
+            watch.look(30 << 20, 600 << 20, 0, second * 10_000);
+        }
+        assertEquals(0, asked.size());
+    }
+
+    @Test
     void asksAgainOnlyWhenOneIsOverAndASecondHasPassed() {
         busy(1400, 1000);
         busy(1400, 1000);
