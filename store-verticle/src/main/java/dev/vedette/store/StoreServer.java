@@ -179,8 +179,9 @@ public final class StoreServer {
         MissingFeatures.watch(config, log);
 
         users = new Users(commands, config, clients.registry, clock, log);
-        Scripting scripts = new Scripting(instance, dataset, stats, commands);
+        Scripting scripts = new Scripting(instance, dataset, memory, stats, commands);
         scripting = scripts;
+        memory.usage.countScripts(() -> scripts.scriptMemoryBytes() + scripts.functionMemoryBytes());
         Eviction eviction = new Eviction(instance, dataset, clients, memory.usage, stats, latency);
         config.afterChange(eviction::limitChanged, "maxmemory");
         localExpiry = new ReplicaLocalExpiry(keyspace);

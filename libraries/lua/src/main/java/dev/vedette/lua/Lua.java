@@ -8,6 +8,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,6 +133,10 @@ public final class Lua {
 
     private static final MethodHandle PUSHLSTRING =
             LuaLibrary.function("lua_pushlstring", FunctionDescriptor.ofVoid(LONG, LONG, LONG));
+    /** Causes no upcall: Java runs with the default allocator, and no value has a finalizer. */
+    private static final MethodHandle PUSH_ARRAY =
+            LuaLibrary.withHeapAccess("lua_pushlstring", FunctionDescriptor.ofVoid(LONG, ValueLayout.ADDRESS, LONG));
+
     private static final MethodHandle LOAD =
             LuaLibrary.function("lua_load", FunctionDescriptor.of(INT, LONG, LONG, LONG, LONG));
     private static final MethodHandle NEWSTATE = LuaLibrary.function("luaL_newstate", FunctionDescriptor.of(LONG));
@@ -149,7 +154,7 @@ public final class Lua {
     static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
     private static final long LUA_ERROR = LuaLibrary.address("lua_error");
-    private static final int SCRATCH_BYTES = 64 * 1024;
+    private static final int SCRATCH_BYTES = 256 * 1024;
 
     /** Per-Java-thread native buffers for passing arguments to C. */
     private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(Scratch::new);
@@ -232,16 +237,29 @@ public final class Lua {
             cPushString(thread, scratch.address(), length);
             return;
         }
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment copy = arena.allocate(length);
-            MemorySegment.copy(array, offset, copy, ValueLayout.JAVA_BYTE, 0, length);
-            cPushString(thread, copy.address(), length);
+        // A push first runs any Lua collection that is due. An empty one does that without delaying the JVM's GC.
+        push(thread, array, 0, 0);
+        setTop(thread, -2);
+        try {
+            PUSH_ARRAY.invokeExact(thread, MemorySegment.ofArray(array).asSlice(offset, length), (long) length);
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
         }
     }
 
     /** Pushes a string. */
     public static void push(long thread, byte[] bytes) {
         push(thread, bytes, 0, bytes.length);
+    }
+
+    /** Pushes a string whose pieces the writer copies into a temporary native buffer. The writer must not call this class. */
+    public static void pushGathered(long thread, int length, Consumer<MemorySegment> writer) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment whole =
+                    length <= SCRATCH_BYTES ? SCRATCH.get().bytes.asSlice(0, length) : arena.allocate(length);
+            writer.accept(whole);
+            cPushString(thread, whole.address(), length);
+        }
     }
 
     /** Pushes a string with one byte per character. */

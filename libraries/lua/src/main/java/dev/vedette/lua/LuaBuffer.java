@@ -5,14 +5,18 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Builds a Lua string on the Java heap. Refuses to grow beyond {@link LuaState#maxStringBytes}. */
+/** Builds a Lua string on the Java heap. {@link LuaState#maxStringBytes} and {@link LuaMemory} limit its growth. */
 public final class LuaBuffer {
 
+    private static final int MARGIN_BYTES = 64;
+
+    private final LuaMemory memory;
     private final int maxBytes;
     private byte[] bytes = new byte[64];
     private int length;
 
     public LuaBuffer(LuaState state) {
+        memory = state.memory();
         maxBytes = state.maxStringBytes();
     }
 
@@ -20,13 +24,22 @@ public final class LuaBuffer {
         return length;
     }
 
+    public void clear() {
+        length = 0;
+    }
+
     /** Ensures capacity for {@code more} additional bytes. */
     public void reserve(long more) throws LuaError {
         if (bytes.length - length < more) {
             if (more > maxBytes - length) {
-                throw LuaError.outOfMemory();
+                throw LuaError.withoutLocation(
+                        "not enough memory: the limit for a Lua string is " + (maxBytes >> 20) + " MB");
             }
-            bytes = Arrays.copyOf(bytes, (int) Math.min(maxBytes, Math.max(2L * bytes.length, length + more)));
+            // The margin lets a few closing bytes follow a long string without doubling the array.
+            long needed = length + more + MARGIN_BYTES;
+            int capacity = (int) Math.min(maxBytes, Math.max(2L * bytes.length, needed));
+            memory.reserve(capacity + needed); // the array, and the Lua string that is made from it
+            bytes = Arrays.copyOf(bytes, capacity);
         }
     }
 

@@ -29,9 +29,8 @@ public final class LuaError extends Exception {
         return at("bad argument #" + number + " to '" + function + "' (" + reason + ")");
     }
 
-    /** Returns the error that Lua raises when an allocation fails. */
-    public static LuaError outOfMemory() {
-        return new LuaError("not enough memory", false);
+    static LuaError withoutLocation(String text) {
+        return new LuaError(text, false);
     }
 
     boolean hasLocation() {

@@ -58,6 +58,11 @@ final class LuaLibrary {
         return LINKER.downcallHandle(require().findOrThrow(name), type, Linker.Option.critical(false));
     }
 
+    /** Returns a downcall handle that accepts Java arrays. The call delays the JVM's GC, and must not cause an upcall. */
+    static MethodHandle withHeapAccess(String name, FunctionDescriptor type) {
+        return LINKER.downcallHandle(require().findOrThrow(name), type, Linker.Option.critical(true));
+    }
+
     /** Returns a critical downcall handle whose first parameter is the address of the function to call. */
     static MethodHandle criticalIndirect(FunctionDescriptor type) {
         return LINKER.downcallHandle(type, Linker.Option.critical(false));

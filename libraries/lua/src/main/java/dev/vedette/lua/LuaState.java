@@ -27,7 +27,6 @@ public final class LuaState implements AutoCloseable {
     /** Units of {@link #countWork} between two checks of the limits. */
     private static final int WORK_PER_CHECK = 4096;
 
-    private static final long LARGE_HEAP_BYTES = 64 << 20;
     private static final int MAX_STRING_BYTES = 512 << 20;
     /** Size of one table slot. */
     private static final int VALUE_BYTES = 16;
@@ -66,6 +65,7 @@ public final class LuaState implements AutoCloseable {
     private final Arena callbacks = Arena.ofShared();
     private final long main;
     private final long maxBytes;
+    private final LuaMemory memory;
     private final RunLimits limits;
     private final SourceReader reader;
     private final LuaCompiler compiler;
@@ -83,7 +83,8 @@ public final class LuaState implements AutoCloseable {
         if (main == 0) {
             throw new OutOfMemoryError("cannot allocate a Lua state");
         }
-        limits = new RunLimits(main, maxBytes);
+        memory = new LuaMemory(main, maxBytes);
+        limits = new RunLimits(main, memory);
         reader = new SourceReader(callbacks, limits::pollWatchdog);
         compiler = new LuaCompiler(reader);
         defaultAllocator = Lua.allocator(main);
@@ -286,7 +287,7 @@ public final class LuaState implements AutoCloseable {
         } catch (StackOverflowError deep) {
             raise(caller, LuaError.at("stack overflow"));
         } catch (OutOfMemoryError full) {
-            raise(caller, LuaError.outOfMemory());
+            raise(caller, LuaError.withoutLocation("not enough memory: jvm_heap_max is reached"));
         } catch (Throwable unexpected) {
             limits.fail(unexpected);
             setStopFlag(true);
@@ -350,22 +351,17 @@ public final class LuaState implements AutoCloseable {
         return usedBytes() / VALUE_BYTES;
     }
 
-    /** Returns whether the state is large enough that garbage should be collected promptly. */
-    public boolean isLarge() {
-        return usedBytes() > LARGE_HEAP_BYTES;
+    public LuaMemory memory() {
+        return memory;
     }
 
-    /** Runs an incremental GC step of the given size, or a full collection if the state {@link #isLarge}. */
+    /** Runs an incremental GC step of the given size, or a full collection if the state has grown much. */
     public void collectGarbage(int steps) {
-        if (isLarge()) {
-            collectAllGarbage();
+        if (memory.hasGrown()) {
+            memory.shrink();
         } else {
             Lua.collect(main, Lua.GC_STEP, steps);
         }
-    }
-
-    public void collectAllGarbage() {
-        Lua.collect(main, Lua.GC_ALL, 0);
     }
 
     /** Frees the state and its upcall stubs. It must not be used afterwards. */

@@ -13,8 +13,8 @@ final class RunLimits {
     private static final long CHECK_INTERVAL_NANOS = 500_000;
 
     /**
-     * Growth by up to this much beyond doubling a block is always granted. Lua grows the stack of a suspended coroutine that
-     * way outside any protected call, where a failed allocation would exit the process.
+     * A block that may be a stack can always double and grow by this much more. Lua grows the stack of a suspended
+     * coroutine outside any protected call, where a failed allocation would exit the process.
      */
     private static final long ALWAYS_GRANTED_BYTES = 256 << 10;
 
@@ -23,16 +23,16 @@ final class RunLimits {
     private static final int UNLIMITED_GC_STEP_MULTIPLIER = 0;
 
     private final long main;
-    private final long maxBytes;
+    private final LuaMemory memory;
     private @Nullable Watchdog watchdog;
     private @Nullable Outcome stopReason;
     private @Nullable Throwable bug;
     private long lastCheckNanos;
     private boolean collectsEagerly;
 
-    RunLimits(long main, long maxBytes) {
+    RunLimits(long main, LuaMemory memory) {
         this.main = main;
-        this.maxBytes = maxBytes;
+        this.memory = memory;
     }
 
     void startRun(@Nullable Watchdog newWatchdog) {
@@ -75,11 +75,8 @@ final class RunLimits {
     /** Returns whether the run may continue. May collect garbage, so the default allocator must be installed. */
     boolean check() {
         if (stopReason == null && System.nanoTime() - lastCheckNanos >= CHECK_INTERVAL_NANOS) {
-            if (pollWatchdog() && Lua.usedBytes(main) > maxBytes) {
-                Lua.collect(main, Lua.GC_ALL, 0);
-                if (Lua.usedBytes(main) > maxBytes) {
-                    stopReason = Outcome.OUT_OF_MEMORY;
-                }
+            if (pollWatchdog() && !memory.fits(0)) {
+                stopReason = Outcome.OUT_OF_MEMORY;
             }
             lastCheckNanos = System.nanoTime();
         }
@@ -88,18 +85,19 @@ final class RunLimits {
 
     /**
      * Returns whether the VM may resize a block. One instruction can allocate any amount by concatenation, so large requests
-     * cannot wait for the next {@link #check}. Garbage cannot be collected during an allocation; the limit is doubled here to
-     * allow for it.
+     * cannot wait for the next {@link #check}.
      */
     boolean permitsAllocation(long oldBytes, long newBytes) {
-        if (newBytes >= 0 && newBytes <= 2 * oldBytes + ALWAYS_GRANTED_BYTES) {
+        // A table's array doubles exactly, between powers of two. A stack never does, because it gains extra slots.
+        boolean isLargeArray =
+                newBytes > ALWAYS_GRANTED_BYTES && newBytes == 2 * oldBytes && Long.bitCount(newBytes) == 1;
+        if (newBytes >= 0 && newBytes <= 2 * oldBytes + ALWAYS_GRANTED_BYTES && !isLargeArray) {
             return true;
         }
-        long used = Lua.usedBytes(main);
-        if (pollWatchdog() && (newBytes < 0 || newBytes - oldBytes > 2 * maxBytes - used)) {
+        if (pollWatchdog() && (newBytes < 0 || !memory.fitsWithGarbage(newBytes - oldBytes))) {
             stopReason = Outcome.OUT_OF_MEMORY;
         }
-        if (used > maxBytes / 8 && !collectsEagerly) {
+        if (!collectsEagerly) {
             // The incremental collector does a fixed amount of work per allocation, and falls behind large strings.
             collectsEagerly = true;
             Lua.collect(main, Lua.GC_SET_STEP_MULTIPLIER, UNLIMITED_GC_STEP_MULTIPLIER);

@@ -2,6 +2,7 @@ package dev.vedette.lua;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.lua.LuaState.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,15 @@ class LuaStateTest {
             assertEquals(Outcome.OUT_OF_MEMORY, run(state, source));
             state.collectGarbage(1);
             assertEquals(Outcome.DONE, run(state, "local i = 0 while i < 1000000 do i = i + 1 end"));
+        }
+    }
+
+    @Test
+    void aTableCannotDoubleBeyondTheMemoryOfTheHost() {
+        try (LuaState state = LuaState.open(64 << 20)) {
+            state.memory().limitBy(() -> (10 << 20) - state.usedBytes());
+            assertEquals(Outcome.OUT_OF_MEMORY, run(state, "local t = {} for i = 1, 1e7 do t[i] = i end"));
+            assertTrue(state.usedBytes() < 10 << 20);
         }
     }
 

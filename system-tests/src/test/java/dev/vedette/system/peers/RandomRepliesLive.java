@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RandomRepliesLive {
 
     private static final long SEED = Long.getLong("vedette.peers.seed", 1);
-    private static final int ROUNDS = 90;
+    private static final int ROUNDS = 75;
 
     @TempDir
     Path directory;

@@ -3,6 +3,7 @@ package dev.vedette.lua.sandbox;
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaError;
 import java.lang.foreign.MemorySegment;
+import java.util.Objects;
 
 /** Reads the arguments of library functions, and reports wrong types in the words of Lua's standard library. */
 public final class Arguments {
@@ -62,6 +63,11 @@ public final class Arguments {
             throw new IllegalStateException("the value is not a string");
         }
         return bytes;
+    }
+
+    /** Like {@link #string}, without copying. See {@link Lua#view}. */
+    public static MemorySegment stringView(long thread, int index) {
+        return Objects.requireNonNull(Lua.view(thread, index), "the value is not a string");
     }
 
     /** Returns the name of a value's type, like Lua's {@code type}. */

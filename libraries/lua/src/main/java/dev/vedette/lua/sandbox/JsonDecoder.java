@@ -1,9 +1,12 @@
 package dev.vedette.lua.sandbox;
 
 import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaBuffer;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.JsonSettings.Setting;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -34,7 +37,7 @@ final class JsonDecoder {
     private final int maxDepth;
     private final boolean acceptsInvalidNumbers;
     private final boolean marksArrays;
-    private final byte[] data;
+    private final MemorySegment data;
     private int at;
     private int depth;
     /** For each open container, the index of its next element, or {@link #OBJECT}. */
@@ -47,21 +50,22 @@ final class JsonDecoder {
     private String tokenError = "";
     private double number;
     private boolean bool;
-    private byte[] text = new byte[64];
-    private int textLength;
+    /** The current string token. It stays empty if the token has no escapes. */
+    private final LuaBuffer text;
 
-    JsonDecoder(LuaState state, long thread, JsonSettings settings, byte[] data) {
+    JsonDecoder(LuaState state, long thread, JsonSettings settings, MemorySegment data) {
         this.state = state;
         this.thread = thread;
         this.maxDepth = settings.get(Setting.DECODE_MAX_DEPTH);
         this.acceptsInvalidNumbers = settings.get(Setting.DECODE_INVALID_NUMBERS) != 0;
         this.marksArrays = settings.get(Setting.MARK_ARRAYS) != 0;
         this.data = data;
+        this.text = new LuaBuffer(state);
     }
 
     /** Parses the whole input and pushes the value. */
     void decode() throws LuaError {
-        if (data.length >= 2 && (data[0] == 0 || data[1] == 0)) {
+        if (data.byteSize() >= 2 && (byteAt(0) == 0 || byteAt(1) == 0)) {
             throw LuaError.at("JSON parser does not support UTF-16 or UTF-32");
         }
         next();
@@ -71,12 +75,12 @@ final class JsonDecoder {
     }
 
     private int byteAt(int index) {
-        return index < data.length ? data[index] & 0xff : 0;
+        return index < data.byteSize() ? data.get(ValueLayout.JAVA_BYTE, index) & 0xff : 0;
     }
 
     // -------------------------------------------------------------- tokens
 
-    private void next() {
+    private void next() throws LuaError {
         int c = byteAt(at);
         while (c == ' ' || c == '\t' || c == '\n' || c == '\r') {
             c = byteAt(++at);
@@ -174,7 +178,9 @@ final class JsonDecoder {
             fail("invalid number");
             return;
         }
-        String digits = new String(data, at, end - at, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+        String digits = new String(
+                        data.asSlice(at, end - at).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.ISO_8859_1)
+                .toLowerCase(Locale.ROOT);
         token = Token.T_NUMBER;
         number = parse(digits);
         at = end;
@@ -230,42 +236,51 @@ final class JsonDecoder {
         return to;
     }
 
-    private void add(int b) {
-        if (textLength == text.length) {
-            text = Arrays.copyOf(text, textLength * 2);
-        }
-        text[textLength++] = (byte) b;
-    }
-
-    private void string() {
-        at++;
-        textLength = 0;
+    private void string() throws LuaError {
+        text.clear();
+        int copied = ++at;
         for (int c = byteAt(at); c != '"'; c = byteAt(at)) {
             if (c == 0) {
                 fail("unexpected end of string");
                 return;
             }
-            if (c == '\\') {
-                c = byteAt(at + 1);
-                if (c == 'u') {
-                    if (!codePoint()) {
-                        fail("invalid unicode escape code");
-                        return;
-                    }
-                    continue;
-                }
-                c = escaped(c);
-                if (c == 0) {
-                    fail("invalid escape code");
-                    return;
-                }
+            if (c != '\\') {
                 at++;
+                continue;
             }
-            add(c);
-            at++;
+            text.add(data, copied, at - copied);
+            boolean isUnicode = byteAt(at + 1) == 'u';
+            if (!(isUnicode ? codePoint() : escape())) {
+                fail(isUnicode ? "invalid unicode escape code" : "invalid escape code");
+                return;
+            }
+            copied = at;
+        }
+        if (text.length() > 0) {
+            text.add(data, copied, at - copied);
         }
         at++;
         token = Token.T_STRING;
+    }
+
+    private void pushString() throws LuaError {
+        if (text.length() > 0) {
+            text.push(thread);
+        } else {
+            state.memory().reserve(at - tokenStart);
+            Lua.push(thread, data, tokenStart + 1, at - tokenStart - 2);
+        }
+    }
+
+    /** Decodes an escape of one character. Returns false if it is invalid. */
+    private boolean escape() throws LuaError {
+        int c = escaped(byteAt(at + 1));
+        if (c == 0) {
+            return false;
+        }
+        text.add(c);
+        at += 2;
+        return true;
     }
 
     private static int escaped(int c) {
@@ -293,7 +308,7 @@ final class JsonDecoder {
     }
 
     /** Decodes a Unicode escape or a surrogate pair. Returns false if it is invalid. */
-    private boolean codePoint() {
+    private boolean codePoint() throws LuaError {
         int unit = hex4(at + 2);
         if (unit < 0) {
             return false;
@@ -312,9 +327,7 @@ final class JsonDecoder {
             point = Character.toCodePoint((char) unit, (char) low);
             length = 12;
         }
-        for (byte b : Character.toString(point).getBytes(StandardCharsets.UTF_8)) {
-            add(b);
-        }
+        text.add(Character.toString(point).getBytes(StandardCharsets.UTF_8));
         at += length;
         return true;
     }
@@ -346,7 +359,7 @@ final class JsonDecoder {
     /** Pushes a scalar or a new table. Returns false if the table has elements; the current token then starts the first. */
     private boolean startValue() throws LuaError {
         switch (token) {
-            case T_STRING -> Lua.push(thread, text, 0, textLength);
+            case T_STRING -> pushString();
             case T_NUMBER -> Lua.push(thread, number);
             case T_BOOLEAN -> Lua.push(thread, bool);
             case T_NULL -> Lua.pushAddress(thread, 0);
@@ -408,7 +421,7 @@ final class JsonDecoder {
     /** Pushes an object key and advances to the first token of its value. */
     private void key() throws LuaError {
         expect(Token.T_STRING, "object key string");
-        Lua.push(thread, text, 0, textLength);
+        pushString();
         next();
         expect(Token.T_COLON, "colon");
         next();

@@ -6,6 +6,8 @@ import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.JsonSettings.Setting;
 import dev.vedette.syntax.NumberText;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
 /** Implements {@code cjson.encode}. Error messages are those of lua-cjson. */
@@ -61,11 +63,13 @@ final class JsonEncoder {
     }
 
     private void string(int index) throws LuaError {
-        byte[] text = Arguments.string(thread, index);
+        MemorySegment text = Arguments.stringView(thread, index);
+        int length = Math.toIntExact(text.byteSize());
         out.add('"');
         int copied = 0;
-        for (int i = 0; i < text.length; i++) {
-            char escape = escape(text[i]);
+        for (int i = 0; i < length; i++) {
+            byte b = text.get(ValueLayout.JAVA_BYTE, i);
+            char escape = escape(b);
             if (escape != 0) {
                 out.add(text, copied, i - copied);
                 copied = i + 1;
@@ -73,12 +77,12 @@ final class JsonEncoder {
                 out.add(escape);
                 if (escape == 'u') {
                     out.add("00");
-                    out.add(HEX[text[i] >> 4]);
-                    out.add(HEX[text[i] & 0xf]);
+                    out.add(HEX[b >> 4]);
+                    out.add(HEX[b & 0xf]);
                 }
             }
         }
-        out.add(text, copied, text.length - copied);
+        out.add(text, copied, length - copied);
         out.add('"');
     }
 

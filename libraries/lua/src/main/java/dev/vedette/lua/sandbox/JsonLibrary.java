@@ -36,7 +36,7 @@ final class JsonLibrary {
         });
         function("decode", (thread, settings) -> {
             requireOneArgument(thread, "decode");
-            new JsonDecoder(state, thread, settings, Arguments.bytes(thread, 1, "decode")).decode();
+            new JsonDecoder(state, thread, settings, Arguments.view(thread, 1, "decode")).decode();
             return 1;
         });
         function("encode_sparse_array", JsonLibrary::sparseArray);

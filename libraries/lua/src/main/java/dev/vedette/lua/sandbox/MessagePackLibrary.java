@@ -4,6 +4,8 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaBuffer;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 
 /** The {@code cmsgpack} library: MessagePack encoding and decoding. */
 final class MessagePackLibrary {
@@ -97,7 +99,7 @@ final class MessagePackLibrary {
         void value(int level) throws LuaError {
             budget.visit();
             switch (Lua.type(thread, -1)) {
-                case Lua.STRING -> string(Arguments.string(thread, -1));
+                case Lua.STRING -> string(Arguments.stringView(thread, -1));
                 case Lua.BOOLEAN -> out.add(Lua.isTrue(thread, -1) ? 0xc3 : 0xc2);
                 case Lua.NUMBER -> number(Lua.number(thread, -1));
                 case Lua.TABLE -> {
@@ -112,8 +114,8 @@ final class MessagePackLibrary {
             Lua.setTop(thread, -2);
         }
 
-        private void string(byte[] bytes) throws LuaError {
-            int length = bytes.length;
+        private void string(MemorySegment bytes) throws LuaError {
+            int length = Math.toIntExact(bytes.byteSize());
             if (length < 32) {
                 out.add(0xa0 | length);
             } else if (length <= 0xff) {
@@ -123,7 +125,7 @@ final class MessagePackLibrary {
             } else {
                 head(0xdb, length, 4);
             }
-            out.add(bytes);
+            out.add(bytes, 0, length);
         }
 
         private void number(double number) throws LuaError {
@@ -215,19 +217,19 @@ final class MessagePackLibrary {
     // ------------------------------------------------------------------ unpacking
 
     private int unpack(long thread, String function, long limit, long offset) throws LuaError {
-        byte[] data = Arguments.bytes(thread, 1, function);
+        MemorySegment data = Arguments.view(thread, 1, function);
         boolean all = limit == 0 && offset == 0;
         if (offset < 0 || limit < 0) {
             throw LuaError.at(
-                    "Invalid request to unpack with offset of " + offset + " and limit of " + data.length + ".");
+                    "Invalid request to unpack with offset of " + offset + " and limit of " + data.byteSize() + ".");
         }
-        if (offset > data.length) {
-            throw LuaError.at("Start offset " + offset + " greater than input length " + data.length + ".");
+        if (offset > data.byteSize()) {
+            throw LuaError.at("Start offset " + offset + " greater than input length " + data.byteSize() + ".");
         }
         Lua.setTop(thread, 1);
         Unpacker unpacker = new Unpacker(state, thread, data, (int) offset);
         int count = 0;
-        while (unpacker.at < data.length && (all || count < limit)) {
+        while (unpacker.at < data.byteSize() && (all || count < limit)) {
             checkStack(thread);
             unpacker.value();
             count++;
@@ -236,19 +238,19 @@ final class MessagePackLibrary {
             return count;
         }
         checkStack(thread);
-        Lua.push(thread, unpacker.at == data.length ? -1 : unpacker.at);
+        Lua.push(thread, unpacker.at == data.byteSize() ? -1 : unpacker.at);
         Lua.insert(thread, 2);
         return count + 1;
     }
 
     private static final class Unpacker {
         private final long thread;
-        private final byte[] data;
+        private final MemorySegment data;
         private final LuaState state;
         private int at;
         private int depth;
 
-        Unpacker(LuaState state, long thread, byte[] data, int at) {
+        Unpacker(LuaState state, long thread, MemorySegment data, int at) {
             this.state = state;
             this.thread = thread;
             this.data = data;
@@ -256,7 +258,7 @@ final class MessagePackLibrary {
         }
 
         private void need(long bytes) throws LuaError {
-            if (data.length - at < bytes) {
+            if (data.byteSize() - at < bytes) {
                 throw LuaError.at("Missing bytes in input.");
             }
         }
@@ -265,7 +267,7 @@ final class MessagePackLibrary {
             need(bytes);
             long value = 0;
             for (int i = 0; i < bytes; i++) {
-                value = value << 8 | data[at++] & 0xff;
+                value = value << 8 | data.get(ValueLayout.JAVA_BYTE, at++) & 0xff;
             }
             return value;
         }
@@ -316,6 +318,7 @@ final class MessagePackLibrary {
 
         private void string(long length) throws LuaError {
             need(length);
+            state.memory().reserve(length);
             Lua.push(thread, data, at, (int) length);
             at += (int) length;
         }

@@ -70,7 +70,7 @@ public final class Sandbox {
         keysName = Lua.ref(main);
         Lua.push(main, "ARGV");
         argvName = Lua.ref(main);
-        state.collectAllGarbage();
+        state.memory().shrink();
     }
 
     private static byte[] setupCode() {
@@ -133,7 +133,7 @@ public final class Sandbox {
 
     /** Pops a compiled library from the main thread's stack and runs it, so that it registers its functions. */
     public Outcome load(LuaState.@Nullable Watchdog watchdog) {
-        afterRun(false);
+        countUse();
         long main = state.main();
         long thread = state.prepare();
         Lua.moveTo(main, thread, 1);
@@ -149,9 +149,24 @@ public final class Sandbox {
         state.callTrusted(switchLoading, loading);
     }
 
-    /** Counts a run or a compilation. Collects garbage periodically, and after a failed run that left the state large. */
-    public void afterRun(boolean failed) {
-        if (++runs >= GC_PERIOD || failed && state.isLarge()) {
+    /** Frees the arguments, the result and the garbage of a finished run if they are large. */
+    public void afterRun() {
+        if (state.memory().hasGrown()) {
+            long thread = state.prepare();
+            Lua.pushRef(thread, variables);
+            for (int name : new int[] {keysName, argvName}) {
+                Lua.pushRef(thread, name);
+                Lua.pushNil(thread);
+                Lua.rawSet(thread, -3);
+            }
+            state.memory().shrink();
+        }
+        countUse();
+    }
+
+    /** Counts a run or a compilation, and collects garbage periodically. */
+    public void countUse() {
+        if (++runs >= GC_PERIOD) {
             runs = 0;
             state.collectGarbage(GC_PERIOD);
         }
@@ -178,10 +193,10 @@ public final class Sandbox {
         return describe(outcome, thread, location(thread));
     }
 
-    private static Failure describe(Outcome outcome, long thread, Lua.@Nullable Frame location) {
+    private Failure describe(Outcome outcome, long thread, Lua.@Nullable Frame location) {
         return switch (outcome) {
             case STOPPED -> new Failure("ERR Script killed by user with SCRIPT KILL...", false);
-            case OUT_OF_MEMORY -> new Failure("ERR not enough memory", false);
+            case OUT_OF_MEMORY -> new Failure("ERR " + state.memory().refusal(), false);
             case YIELDED -> new Failure(YIELD_ERROR, false);
             case FAILED -> raised(thread, location);
             case DONE -> throw new IllegalStateException("the run did not fail");

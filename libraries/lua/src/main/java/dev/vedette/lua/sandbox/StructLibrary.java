@@ -4,6 +4,8 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaBuffer;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 
 /**
  * The {@code struct} library: packs numbers and strings like the fields of a C struct.
@@ -192,7 +194,7 @@ final class StructLibrary {
 
     private static int unpack(long thread) throws LuaError {
         Format format = new Format(Arguments.bytes(thread, 1, "unpack"), "unpack");
-        byte[] data = Arguments.bytes(thread, 2, "unpack");
+        MemorySegment data = Arguments.view(thread, 2, "unpack");
         long start = Lua.top(thread) < 3 || Lua.type(thread, 3) == Lua.NIL
                 ? 1
                 : (long) Arguments.number(thread, 3, "unpack");
@@ -237,10 +239,10 @@ final class StructLibrary {
                     }
                     case 's' -> {
                         int end = at;
-                        while (end < data.length && data[end] != 0) {
+                        while (end < data.byteSize() && data.get(ValueLayout.JAVA_BYTE, end) != 0) {
                             end++;
                         }
-                        if (end >= data.length) {
+                        if (end >= data.byteSize()) {
                             throw LuaError.at("unfinished string in data");
                         }
                         Lua.push(thread, data, at, end - at);
@@ -256,21 +258,21 @@ final class StructLibrary {
         return results + 1;
     }
 
-    private static void need(byte[] data, long position, int size) throws LuaError {
-        if (size < 0 || size > data.length || position > data.length - size) {
+    private static void need(MemorySegment data, long position, int size) throws LuaError {
+        if (size < 0 || size > data.byteSize() || position > data.byteSize() - size) {
             throw LuaError.argument(2, "unpack", "data string too short");
         }
     }
 
-    private static long bits(byte[] data, int at, Format format) {
+    private static long bits(MemorySegment data, int at, Format format) {
         long value = 0;
         for (int i = Math.min(8, format.size) - 1; i >= 0; i--) {
-            value = value << 8 | data[at + format.byteIndex(i)] & 0xff;
+            value = value << 8 | data.get(ValueLayout.JAVA_BYTE, (long) at + format.byteIndex(i)) & 0xff;
         }
         return value;
     }
 
-    private static double number(byte[] data, int at, Format format) {
+    private static double number(MemorySegment data, int at, Format format) {
         long value = bits(data, at, format);
         int unused = 64 - 8 * Math.min(8, format.size);
         if (format.isSigned() && unused < 64) {

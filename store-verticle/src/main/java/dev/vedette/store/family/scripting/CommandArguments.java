@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the command that a script passes to {@code redis.call}. Short strings are copied into one reused buffer. */
 final class CommandArguments {
 
-    private static final int BUFFER_BYTES = 8 * 1024;
+    private static final int BUFFER_BYTES = 256 * 1024;
     /** An argument at offset 0 would own the buffer; see {@link Args}. */
     private static final int FIRST_OFFSET = 1;
 
@@ -34,7 +34,7 @@ final class CommandArguments {
             return "Please specify at least one argument for this redis lib call";
         }
         int used = FIRST_OFFSET;
-        long bytes = 0;
+        long copiedBytes = 0;
         for (int i = 1; i <= count; i++) {
             int type = Lua.type(thread, i);
             if (type == Lua.NUMBER) {
@@ -42,6 +42,9 @@ final class CommandArguments {
             } else if (type == Lua.STRING) {
                 int length = Lua.copyString(thread, i, buffer, used);
                 if (length < 0) {
+                    // A script can pass the same long string thousands of times, and all copies exist together.
+                    copiedBytes += Lua.objectLength(thread, i);
+                    state.memory().reserve(copiedBytes);
                     args.add(Arguments.string(thread, i));
                 } else {
                     args.add(buffer, used, length);
@@ -49,11 +52,6 @@ final class CommandArguments {
                 }
             } else {
                 return "Lua redis lib command arguments must be strings or integers";
-            }
-            bytes += args.length(i - 1);
-            // A script can pass the same large string thousands of times.
-            if (bytes > state.maxBytes()) {
-                throw LuaError.outOfMemory();
             }
         }
         return null;

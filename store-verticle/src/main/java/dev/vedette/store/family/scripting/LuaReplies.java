@@ -1,11 +1,15 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaMemory;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.Arguments;
 import dev.vedette.lua.sandbox.TraversalBudget;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.Doubles;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -23,6 +27,8 @@ final class LuaReplies {
     private static final String SET = "set";
     /** Marks an error that the error statistics already include. */
     private static final String COUNTED = "ignore_error_stats_update";
+
+    private static final int PIECE_BYTES = 16 * 1024;
 
     private LuaReplies() {}
 
@@ -63,26 +69,28 @@ final class LuaReplies {
         return c == '\r' || c == '\n';
     }
 
-    /** Pushes the single reply in the buffer. Needs 4 free stack slots; a function that a script has called starts with 20. */
-    static void push(long thread, byte[] resp, int length) {
-        new Reader(thread, resp, length).value();
+    /** Pushes the reply. Needs 5 free stack slots; a function that a script has called starts with 20. */
+    static void push(LuaMemory memory, long thread, NestedReply resp) throws LuaError {
+        new Reader(memory, thread, resp).value();
     }
 
     /** Parses RESP without validation, because this server wrote it. */
     private static final class Reader {
-        private final long thread;
-        private final byte[] resp;
-        private final int end;
-        private int at;
+        /** The approximate size of a table slot. */
+        private static final int SLOT_BYTES = 16;
 
-        Reader(long thread, byte[] resp, int length) {
+        private final LuaMemory memory;
+        private final long thread;
+        private final NestedReply resp;
+
+        Reader(LuaMemory memory, long thread, NestedReply resp) {
+            this.memory = memory;
             this.thread = thread;
             this.resp = resp;
-            this.end = length;
         }
 
-        void value() {
-            char type = (char) resp[at++];
+        void value() throws LuaError {
+            char type = (char) resp.next();
             switch (type) {
                 case '+' -> tagged(STATUS);
                 case '-' -> pushError(thread, withCode("-" + line()));
@@ -109,37 +117,39 @@ final class LuaReplies {
         }
 
         /** Reads the size of an aggregate, and reserves stack space for its tables, one key and one value. */
-        private int aggregateSize() {
+        private int aggregateSize() throws LuaError {
             if (!Lua.checkStack(thread, 8)) {
                 throw new IllegalStateException("the reply does not fit on the Lua stack");
             }
-            return (int) number();
-        }
-
-        private int lineEnd() {
-            int cr = at;
-            while (resp[cr] != '\r' && cr < end) {
-                cr++;
-            }
-            return cr;
+            int count = (int) number();
+            memory.reserve((count + 1L) * SLOT_BYTES);
+            return count;
         }
 
         private String line() {
-            int cr = lineEnd();
-            String text = new String(resp, at, cr - at, StandardCharsets.ISO_8859_1);
-            at = cr + 2;
-            return text;
+            StringBuilder text = new StringBuilder();
+            for (byte b = resp.next(); b != '\r'; b = resp.next()) {
+                text.append((char) (b & 0xff));
+            }
+            resp.next();
+            return text.toString();
         }
 
         private long number() {
-            int cr = lineEnd();
-            boolean negative = resp[at] == '-';
+            byte first = resp.next();
             long value = 0;
-            for (int i = negative ? at + 1 : at; i < cr; i++) {
-                value = value * 10 + resp[i] - '0';
+            for (byte b = first == '-' ? resp.next() : first; b != '\r'; b = resp.next()) {
+                value = value * 10 + b - '0';
             }
-            at = cr + 2;
-            return negative ? -value : value;
+            resp.next();
+            return first == '-' ? -value : value;
+        }
+
+        /** Pushes a string, and skips the line break after it. */
+        private void string(int length) throws LuaError {
+            resp.pushString(memory, thread, length);
+            resp.next();
+            resp.next();
         }
 
         private static double real(String text) {
@@ -148,24 +158,21 @@ final class LuaReplies {
         }
 
         private void tagged(String field) {
-            int cr = lineEnd();
             Lua.createTable(thread, 0, 1);
-            Lua.push(thread, resp, at, cr - at);
+            Lua.push(thread, line());
             Lua.setField(thread, -2, field);
-            at = cr + 2;
         }
 
-        private void bulk() {
+        private void bulk() throws LuaError {
             int length = (int) number();
             if (length < 0) {
                 Lua.push(thread, false);
                 return;
             }
-            Lua.push(thread, resp, at, length);
-            at += length + 2;
+            string(length);
         }
 
-        private void array() {
+        private void array() throws LuaError {
             int count = aggregateSize();
             if (count < 0) {
                 Lua.push(thread, false);
@@ -178,19 +185,19 @@ final class LuaReplies {
             }
         }
 
-        private void verbatim() {
+        private void verbatim() throws LuaError {
             int length = (int) number();
             Lua.createTable(thread, 0, 1);
             Lua.createTable(thread, 0, 2);
-            Lua.push(thread, resp, at + 4, length - 4);
-            Lua.setField(thread, -2, "string");
-            Lua.push(thread, resp, at, 3);
+            resp.pushString(memory, thread, 3);
+            resp.next();
+            string(length - 4);
+            Lua.setField(thread, -3, "string");
             Lua.setField(thread, -2, "format");
             Lua.setField(thread, -2, VERBATIM);
-            at += length + 2;
         }
 
-        private void map() {
+        private void map() throws LuaError {
             int pairs = aggregateSize();
             Lua.createTable(thread, 0, 1);
             Lua.createTable(thread, 0, pairs);
@@ -202,7 +209,7 @@ final class LuaReplies {
             Lua.setField(thread, -2, MAP);
         }
 
-        private void set() {
+        private void set() throws LuaError {
             int count = aggregateSize();
             Lua.createTable(thread, 0, 1);
             Lua.createTable(thread, 0, count);
@@ -224,7 +231,7 @@ final class LuaReplies {
         }
 
         /** Skips an attribute and pushes the reply that follows it. */
-        private void attribute() {
+        private void attribute() throws LuaError {
             int pairs = aggregateSize();
             for (int i = 0; i < 2 * pairs; i++) {
                 value();
@@ -360,7 +367,7 @@ final class LuaReplies {
                 return;
             }
             switch (Lua.type(thread, -1)) {
-                case Lua.STRING -> out.bulk(text());
+                case Lua.STRING -> string();
                 case Lua.NUMBER -> out.integer(integer(Lua.number(thread, -1)));
                 case Lua.BOOLEAN -> bool(Lua.isTrue(thread, -1));
                 case Lua.TABLE -> {
@@ -370,6 +377,20 @@ final class LuaReplies {
                 default -> out.nil();
             }
             pop(1);
+        }
+
+        /** Writes the top string in pieces, so that a long one is never copied whole to the heap. */
+        private void string() {
+            MemorySegment text = Arguments.stringView(thread, -1);
+            stringBytes += text.byteSize();
+            byte[] piece = new byte[(int) Math.min(text.byteSize(), PIECE_BYTES)];
+            out.beginBulk(text.byteSize());
+            for (long at = 0; at < text.byteSize(); at += piece.length) {
+                int count = (int) Math.min(piece.length, text.byteSize() - at);
+                MemorySegment.copy(text, ValueLayout.JAVA_BYTE, at, piece, 0, count);
+                out.bulkPart(piece, 0, count);
+            }
+            out.endBulk();
         }
 
         private byte[] text() {

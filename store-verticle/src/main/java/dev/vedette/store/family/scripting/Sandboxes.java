@@ -2,7 +2,6 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.lua.LuaUnavailableException;
 import dev.vedette.lua.sandbox.Sandbox;
-import dev.vedette.store.state.memory.MemoryUse;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ final class Sandboxes {
     static final String UNAVAILABLE =
             "scripting is unavailable: the Lua library could not be loaded; see the server log";
 
-    /** The memory limit is this value or a quarter of the system's memory, whichever is smaller. */
+    /** The memory limit is this value or a quarter of the machine or container, whichever is smaller. */
     private static final long MAX_MEMORY_BYTES = 1L << 30;
 
     private static final int SYSTEM_MEMORY_DIVISOR = 4;
@@ -71,12 +70,14 @@ final class Sandboxes {
     }
 
     private Sandbox open(boolean forFunctions) {
-        return new Sandbox(scripting.maxSandboxBytes(), state -> new RedisLibrary(scripting, state), forFunctions);
+        Sandbox sandbox =
+                new Sandbox(scripting.maxSandboxBytes(), state -> new RedisLibrary(scripting, state), forFunctions);
+        sandbox.state().memory().limitBy(scripting::leftBytes);
+        return sandbox;
     }
 
-    static long defaultMaxBytes() {
-        long all = MemoryUse.systemBytes();
-        return all > 0 ? Math.min(MAX_MEMORY_BYTES, all / SYSTEM_MEMORY_DIVISOR) : MAX_MEMORY_BYTES;
+    static long defaultMaxBytes(long machineBytes) {
+        return Math.min(MAX_MEMORY_BYTES, machineBytes / SYSTEM_MEMORY_DIVISOR);
     }
 
     private void logFailure(Throwable failure) {

@@ -5,11 +5,12 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Keyspace;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaMemory;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Routing;
 import dev.vedette.store.state.instance.ServerClock;
-import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.store.state.stats.ServerStats;
@@ -22,6 +23,7 @@ final class ScriptCalls {
     private final ServerStats stats;
     private final CommandTable<Command> commands;
     private final Session session;
+    private final NestedReply reply;
     /** Set by DEBUG SET-DISABLE-DENY-SCRIPTS: scripts may call noscript commands. */
     boolean allAllowed;
 
@@ -31,15 +33,23 @@ final class ScriptCalls {
         this.commands = commands;
         this.session = new Session(0, new NoConnection(), clock.startMillis());
         session.trust();
+        this.reply = new NestedReply(session.replies());
     }
 
     Session session() {
         return session;
     }
 
-    /** Prepares the session for a script run by this client. */
-    void begin(Session caller) {
-        session.actFor(caller);
+    /** Returns the heap memory of the current command's reply. */
+    long replyBytes() {
+        return reply.heapBytes();
+    }
+
+    /** Prepares the session for a run. A reply is abandoned as soon as its copy in Lua could not fit. */
+    void begin(ScriptRun run) {
+        LuaMemory memory = run.sandbox.state().memory();
+        session.replies().stream().setLimit((_, bytes) -> memory.tryReserve(bytes) ? null : "ERR " + memory.refusal());
+        session.actFor(run.caller);
         session.replies().setProtocol(2);
     }
 
@@ -55,8 +65,9 @@ final class ScriptCalls {
      * Executes a command and pushes its reply.
      *
      * @return whether the reply is an error
+     * @throws LuaError if the command has run, but its reply does not fit in memory
      */
-    boolean call(ScriptRun run, Dispatcher dispatcher, Args args, long thread) {
+    boolean call(ScriptRun run, Dispatcher dispatcher, Args args, long thread) throws LuaError {
         Command command = commands.resolve(args);
         String refusal = refusal(run, dispatcher, command, args);
         if (refusal != null) {
@@ -72,15 +83,19 @@ final class ScriptCalls {
         }
         run.wrote |= command.has(CommandFlag.WRITE);
         keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
-        dispatcher.runner().executeForScript(session, command, args);
-        if (run.caller.tracking() != null && command.has(CommandFlag.READONLY)) {
-            dispatcher.runner().trackKeys(run.caller, command, args);
+        try {
+            session.replies().beginReply();
+            dispatcher.runner().executeForScript(session, command, args);
+            session.replies().endReply();
+            if (run.caller.tracking() != null && command.has(CommandFlag.READONLY)) {
+                dispatcher.runner().trackKeys(run.caller, command, args);
+            }
+            boolean failed = reply.open();
+            LuaReplies.push(run.sandbox.state().memory(), thread, reply);
+            return failed;
+        } finally {
+            reply.close();
         }
-        Replies replies = session.replies();
-        boolean failed = replies.buffer()[0] == '-';
-        LuaReplies.push(thread, replies.buffer(), replies.length());
-        replies.clear();
-        return failed;
     }
 
     private @Nullable String refusal(ScriptRun run, Dispatcher dispatcher, @Nullable Command command, Args args) {

@@ -16,6 +16,9 @@ final class ScriptRun implements Invocation {
 
     /** A script that calls TIME more often than this is waiting for it to change. */
     private static final int FROZEN_TIME_CALLS = 100;
+    /** A script may use this much even on a full server, so that it can still read and delete keys. */
+    private static final long GUARANTEED_BYTES = 16 << 20;
+
     /** Keys follow the command name, the script and the key count. */
     private static final int FIRST_KEY = 3;
 
@@ -39,6 +42,8 @@ final class ScriptRun implements Invocation {
 
     private Instant time = Instant.EPOCH;
     private int timeCalls;
+    /** The part of {@link #GUARANTEED_BYTES} that the server lacked at the first check, or -1 before that. */
+    private long creditBytes = -1;
 
     boolean wrote;
     boolean killed;
@@ -79,6 +84,14 @@ final class ScriptRun implements Invocation {
 
     long elapsedMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    /** Returns the memory that this run may still use, given the memory that the server has left. */
+    long leftBytes(long serverLeftBytes) {
+        if (creditBytes < 0) {
+            creditBytes = Math.max(0, GUARANTEED_BYTES - serverLeftBytes);
+        }
+        return serverLeftBytes + creditBytes;
     }
 
     /** Returns the reply of TIME. It is constant during a script, as in Redis, unless the script polls it. */

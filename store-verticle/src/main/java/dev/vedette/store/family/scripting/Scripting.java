@@ -4,6 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState.Outcome;
 import dev.vedette.lua.LuaUnavailableException;
 import dev.vedette.lua.sandbox.Sandbox;
@@ -11,8 +12,10 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Scripts;
+import dev.vedette.store.platform.heap.LargeGarbage;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.memory.MemoryState;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
@@ -54,6 +57,7 @@ public final class Scripting implements Scripts {
 
     private final Instance instance;
     private final Dataset dataset;
+    private final MemoryState memory;
     private final ServerStats stats;
     private final CommandTable<Command> commands;
     private final String reportedVersion;
@@ -77,9 +81,11 @@ public final class Scripting implements Scripts {
     private @Nullable Dispatcher dispatcher;
     private final List<Runnable> afterwards = new ArrayList<>();
 
-    public Scripting(Instance instance, Dataset dataset, ServerStats stats, CommandTable<Command> commands) {
+    public Scripting(
+            Instance instance, Dataset dataset, MemoryState memory, ServerStats stats, CommandTable<Command> commands) {
         this.instance = instance;
         this.dataset = dataset;
+        this.memory = memory;
         this.stats = stats;
         this.commands = commands;
         this.reportedVersion = instance.config.getString(RedisVersion.DIRECTIVE);
@@ -267,7 +273,19 @@ public final class Scripting implements Scripts {
     }
 
     long maxSandboxBytes() {
-        return maxSandboxBytes > 0 ? maxSandboxBytes : Sandboxes.defaultMaxBytes();
+        return maxSandboxBytes > 0
+                ? maxSandboxBytes
+                : Sandboxes.defaultMaxBytes(memory.usage.bounds().machineBytes());
+    }
+
+    /** Returns the memory that the running script may still use. Loading a library and a master's scripts are exempt. */
+    long leftBytes() {
+        ScriptRun run = current;
+        if (run == null || run.caller.kind() == Session.Kind.MASTER) {
+            return Long.MAX_VALUE;
+        }
+        LargeGarbage.OF_PROCESS.collectIfDue();
+        return run.leftBytes(memory.headroom.temporaryLeftBytes()) - calls().replyBytes();
     }
 
     /** Overrides the memory limit of sandboxes created from now on. For tests. */
@@ -304,7 +322,7 @@ public final class Scripting implements Scripts {
         return present;
     }
 
-    boolean call(ScriptRun run, Args args, long thread) {
+    boolean call(ScriptRun run, Args args, long thread) throws LuaError {
         return calls().call(run, dispatcher(), args, thread);
     }
 
@@ -376,7 +394,7 @@ public final class Scripting implements Scripts {
         if (!keep && evictable.add(name) && evictable.size() > EVICTABLE_SCRIPTS_MAX) {
             evictOldest();
         }
-        sandboxes().forScripts().afterRun(false);
+        sandboxes().forScripts().countUse();
         scriptBytes += SCRIPT_BYTES + source.length;
         return script;
     }
@@ -445,15 +463,17 @@ public final class Scripting implements Scripts {
                 this::serveOthers);
         dispatcher = call.dispatcher();
         current = run;
-        calls().begin(run.caller);
-        boolean failed = true;
+        calls().begin(run);
         try {
+            if (!sandbox.state().memory().tryReserve(run.args.heldBytes())) {
+                call.fail("ERR " + sandbox.state().memory().refusal());
+                return;
+            }
             Outcome outcome = isEval ? sandbox.runScript(script.key(), run) : sandbox.runFunction(script.key(), run);
             reply(run, outcome, call.out());
-            failed = outcome != Outcome.DONE;
         } finally {
             current = null;
-            sandbox.afterRun(failed);
+            sandbox.afterRun();
         }
     }
 

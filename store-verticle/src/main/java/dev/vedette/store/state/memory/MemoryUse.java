@@ -7,6 +7,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /**
  * Computes this node's memory usage for INFO, MEMORY STATS and maxmemory, without scanning the data.
@@ -26,6 +27,7 @@ public final class MemoryUse {
     private final Dataset dataset;
     private final ClientBytes clients;
     private final ServerConfig config;
+    private LongSupplier scriptBytes = () -> 0;
     private long peakBytes;
     MemoryBounds bounds = MemoryBounds.ofProcess();
 
@@ -33,6 +35,11 @@ public final class MemoryUse {
         this.dataset = dataset;
         this.clients = clients;
         this.config = config;
+    }
+
+    /** Sets the source of Lua's native memory. It counts against the machine's limit but, as in Redis, not maxmemory. */
+    public void countScripts(LongSupplier bytes) {
+        scriptBytes = bytes;
     }
 
     /** Returns used_memory, and updates the peak. */
@@ -161,6 +168,7 @@ public final class MemoryUse {
         return occupied
                 + occupied / 8
                 + replicationBytes()
+                + scriptBytes.getAsLong() * 5 / 4 // with the overhead of malloc
                 + clients.total()
                 - clients.sum().onHeap();
     }

@@ -3,6 +3,7 @@ package dev.vedette.store.family.scripting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;
@@ -199,6 +200,58 @@ class ScriptLimitsTest {
     void libraryFunctionsRespectTheMemoryLimit(String call) {
         server.store.scripting.setMaxSandboxBytes(16 << 20);
         assertFails("not enough memory", "local s, t = ('x'):rep(1e5), {} for i = 1, 5000 do t[i] = s end " + call);
+    }
+
+    @Test
+    void longArgumentsResultsAndGarbageAreFreedAfterTheRun() {
+        client.command("EVAL", "return ARGV[1] .. 'y'", "0", "x".repeat(12 << 20));
+        assertTrue(server.store.scripting.scriptMemoryBytes() < 3 << 20);
+        client.command("EVAL", "local s = ARGV[1] error('failed')", "0", "x".repeat(12 << 20));
+        assertTrue(server.store.scripting.scriptMemoryBytes() < 3 << 20);
+    }
+
+    @Test
+    void longRepliesDoNotAccumulateDuringARun() {
+        client.command("SETRANGE", "long", "1000000", "x");
+        assertEquals("1", eval("""
+                for i = 1, 100 do
+                  redis.call('getrange', 'long', i, -1)
+                  if collectgarbage('count') > 8192 then return 0 end
+                end
+                return 1
+                """).text());
+    }
+
+    @Test
+    void aReplyInManyPartsReachesLuaIntact() {
+        assertEquals("300", eval("""
+                local function element(i) return (i .. ','):rep(i % 50 == 0 and i * 500 or i * 3) end
+                for i = 1, 300 do redis.call('rpush', 'list', element(i)) end
+                local all = redis.call('lrange', 'list', 0, -1)
+                for i = 1, 300 do assert(all[i] == element(i)) end
+                return #all
+                """).text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "return #redis.call('get', 'long')",
+                "return #redis.call('srandmember', 'set', -1e6)",
+                "return #('x'):rep(2e7)",
+                "local s = ('x'):rep(5e6) return #(s .. s .. s .. s)",
+                "return #cjson.decode('[' .. ('[],'):rep(5e5) .. '1]')",
+                "local s = ('x'):rep(1e6) for i = 1, 100 do redis.call('set', i, s) end"
+            })
+    void aScriptGetsOnlyTheMemoryThatTheDataLeaves(String script) {
+        client.command("SET", "long", "x".repeat(20 << 20));
+        client.command("SADD", "set", "m".repeat(100));
+        server.store.memory.headroom.setBounds(new MemoryBounds(1 << 30, 200 << 20));
+        assertFails("process_memory_limit", script);
+        assertEquals(
+                "1000000",
+                eval("return #redis.call('getrange', 'long', 1, 1e6)").text());
+        assertEquals("1", eval("return redis.call('del', 'long')").text());
     }
 
     @Test
