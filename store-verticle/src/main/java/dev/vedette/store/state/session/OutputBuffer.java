@@ -94,7 +94,7 @@ public final class OutputBuffer {
      * @param mayShare whether the range belongs to a string that is not {@linkplain #isShort short}
      */
     int appendPrefix(Blob blob, int at, int count, boolean mayShare) {
-        if (mayShare && factory != null && count >= factory.sharedBytesMin / SHARED_PIECE_DIVISOR) {
+        if (mayShare && factory != null && isWorthSharing(count, factory)) {
             ByteBuf shared = factory.share(blob, at, Math.min(count, PIECES_PER_SHARED_PART * factory.sharedBytesMin));
             if (shared != null) {
                 seal();
@@ -108,6 +108,12 @@ public final class OutputBuffer {
         blob.read(at, tail, tailLength, copied);
         tailLength += copied;
         return copied;
+    }
+
+    private boolean isWorthSharing(int count, OutputParts sizes) {
+        // Output that fits into the tail takes a single write, which saves more than a short copy costs.
+        boolean fits = isContiguous() && count <= Math.min(tail.length - tailLength, sizes.heapBytesMax);
+        return !fits && count >= sizes.sharedBytesMin / SHARED_PIECE_DIVISOR;
     }
 
     /** Turns the tail's content into parts. */

@@ -19,6 +19,9 @@ public final class OutputParts {
     /** The heap memory of one zero-copy part. */
     private static final int REFERENCE_BYTES = 400;
 
+    /** Between zero-copy parts, further short ones share a chunk, which the socket can read without another copy. */
+    private static final int HEAP_PARTS_MAX = 8;
+
     /** Strings of at least this length are sent from the value's own memory. */
     public static final int SHARED_BYTES_MIN = 16 * 1024;
 
@@ -31,6 +34,7 @@ public final class OutputParts {
     private final AtomicLong references = new AtomicLong();
     private ByteBuf chunk = Unpooled.EMPTY_BUFFER;
     private long copiedBytes;
+    private int heapParts;
 
     /** @param sharedBytesMin the threshold from which all others derive; {@link #SHARED_BYTES_MIN} except in tests */
     public OutputParts(Supplier<ByteBuf> chunks, int sharedBytesMin) {
@@ -41,7 +45,8 @@ public final class OutputParts {
 
     /** Returns a copy of the range, or of a prefix of it. */
     ByteBuf copyPrefix(byte[] array, int from, int count) {
-        if (copiedBytes + count <= heapBytesMax) {
+        if (copiedBytes + count <= heapBytesMax && heapParts < HEAP_PARTS_MAX) {
+            heapParts += references.get() > 0 ? 1 : 0;
             copiedBytes += count;
             return Unpooled.copiedBuffer(array, from, count);
         }
@@ -78,6 +83,7 @@ public final class OutputParts {
         chunk.release();
         chunk = Unpooled.EMPTY_BUFFER;
         copiedBytes = 0;
+        heapParts = 0;
     }
 
     private final class Shared extends CompositeByteBuf {
