@@ -42,7 +42,7 @@ class Plan:
 
 QUICK = Plan("quick", restart_rounds=1, snapshot_keys=1_000_000)
 SUMMARY = Plan("summary")
-SWEEP = Plan("sweep", round_seconds=0.07)
+SWEEP = Plan("sweep", round_seconds=0.05)
 
 
 def matches(term: str, case: str) -> bool:

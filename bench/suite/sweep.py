@@ -104,8 +104,12 @@ def run(server: servers.Server, case: Case, plan: Plan) -> list[dict[str, float]
         clients = Clients(server, case, stack)
         for fill in case.data:
             clients.run(pipelines(fill.commands, fill.times, case.depth))
-        load = itertools.cycle(pipelines(case.operation, case.numbers // 100 if case.once else case.numbers, case.depth))
-        jit.repeat_until_compiled([server.process.pid], lambda: clients.run(load, 2 * plan.round_seconds))
+        numbers = case.depth if "@" not in case.operation else case.numbers // 100 if case.once else case.numbers
+        one_pass = list(pipelines(case.operation, numbers, case.depth))
+        clients.run(one_pass)  # gives every server the same data, however fast it is
+        load, pids = itertools.cycle(one_pass), [server.process.pid]
+        if jit.compiler_seconds(pids):
+            jit.repeat_until_compiled(pids, lambda: clients.run(load, 2 * plan.round_seconds))
         if case.once:
             clients.sender.call("FLUSHALL", "SYNC")
             rounds = [clients.run(pipelines(case.operation, plan.scaled(case.numbers), case.depth))]

@@ -67,7 +67,8 @@ INDEX = [Fill(1, "FT.CREATE index PREFIX 1 k SCHEMA title TEXT price NUMERIC SOR
 
 CASES = {
     "string/set-get": small("SET k@ value; GET k@"),
-    "string/counters": small("INCR k@; INCRBYFLOAT f@ 0.25"),
+    "string/incr": small("INCR k@"),
+    "string/incrbyfloat": small("INCRBYFLOAT k@ 0.1"),
     "string/ranges": small("SET k@ value; APPEND k@ more; SETRANGE k@ 2 x; GETRANGE k@ 1 5"),
     "string/get/20kb": Case("GET k@", [PAGES], depth=8, numbers=100),
     "string/set/20kb": Case(PAGES.commands, depth=8),
@@ -82,6 +83,7 @@ CASES = {
     "bitmap/bitfield": small("BITFIELD k@ INCRBY u12 100 1 GET i8 0"),
     "bitmap/setbit/existing": Case("SETBIT k @00 1; SETBIT k @00 0", numbers=50_000),
     "bitmap/setbit/far": large("SETBIT k 80000000 1; DEL k"),
+    "bitmap/setbit/growing": large(f"{many(80, 'SETBIT k 1%00000 1;')} DEL k"),
     "bitmap/bitcount/1mb": large("BITCOUNT k@", BITMAPS, numbers=3),
     "bitmap/bitpos/1mb": large("BITPOS k 1", Fill(1, "SETBIT k 8000000 1")),
     "bitmap/bitop/small": small("BITOP OR result k@ k@", f"SET k@ {value(100)}"),
@@ -103,7 +105,7 @@ CASES = {
     "hash/hgetall/large": large("HGETALL k", HASH),
 
     "list/queue": small("LPUSH k@ job; LMOVE k@ active RIGHT LEFT; LREM active 1 job; RPUSH k@ job; BLPOP k@ 1"),
-    "list/queue/20kb": Case(f"LPUSH k {value(20 * KB)}; RPOP k", [LIST], depth=8),
+    "list/queue/20kb": Case(f"LPUSH k {value(20 * KB)}; RPOP k", [Fill(500, f"LPUSH k {value(20 * KB)}")], depth=8),
     "list/lrange/large": large("LRANGE k 0 -1", LIST),
     "list/search/large": large("LPOS k @50; LINSERT k BEFORE @50 new; LREM k 1 new", LIST),
     "list/index/large": Case("LINDEX k 5000; LSET k 3000 @", [LIST]),
@@ -136,8 +138,7 @@ CASES = {
     "transactions/small": small("WATCH k@; MULTI; INCR k@; EXPIRE k@ 1000; EXEC"),
     "transactions/20kb": large(f"MULTI; {many(20, PAGES.commands + '; GET k@;')} EXEC", numbers=10),
     "scripting/small": small("EVAL return(redis.call('INCR',KEYS[1])) 1 k@"),
-    "scripting/100kb": large(f"EVAL redis.call('SET',KEYS[1],ARGV[1])return(redis.call('GET',KEYS[1])) 1 k@ {value(100 * KB)}",
-                             numbers=1000),
+    "scripting/100kb": large(f"EVAL redis.call('SET',KEYS[1],ARGV[1])return(redis.call('GET',KEYS[1])) 1 k@ {value(100 * KB)}"),
     "pubsub/small": Case(f"PUBLISH {CHANNEL} message", subscribers=50),
     "pubsub/100kb": Case(f"PUBLISH {CHANNEL} {value(100 * KB)}", depth=2, numbers=2, subscribers=50),
     "connection/small": small("PING; SELECT 0; CLIENT SETNAME c@"),
