@@ -99,20 +99,20 @@ final class GroupDelivery {
     }
 
     private void claimIdle() {
+        EntryFinder entries = new EntryFinder(stream);
         List<StreamId> idle = new ArrayList<>();
         for (Iterator<StreamId> ids = group.longestIdleFirst(); ids.hasNext() && !isFull(idle.size()); ) {
             StreamId id = ids.next();
             if (!isClaimable(group.findPending(id))) {
                 break;
             }
-            if (stream.contains(id)) {
+            if (entries.find(id) != null) {
                 idle.add(id);
             }
         }
         for (StreamId id : idle) {
             long place = group.findPending(id);
-            StreamCursor cursor = stream.cursor(id, id, false);
-            cursor.next();
+            StreamCursor cursor = Objects.requireNonNull(entries.find(id));
             EntryReplies.entry(call.out(), cursor, idleMillis(place), group.deliveries(place));
             take(id, place, StreamClaims.nextDeliveries(group, place));
             written++;
@@ -131,14 +131,15 @@ final class GroupDelivery {
      * change for the save points.
      */
     void redeliver(StreamId after) {
+        EntryFinder entries = new EntryFinder(stream);
         Replies out = call.out();
         int mark = out.open();
         for (long place = group.pendingFrom(consumer, after.next());
                 place >= 0 && !isFull(written);
                 place = group.nextPending(consumer, place)) {
             StreamId id = group.pendingId(place);
-            StreamCursor cursor = stream.cursor(id, id, false);
-            if (cursor.next()) {
+            StreamCursor cursor = entries.find(id);
+            if (cursor != null) {
                 EntryReplies.entry(out, cursor);
                 group.deliver(place, call.nowMillis(), StreamClaims.nextDeliveries(group, place));
                 claims.claim(id, place);

@@ -304,7 +304,7 @@ final class StreamClaims {
     /** Transfers pending entries to one consumer, writes the reply and propagates each transfer. */
     private static final class Claim {
         private final Call call;
-        private final StreamValue stream;
+        private final EntryFinder entries;
         private final StreamGroup group;
         private final ClaimPropagator claims;
         private final boolean justId;
@@ -313,7 +313,7 @@ final class StreamClaims {
 
         Claim(Call call, StreamGroup group, boolean justId) {
             this.call = call;
-            this.stream = Objects.requireNonNull(call.write(1, StreamValue.class));
+            this.entries = new EntryFinder(Objects.requireNonNull(call.write(1, StreamValue.class)));
             this.group = group;
             this.justId = justId;
             this.claims = new ClaimPropagator(call, call.bytes(1), group);
@@ -362,7 +362,8 @@ final class StreamClaims {
 
         private boolean claim(StreamId id, ClaimOptions options, long deliveredAt) {
             long place = group.findPending(id);
-            if (!stream.contains(id)) {
+            StreamCursor entry = entries.find(id);
+            if (entry == null) {
                 if (place >= 0) {
                     drop(id, place);
                 }
@@ -382,7 +383,7 @@ final class StreamClaims {
             } else if (!justId) {
                 deliveries = nextDeliveries(group, place);
             }
-            take(id, place, deliveredAt, deliveries);
+            take(entry, place, deliveredAt, deliveries);
             return true;
         }
 
@@ -393,18 +394,15 @@ final class StreamClaims {
             group.removePending(place);
         }
 
-        void take(StreamId id, long place, long deliveredAt, long deliveries) {
+        void take(StreamCursor entry, long place, long deliveredAt, long deliveries) {
+            StreamId id = entry.id();
             consumer.active(call.nowMillis());
             group.deliver(place, deliveredAt, deliveries);
             group.assign(place, consumer);
             if (justId) {
                 EntryReplies.id(call.out(), id);
             } else {
-                StreamCursor cursor = stream.cursor(id, id, false);
-                if (!cursor.next()) {
-                    throw new IllegalStateException("stream entry disappeared while being claimed");
-                }
-                EntryReplies.entry(call.out(), cursor);
+                EntryReplies.entry(call.out(), entry);
             }
             claims.claim(id, place);
             call.addChanges(1);
@@ -447,7 +445,6 @@ final class StreamClaims {
 
     private static void autoclaim(Call call, StreamId start, long idleMin, long count, boolean justId) {
         StreamGroup group = groupForChange(call);
-        StreamValue stream = Objects.requireNonNull(call.write(1, StreamValue.class));
         Claim claim = new Claim(call, group, justId);
         Replies out = call.out();
         List<StreamId> deleted = new ArrayList<>();
@@ -459,7 +456,8 @@ final class StreamClaims {
         long place = group.pendingFrom(start);
         for (; place >= 0 && left > 0 && attempts > 0; attempts--) {
             StreamId id = group.pendingId(place);
-            if (!stream.contains(id)) {
+            StreamCursor entry = claim.entries.find(id);
+            if (entry == null) {
                 claim.drop(id, place);
                 deleted.add(id);
                 left--;
@@ -467,8 +465,8 @@ final class StreamClaims {
                 continue;
             }
             if (isClaimable(group, place, idleMin, call.nowMillis())) {
-                claim.take(
-                        id, place, call.nowMillis(), justId ? group.deliveries(place) : nextDeliveries(group, place));
+                long deliveries = justId ? group.deliveries(place) : nextDeliveries(group, place);
+                claim.take(entry, place, call.nowMillis(), deliveries);
                 claimed++;
                 left--;
             }

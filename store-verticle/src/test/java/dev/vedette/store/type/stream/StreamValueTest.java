@@ -99,6 +99,33 @@ class StreamValueTest {
         return found;
     }
 
+    @Test
+    void aFinderReturnsWholeLiveEntriesForIdsInAnyOrder() {
+        Random random = new Random(1);
+        StreamValue stream = storedOffHeap();
+        Map<StreamId, String> live = new TreeMap<>();
+        for (int millis = 5; millis < 300; millis += 1 + random.nextInt(2)) {
+            StreamId id = new StreamId(millis, 0);
+            add(stream, id, List.of("f" + millis / 4, "value"), 10);
+            if (random.nextInt(3) == 0) {
+                stream.delete(id);
+            } else {
+                live.put(id, "f" + millis / 4);
+            }
+        }
+        EntryFinder finder = new EntryFinder(stream);
+        for (int step = 0, millis = 0; step < STEPS; step++) {
+            millis = Math.floorMod(millis + random.nextInt(-2, 6), 310);
+            StreamId id = new StreamId(millis, 0);
+            StreamCursor entry = finder.find(id);
+            assertEquals(live.containsKey(id), entry != null, id.toString());
+            if (entry != null && random.nextBoolean()) {
+                assertTrue(entry.nextElement());
+                assertEquals(live.get(id), new String(entry.element(), StandardCharsets.ISO_8859_1));
+            }
+        }
+    }
+
     private static List<String> words(Random random) {
         List<String> words = new ArrayList<>();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
