@@ -27,8 +27,8 @@ RECEIVED = bytearray(probes.MIB)
 
 def method(plan: Plan) -> str:
     return (f"One client repeats each operation for {plan.rounds} rounds of {plan.round_seconds:g} s, on one server after the other. CPU is"
-            " the whole process's time per operation. Memory is the growth of `used_memory` and of the peak resident set during the"
-            f" case. {jit.METHOD}")
+            " the process's time per operation, with GC and without JIT compilation. Memory is the growth of `used_memory` and of the peak"
+            f" resident set during the case. {jit.METHOD}")
 
 
 def parse(commands: str) -> list[list[str]]:
@@ -79,15 +79,19 @@ class Clients:
         if self.case.pause_seconds:
             time.sleep(self.case.pause_seconds)
 
+    def cpu_seconds(self) -> float:
+        """Leaves out the JIT compilers, because one late compilation would double the result of a short round."""
+        return float(self.server.cpu_seconds()) - jit.compiler_seconds([self.server.process.pid])
+
     def run(self, load: Iterable[tuple[int, bytes]], seconds: float = probes.LIMIT_SECONDS) -> float:
         """Sends pipelines until they or the time end. Returns the server's CPU µs per operation. Fails after an error reply."""
-        cpu, deadline, done = self.server.cpu_seconds(), time.monotonic() + seconds, 0
+        cpu, deadline, done = self.cpu_seconds(), time.monotonic() + seconds, 0
         for operations, requests in load:
             self.send(requests)
             done += operations
             if time.monotonic() > deadline:
                 break
-        micros = float(self.server.cpu_seconds() - cpu) / done * 1e6
+        micros = (self.cpu_seconds() - cpu) / done * 1e6
         errors = self.sender.call("INFO", "errorstats")
         require("errorstat_" not in errors, f"{self.server.name} replied with errors: {errors}")
         return micros
