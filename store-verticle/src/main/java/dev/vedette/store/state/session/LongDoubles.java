@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public final class LongDoubles {
     /** The largest finite long double. */
     public static final BigDecimal LARGEST = new BigDecimal(
             BigInteger.ONE.shiftLeft(MANTISSA_BITS).subtract(BigInteger.ONE).shiftLeft(16384 - MANTISSA_BITS));
+
+    private static final BigInteger FIVE = BigInteger.valueOf(5);
+    /** Covers the exact value of every number that 17 decimals can show. */
+    private static final BigInteger[] POWERS_OF_FIVE =
+            IntStream.range(0, 2 * MANTISSA_BITS).mapToObj(FIVE::pow).toArray(BigInteger[]::new);
 
     private LongDoubles() {}
 
@@ -79,12 +85,17 @@ public final class LongDoubles {
 
     /** Formats a number for storage and replies: up to 17 decimals, with no trailing zeros and no exponent. */
     public static byte[] text(BigDecimal value) {
-        BigDecimal shown = value.setScale(DECIMALS, RoundingMode.HALF_EVEN);
+        BigDecimal shown = value.setScale(Math.clamp(value.scale(), 1, DECIMALS), RoundingMode.HALF_EVEN);
         if (shown.signum() == 0) {
             // C prints a tiny negative number as -0.00000000000000000, which Redis normalizes to 0.
             return new byte[] {'0'};
         }
-        return shown.stripTrailingZeros().toPlainString().getBytes(StandardCharsets.US_ASCII);
+        String text = shown.toPlainString();
+        int end = text.length();
+        while (text.charAt(end - 1) == '0') {
+            end--;
+        }
+        return text.substring(0, text.charAt(end - 1) == '.' ? end - 1 : end).getBytes(StandardCharsets.US_ASCII);
     }
 
     private static boolean isInfinite(BigDecimal value) {
@@ -96,27 +107,30 @@ public final class LongDoubles {
         if (value.signum() == 0) {
             return BigDecimal.ZERO;
         }
-        BigInteger unscaled = value.unscaledValue().abs();
-        BigInteger numerator = value.scale() < 0 ? unscaled.multiply(BigInteger.TEN.pow(-value.scale())) : unscaled;
-        BigInteger denominator = value.scale() > 0 ? BigInteger.TEN.pow(value.scale()) : BigInteger.ONE;
-        int shift = MANTISSA_BITS - numerator.bitLength() + denominator.bitLength();
-        BigInteger mantissa = quotient(numerator, denominator, shift);
-        if (mantissa.bitLength() > MANTISSA_BITS) {
-            // The quotient is one bit longer than estimated from the operand lengths.
-            mantissa = quotient(numerator, denominator, --shift);
+        // The value is numerator / denominator / 2^scale.
+        int scale = value.scale();
+        BigInteger numerator = value.unscaledValue().abs().multiply(powerOfFive(Math.max(0, -scale)));
+        BigInteger denominator = powerOfFive(Math.max(0, scale));
+        int shift = Math.max(0, MANTISSA_BITS + 1 - numerator.bitLength() + denominator.bitLength());
+        BigInteger[] division = numerator.shiftLeft(shift).divideAndRemainder(denominator);
+        BigInteger quotient = division[0];
+        int excessBits = quotient.bitLength() - MANTISSA_BITS;
+        BigInteger mantissa = quotient.shiftRight(excessBits);
+        boolean tie = division[1].signum() == 0 && quotient.getLowestSetBit() == excessBits - 1;
+        if (tie ? mantissa.testBit(0) : quotient.testBit(excessBits - 1)) {
+            mantissa = mantissa.add(BigInteger.ONE);
         }
-        BigDecimal rounded = shift <= 0
-                ? new BigDecimal(mantissa.shiftLeft(-shift))
-                : new BigDecimal(mantissa.multiply(BigInteger.valueOf(5).pow(shift)), shift);
+        BigDecimal rounded = exact(mantissa, excessBits - shift - scale);
         return value.signum() < 0 ? rounded.negate() : rounded;
     }
 
-    /** Returns {@code numerator * 2^shift / denominator}, rounded to nearest, ties to even. */
-    private static BigInteger quotient(BigInteger numerator, BigInteger denominator, int shift) {
-        BigInteger over = shift > 0 ? numerator.shiftLeft(shift) : numerator;
-        BigInteger under = shift < 0 ? denominator.shiftLeft(-shift) : denominator;
-        BigInteger[] parts = over.divideAndRemainder(under);
-        int half = parts[1].shiftLeft(1).compareTo(under);
-        return half > 0 || half == 0 && parts[0].testBit(0) ? parts[0].add(BigInteger.ONE) : parts[0];
+    /** Returns {@code mantissa * 2^exponent}, with as few decimals as possible. */
+    private static BigDecimal exact(BigInteger mantissa, int exponent) {
+        int decimals = Math.max(0, -exponent - mantissa.getLowestSetBit());
+        return new BigDecimal(mantissa.shiftLeft(exponent + decimals).multiply(powerOfFive(decimals)), decimals);
+    }
+
+    private static BigInteger powerOfFive(int exponent) {
+        return exponent < POWERS_OF_FIVE.length ? POWERS_OF_FIVE[exponent] : FIVE.pow(exponent);
     }
 }

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,26 @@ class LongDoublesTest {
             strings = {"", "x", " 1", "1 ", "1,5", "nan", "inf", "1e", "e5", "--1", "1e5000", "1e-5000", "1f", "."})
     void otherTextIsNoNumber(String text) {
         assertNull(parse(text));
+    }
+
+    @Test
+    void numbersRoundToTheNearestMantissaAndTiesToTheEvenOne() {
+        Random random = new Random(1);
+        String[] fractions = {"0", "0.25", "0.4999999999", "0.5", "0.5000000001", "0.75", "0.9"};
+        for (int i = 0; i < 5000; i++) {
+            long bits = (random.nextLong() >> random.nextInt(64) << random.nextInt(2) * 40) | Long.MIN_VALUE;
+            BigDecimal mantissa = new BigDecimal(new BigInteger(Long.toUnsignedString(bits)))
+                    .add(new BigDecimal(fractions[random.nextInt(fractions.length)]));
+            BigDecimal unit = new BigDecimal(Math.scalb(random.nextBoolean() ? 1.0 : -1.0, random.nextInt(-150, 50)));
+            String given = mantissa.multiply(unit).stripTrailingZeros().toString();
+            BigDecimal expected = mantissa.setScale(0, RoundingMode.HALF_EVEN).multiply(unit);
+            assertEquals(0, expected.compareTo(number(given)), given);
+            assertEquals(
+                    expected.setScale(17, RoundingMode.HALF_EVEN)
+                            .stripTrailingZeros()
+                            .toPlainString(),
+                    text(number(given)));
+        }
     }
 
     @Test
