@@ -3,6 +3,7 @@ package dev.vedette.store.type.string;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Bit operations on strings. Bit 0 is the most significant bit of the first byte. Bits past the end read as 0.
@@ -15,7 +16,7 @@ import java.nio.ByteOrder;
  */
 final class Bits {
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private Bits() {}
 
@@ -39,8 +40,12 @@ final class Bits {
     private static long countBytes(byte[] array, int from, int to) {
         long count = 0;
         int at = from;
-        for (; at + 8 <= to; at += 8) {
-            count += Long.bitCount((long) LONGS.get(array, at));
+        // Four independent counts per step keep the CPU's pipeline full.
+        for (; at < to - 31; at += 32) {
+            count += countWord(array, at)
+                    + countWord(array, at + 8)
+                    + countWord(array, at + 16)
+                    + countWord(array, at + 24);
         }
         for (; at < to; at++) {
             count += Integer.bitCount(array[at] & 0xff);
@@ -48,17 +53,18 @@ final class Bits {
         return count;
     }
 
+    private static int countWord(byte[] array, int at) {
+        return Long.bitCount((long) LONGS.get(array, at));
+    }
+
     /** Returns the position of the first 1 bit (or 0 bit if {@code one} is false) in {@code [first, end)}, or -1. */
     static long find(byte[] array, int offset, long first, long end, boolean one) {
-        int skipped = one ? 0 : 0xff;
-        long skippedWord = one ? 0 : -1L;
+        byte skipped = (byte) (one ? 0 : 0xff);
         long at = first;
         while (at < end) {
             int index = offset + (int) (at >>> 3);
-            if ((at & 7) == 0 && end - at >= 64 && (long) LONGS.get(array, index) == skippedWord) {
-                at += 64;
-            } else if ((at & 7) == 0 && end - at >= 8 && (array[index] & 0xff) == skipped) {
-                at += 8;
+            if ((at & 7) == 0 && end - at >= 8 && array[index] == skipped) {
+                at += 8L * runLength(array, index, offset + (int) (end >>> 3));
             } else if ((array[index] >> 7 - (at & 7) & 1) == (one ? 1 : 0)) {
                 return at;
             } else {
@@ -66,6 +72,12 @@ final class Bits {
             }
         }
         return -1;
+    }
+
+    /** Counts the equal bytes at the start of a range, by comparing the range with itself one byte further on. */
+    private static int runLength(byte[] array, int from, int to) {
+        int last = Arrays.mismatch(array, from, to - 1, array, from + 1, to);
+        return last < 0 ? to - from : last + 1;
     }
 
     /** Returns the mask that selects a bit in its byte. */

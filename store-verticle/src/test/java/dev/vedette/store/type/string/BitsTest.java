@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the bit operations with a naive bit-by-bit implementation. */
 class BitsTest {
 
-    private static final int BYTES = 40;
+    private static final int BYTES = 100;
     private static final int OFFSET = 3;
 
     private static byte[] bytes(Random random) {
