@@ -67,6 +67,11 @@ final class HyperLogLog {
     private int length;
     private boolean own;
 
+    /** The offset and first register of a run before the last change, so that ascending changes need only one scan. */
+    private int resumeAt = HEADER_BYTES;
+
+    private int resumeRegister;
+
     /** Wraps a slice of an array. The slice must satisfy {@link #isValid}. */
     HyperLogLog(byte[] bytes, int offset, int length) {
         this.bytes = bytes;
@@ -138,6 +143,15 @@ final class HyperLogLog {
         return raiseSparse(register, value, sparseBytesMax);
     }
 
+    /** Raises one register after the other, which gives a sparse sketch the same runs as in Redis. */
+    void raiseAll(Registers registers, int sparseBytesMax) throws CorruptException {
+        for (int register = 0; register < REGISTERS; register++) {
+            if (registers.get(register) != 0) {
+                raise(register, registers.get(register), sparseBytesMax);
+            }
+        }
+    }
+
     // ------------------------------------------------------------------ dense
 
     private int denseRegister(int register) {
@@ -164,8 +178,11 @@ final class HyperLogLog {
         if (isDense()) {
             return;
         }
-        byte[] registers = new byte[REGISTERS];
-        mergeInto(registers);
+        setDense(registers());
+    }
+
+    /** Replaces the registers, in a new array with the dense encoding. Keeps the cached cardinality. */
+    void setDense(Registers registers) {
         byte[] dense = new byte[DENSE_BYTES];
         System.arraycopy(bytes, offset, dense, 0, HEADER_BYTES);
         dense[ENCODING_AT] = DENSE;
@@ -173,9 +190,7 @@ final class HyperLogLog {
         offset = 0;
         length = dense.length;
         own = true;
-        for (int register = 0; register < REGISTERS; register++) {
-            putDenseRegister(register, registers[register]);
-        }
+        registers.writeDense(dense, HEADER_BYTES);
     }
 
     // ------------------------------------------------------------------ sparse
@@ -188,16 +203,19 @@ final class HyperLogLog {
         return bytes[at] < 0;
     }
 
+    private boolean isLongZeroRun(int at) {
+        return bytes[at] >= 0x40;
+    }
+
     private int runBytes(int at) {
-        return (bytes[at] & 0xc0) == 0x40 ? 2 : 1;
+        return isLongZeroRun(at) ? 2 : 1;
     }
 
     private int runLength(int at) throws CorruptException {
-        if (isValueRun(at)) {
-            return (bytes[at] & 3) + 1;
-        }
-        if (runBytes(at) == 1) {
-            return (bytes[at] & 63) + 1;
+        if (!isLongZeroRun(at)) {
+            // The sign selects the mask without a branch, which would often be mispredicted.
+            int valueBits = bytes[at] >> 7 & 0x3c;
+            return (bytes[at] & 63 & ~valueBits) + 1;
         }
         if (at + 1 >= end()) {
             throw new CorruptException();
@@ -225,17 +243,25 @@ final class HyperLogLog {
     }
 
     private boolean raiseSparse(int register, int value, int sparseBytesMax) throws CorruptException {
-        int before = -1;
-        int at = offset + HEADER_BYTES;
-        int first = 0;
-        while (at < end() && register >= first + runLength(at)) {
+        boolean resumes = resumeRegister > 0 && register >= resumeRegister + runLength(offset + resumeAt);
+        int at = offset + (resumes ? resumeAt : HEADER_BYTES);
+        int first = resumes ? resumeRegister : 0;
+        int before = at;
+        for (int end = end(); at < end; ) {
+            int nextAt = at + runBytes(at);
+            int nextRegister = first + runLength(at);
+            if (register < nextRegister) {
+                break;
+            }
             before = at;
-            first += runLength(at);
-            at += runBytes(at);
+            first = nextRegister;
+            at = nextAt;
         }
         if (at >= end()) {
             throw new CorruptException();
         }
+        resumeAt = before - offset;
+        resumeRegister = before == at ? first : first - runLength(before);
         if (value <= SPARSE_VALUE_MAX && isValueRun(at) && runValue(at) >= value) {
             return false;
         }
@@ -251,7 +277,7 @@ final class HyperLogLog {
         int moved = own ? 0 : -offset;
         openGap(at + moved, growth);
         split(at + moved, left, value, right);
-        mergeNeighbours(before < 0 ? HEADER_BYTES : before + moved);
+        mergeNeighbours(resumeAt);
         return true;
     }
 
@@ -339,12 +365,17 @@ final class HyperLogLog {
 
     // ------------------------------------------------------------------ cardinality
 
-    /** Sets each element of {@code registers} to the maximum of its value and this sketch's register. */
-    void mergeInto(byte[] registers) throws CorruptException {
+    /** Returns a copy of the registers. */
+    Registers registers() throws CorruptException {
+        Registers registers = new Registers();
+        mergeInto(registers);
+        return registers;
+    }
+
+    /** Raises each of the given registers to its value in this sketch. */
+    void mergeInto(Registers registers) throws CorruptException {
         if (isDense()) {
-            for (int register = 0; register < REGISTERS; register++) {
-                registers[register] = (byte) Math.max(registers[register], denseRegister(register));
-            }
+            registers.mergeDense(bytes, offset + HEADER_BYTES);
             return;
         }
         int register = 0;
@@ -355,7 +386,7 @@ final class HyperLogLog {
             }
             int value = runValue(at);
             for (int i = 0; value > 0 && i < count; i++) {
-                registers[register + i] = (byte) Math.max(registers[register + i], value);
+                registers.raise(register + i, value);
             }
             register += count;
         }
@@ -383,34 +414,23 @@ final class HyperLogLog {
 
     /** Estimates the number of distinct elements added. */
     long cardinality() throws CorruptException {
-        int[] histogram = new int[64];
         if (isDense()) {
-            for (int register = 0; register < REGISTERS; register++) {
-                histogram[denseRegister(register)]++;
-            }
-        } else {
-            int registers = 0;
-            for (int at = offset + HEADER_BYTES; at < end(); at += runBytes(at)) {
-                histogram[runValue(at)] += runLength(at);
-                registers += runLength(at);
-            }
-            if (registers != REGISTERS) {
-                throw new CorruptException();
-            }
+            return cardinality(registers().histogram());
         }
-        return cardinality(histogram);
-    }
-
-    /** Like {@link #cardinality()}, for an array with one byte per register. */
-    static long cardinality(byte[] registers) {
         int[] histogram = new int[64];
-        for (byte register : registers) {
-            histogram[register]++;
+        int registers = 0;
+        for (int at = offset + HEADER_BYTES; at < end(); at += runBytes(at)) {
+            histogram[runValue(at)] += runLength(at);
+            registers += runLength(at);
+        }
+        if (registers != REGISTERS) {
+            throw new CorruptException();
         }
         return cardinality(histogram);
     }
 
-    private static long cardinality(int[] histogram) {
+    /** Returns the estimate for a {@link Registers#histogram}. */
+    static long cardinality(int[] histogram) {
         double m = REGISTERS;
         double z = m * tau((m - histogram[RANK_BITS + 1]) / m);
         for (int value = RANK_BITS; value >= 1; value--) {

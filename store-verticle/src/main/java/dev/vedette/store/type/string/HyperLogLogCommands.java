@@ -160,9 +160,9 @@ final class HyperLogLogCommands {
 
     private static void pfcount(Call call) {
         if (call.argc() > 2) {
-            byte[] registers = merged(call);
+            Registers registers = merged(call);
             if (registers != null) {
-                call.out().integer(HyperLogLog.cardinality(registers));
+                call.out().integer(HyperLogLog.cardinality(registers.histogram()));
             }
             return;
         }
@@ -200,8 +200,8 @@ final class HyperLogLogCommands {
      * Returns the merged registers of all keys. Replies with an error and returns null if a value is not a valid
      * HyperLogLog.
      */
-    private static byte @Nullable [] merged(Call call) {
-        byte[] registers = new byte[HyperLogLog.REGISTERS];
+    private static @Nullable Registers merged(Call call) {
+        Registers registers = new Registers();
         for (int i = 1; i < call.argc(); i++) {
             Object entry = call.readString(i);
             HyperLogLog sketch = entry == null ? null : sketch(call, entry);
@@ -221,7 +221,7 @@ final class HyperLogLogCommands {
     }
 
     private static void pfmerge(Call call) {
-        byte[] registers = merged(call);
+        Registers registers = merged(call);
         if (registers == null) {
             return;
         }
@@ -233,15 +233,11 @@ final class HyperLogLogCommands {
         }
         Object entry = call.lookupForWrite(1);
         HyperLogLog target = entry == null ? HyperLogLog.empty() : StoredSketch.read(entry);
-        int sparseBytesMax = sparseBytesMax(call);
         try {
             if (dense) {
-                target.makeDense();
-            }
-            for (int register = 0; register < registers.length; register++) {
-                if (registers[register] != 0) {
-                    target.raise(register, registers[register], sparseBytesMax);
-                }
+                target.setDense(registers);
+            } else {
+                target.raiseAll(registers, sparseBytesMax(call));
             }
         } catch (CorruptException corrupt) {
             call.fail(CORRUPT);
@@ -280,11 +276,10 @@ final class HyperLogLogCommands {
         Args args = call.args();
         if (args.is(1, "getreg")) {
             makeDense(call, sketch);
-            byte[] registers = new byte[HyperLogLog.REGISTERS];
-            sketch.mergeInto(registers);
-            call.out().array(registers.length);
-            for (byte register : registers) {
-                call.out().integer(register);
+            Registers registers = sketch.registers();
+            call.out().array(HyperLogLog.REGISTERS);
+            for (int register = 0; register < HyperLogLog.REGISTERS; register++) {
+                call.out().integer(registers.get(register));
             }
         } else if (args.is(1, "decode")) {
             if (sketch.isDense()) {

@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.type.string.HyperLogLog.CorruptException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HyperLogLogTest {
@@ -35,13 +38,61 @@ class HyperLogLogTest {
         assertFalse(sparse.isDense());
         assertTrue(dense.isDense());
         assertEquals(HyperLogLog.DENSE_BYTES, dense.toBytes().length);
-        byte[] ofSparse = new byte[HyperLogLog.REGISTERS];
-        byte[] ofDense = new byte[HyperLogLog.REGISTERS];
-        sparse.mergeInto(ofSparse);
-        dense.mergeInto(ofDense);
-        assertArrayEquals(ofSparse, ofDense);
+        assertArrayEquals(values(sparse.registers()), values(dense.registers()));
         assertEquals(sparse.cardinality(), dense.cardinality());
-        assertEquals(HyperLogLog.cardinality(ofSparse), dense.cardinality());
+        assertEquals(HyperLogLog.cardinality(sparse.registers().histogram()), dense.cardinality());
+    }
+
+    private static int[] values(Registers registers) {
+        return IntStream.range(0, HyperLogLog.REGISTERS).map(registers::get).toArray();
+    }
+
+    @Test
+    void aUnionOfDenseAndSparseSketchesHasTheMaximumOfEachRegister() throws CorruptException {
+        for (int seed = 0; seed < 30; seed++) {
+            Random random = new Random(seed);
+            int[] expected = new int[HyperLogLog.REGISTERS];
+            HyperLogLog oneByOne = HyperLogLog.empty();
+            oneByOne.makeDense();
+            Registers union = new Registers();
+            for (int source = 0; source < 4; source++) {
+                boolean dense = random.nextBoolean();
+                HyperLogLog sketch = HyperLogLog.empty();
+                for (int i = 0; i < (dense ? 20_000 : 500); i++) {
+                    int register = random.nextInt(expected.length);
+                    int value = 1 + random.nextInt(dense ? 63 : 32);
+                    expected[register] = Math.max(expected[register], value);
+                    sketch.raise(register, value, SPARSE_MAX);
+                    oneByOne.raise(register, value, SPARSE_MAX);
+                }
+                assertEquals(dense, sketch.isDense());
+                sketch.mergeInto(union);
+            }
+            int[] histogram = new int[64];
+            Arrays.stream(expected).forEach(value -> histogram[value]++);
+            HyperLogLog merged = HyperLogLog.empty();
+            merged.setDense(union);
+            assertArrayEquals(expected, values(union), "seed " + seed);
+            assertArrayEquals(histogram, union.histogram(), "seed " + seed);
+            assertArrayEquals(oneByOne.toBytes(), merged.toBytes(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void aResumedScanWritesTheSameRunsAsAScanFromTheStart() throws CorruptException {
+        for (int seed = 0; seed < 50; seed++) {
+            Random random = new Random(seed);
+            HyperLogLog resuming = HyperLogLog.empty();
+            int register = 0;
+            for (int i = 0; i < 1000; i++) {
+                byte[] before = resuming.toBytes().clone();
+                HyperLogLog fresh = new HyperLogLog(before, 0, before.length);
+                register = Math.floorMod(register + random.nextInt(-3, i % 20 == 0 ? 200 : 5), 1000);
+                int value = 1 + random.nextInt(2);
+                assertEquals(fresh.raise(register, value, SPARSE_MAX), resuming.raise(register, value, SPARSE_MAX));
+                assertArrayEquals(fresh.toBytes(), resuming.toBytes(), "seed " + seed);
+            }
+        }
     }
 
     @Test
