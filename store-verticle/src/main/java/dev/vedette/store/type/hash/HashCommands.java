@@ -195,6 +195,13 @@ final class HashCommands {
         HashValue hash = existing == null ? new HashValue() : existing;
         hash.expect(args, call.keyspace());
         admit(call, hash, from, end);
+        if (existing == null) {
+            long bytes = 0;
+            for (int i = from; i < end; i++) {
+                bytes += args.length(i);
+            }
+            hash.presize((end - from) / 2, bytes);
+        }
         for (int i = from; i < end; i += 2) {
             set(call, hash, i, args.array(i + 1), args.offset(i + 1), args.length(i + 1), keepTimes);
         }

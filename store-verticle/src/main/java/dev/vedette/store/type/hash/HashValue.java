@@ -43,6 +43,9 @@ public final class HashValue extends BlobCollection {
     /** Hard size limit of the packed form, regardless of configuration. */
     private static final int LISTPACK_BYTES_MAX = 1 << 30;
 
+    /** Limits the capacity that {@link #presize} wastes if a command repeats its fields. */
+    private static final int PRESIZED_BYTES_MAX = 16 << 10;
+
     private static final int LISTPACK_FORMAT = 0;
     private static final int TABLE_FORMAT = 1;
 
@@ -318,6 +321,18 @@ public final class HashValue extends BlobCollection {
         }
     }
 
+    /** Sizes a new hash for pairs of {@code bytes} bytes in total, so that it need not grow pair by pair. Call after {@link #admit}. */
+    void presize(int pairs, long bytes) {
+        if (bytes + 2L * pairs > PRESIZED_BYTES_MAX) {
+            return;
+        }
+        if (table == null) {
+            packed = resized(packed, (int) bytes + 2 * pairs);
+        } else {
+            table.presize(pairs, (int) bytes);
+        }
+    }
+
     /**
      * Sets a field and clears its TTL. Converts the hash to a table if it then has too many pairs, even if only because
      * the limit was lowered.
@@ -410,18 +425,17 @@ public final class HashValue extends BlobCollection {
     /** Makes the packed form writable, and resizes its range of {@code oldSize} bytes at {@code at} to {@code size} bytes. */
     private void openGap(int at, int oldSize, int size) {
         int newUsed = used - oldSize + size;
-        fit(Math.max(used, newUsed));
+        setPacked(grown(packed, Math.max(used, newUsed)));
         if (oldSize != size) {
             packed.write(at + size, packed, at + oldSize, used - at - oldSize);
             used = newUsed;
         }
         if (size < oldSize) {
-            fit(used);
+            setPacked(fitted(packed, used));
         }
     }
 
-    private void fit(int bytes) {
-        Blob fitted = fitted(packed, bytes);
+    private void setPacked(Blob fitted) {
         // Skipping the store avoids the GC write barrier.
         if (fitted != packed) {
             packed = fitted;

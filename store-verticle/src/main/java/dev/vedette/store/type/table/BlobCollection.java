@@ -47,6 +47,11 @@ public abstract class BlobCollection extends PackableValue {
         return blob.isFrozen() ? blob.writable() : blob;
     }
 
+    /** Like {@link #fitted}, for content that is growing: keeps any spare capacity. */
+    public final Blob grown(Blob blob, int bytes) {
+        return bytes > blob.length() || blob.isFrozen() ? fitted(blob, bytes) : blob;
+    }
+
     /** Returns the blob without its spare capacity, if that is worth a copy. Always leaves a borrowed buffer. */
     public final Blob trimmed(Blob blob, int bytes) {
         return isBorrowed() || blob.length() - bytes > bytes >>> 5 && !blob.isFrozen() ? resized(blob, bytes) : blob;

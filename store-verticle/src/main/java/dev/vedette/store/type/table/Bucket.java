@@ -354,6 +354,11 @@ final class Bucket extends ElementGroup {
         count = entries;
     }
 
+    /** Sizes an empty bucket for inline entries whose keys and values have {@code bytes} bytes in total. */
+    void presize(BlobCollection owner, int entries, int bytes) {
+        data = owner.resized(data, SLOT_BYTES * slots(entries) + entries + bytes + Long.BYTES);
+    }
+
     /** Releases spare capacity, except for the bytes that {@link #candidate} reads beyond the tags. */
     void trim(BlobCollection owner) {
         data = owner.trimmed(data, Math.max(count + Long.BYTES, usedBytes()));
@@ -364,7 +369,7 @@ final class Bucket extends ElementGroup {
         int slots = slots(count);
         int more = slots(count + 1);
         int start = start(count);
-        fit(owner, SLOT_BYTES * more + start + bytes);
+        setData(owner.grown(data, SLOT_BYTES * more + start + bytes));
         if (more != slots) {
             data.write(SLOT_BYTES * more, data, SLOT_BYTES * slots, start);
             data.write(more, data, slots, 2 * count);
@@ -382,7 +387,7 @@ final class Bucket extends ElementGroup {
         }
         int used = usedBytes();
         if (growth > 0) {
-            fit(owner, used + growth);
+            setData(owner.grown(data, used + growth));
         }
         Blob blob = data;
         blob.write(from + growth, blob, from, used - from);
@@ -396,12 +401,11 @@ final class Bucket extends ElementGroup {
             blob.setChar(at, (char) (blob.getChar(at) + growth));
         }
         if (growth < 0) {
-            fit(owner, used + growth);
+            setData(owner.fitted(data, used + growth));
         }
     }
 
-    private void fit(BlobCollection owner, int bytes) {
-        Blob fitted = owner.fitted(data, bytes);
+    private void setData(Blob fitted) {
         // Skipping the store avoids the GC write barrier.
         if (fitted != data) {
             data = fitted;

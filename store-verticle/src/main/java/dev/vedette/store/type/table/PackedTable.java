@@ -311,6 +311,13 @@ public final class PackedTable extends BucketDirectory {
 
     // ------------------------------------------------------------------ writing
 
+    /** Sizes a new table for entries whose keys and values have {@code bytes} bytes in total, if one bucket can hold them. */
+    public void presize(int entries, int bytes) {
+        if (entries <= ENTRIES_MAX && bytes <= LONE_BYTES_MAX) {
+            directory[0].presize(owner, entries, bytes);
+        }
+    }
+
     /** Sets the value of a key. Returns true if the key is new. */
     public boolean set(
             byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength, boolean keepTtl) {

@@ -135,6 +135,21 @@ class HashValueTest {
     }
 
     @Test
+    void aPresizedHashIsNotReallocatedWhileItIsFilled() {
+        for (int length : new int[] {10, 60, 100}) {
+            HashValue presized = new HashValue();
+            presized.admit(length, 64);
+            presized.presize(100, 100L * (1 + length));
+            long reserved = presized.memoryBytes();
+            for (byte field = 0; field < 100; field++) {
+                presized.set(new byte[] {field}, 0, 1, new byte[length], 0, length, 128);
+                assertEquals(reserved, presized.memoryBytes());
+            }
+            assertEquals(100, presized.size());
+        }
+    }
+
+    @Test
     void scanOfThePackedFormShowsAllAtOnce() {
         HashValue hash = new HashValue();
         for (int i = 0; i < 100; i++) {
