@@ -2,6 +2,7 @@ package dev.vedette.store;
 
 import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.platform.heap.CompactionPolicy;
+import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.client.ClientRotation;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
@@ -19,6 +20,8 @@ final class Housekeeping {
     static final long CYCLE_MILLIS = 100;
 
     private static final int CYCLES_PER_SECOND = (int) (1000 / CYCLE_MILLIS);
+
+    private static final long DORMANT_AFTER_MILLIS = 2000;
 
     private static final long EXPIRE_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     /** Pause between expiry slices while more keys are due. Expiry then takes a quarter of the time, as in Redis. */
@@ -49,7 +52,7 @@ final class Housekeeping {
     Housekeeping(StoreServer server, CompactionPolicy garbage, Consumer<Session> connectionCheck) {
         this.server = server;
         this.garbage = garbage;
-        this.clients = new ClientRotation(server.clients.registry, CYCLES_PER_SECOND);
+        this.clients = new ClientRotation(server.clients.registry, CYCLES_PER_SECOND, this::isDormant);
         this.connectionCheck = connectionCheck;
     }
 
@@ -81,6 +84,13 @@ final class Housekeeping {
                     - server.memory.usage.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
         }
+    }
+
+    /** Returns true for an idle client that holds no buffers and cannot time out. Any substantial output recounts it at once. */
+    private boolean isDormant(Session session) {
+        return server.instance.settings().timeoutSeconds == 0
+                && server.instance.clock.nowMillis() - session.lastInteractionMillis() > DORMANT_AFTER_MILLIS
+                && session.counted.total() < 2 * ClientBytes.FIXED_BYTES;
     }
 
     private void checkClient(Session session) {

@@ -161,7 +161,7 @@ public final class ClientServer {
         }
     }
 
-    /** Applies the idle timeout and the output limits to a client. Call at least once per second. */
+    /** Applies the idle timeout and the output limits to a client. Call periodically. */
     public void check(Session session) {
         clients.check(session);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class ClientRotationTest {
 
     private final MemoryServer server = new MemoryServer();
     private final ClientRegistry registry = server.store.clients.registry;
-    private final ClientRotation rotation = new ClientRotation(registry, 3);
+    private final ClientRotation rotation = new ClientRotation(registry, 3, _ -> false);
 
     @Test
     void fewClientsAreAllVisitedOnEveryTick() {
@@ -36,6 +37,21 @@ class ClientRotationTest {
         List<Session> all = connect(600);
         rotation.tick(_ -> registry.remove(all.get(200)));
         assertEquals(all.subList(201, 400), tick());
+    }
+
+    @Test
+    void dormantClientsAreVisitedLessOften() {
+        List<Session> all = connect(2 * ClientRotation.SHARE_MIN);
+        Session active = all.getFirst();
+        ClientRotation sparing = new ClientRotation(registry, 1, session -> session != active);
+        List<Session> visited = new ArrayList<>();
+        for (int round = 0; round < ClientRotation.DORMANT_ROUNDS; round++) {
+            sparing.tick(visited::add);
+        }
+        for (Session session : all) {
+            assertEquals(
+                    session == active ? ClientRotation.DORMANT_ROUNDS : 1, Collections.frequency(visited, session));
+        }
     }
 
     private List<Session> connect(int count) {
