@@ -67,7 +67,7 @@ final class AofReader implements AofCommands {
                     text = new String(buffer, from, position - from, StandardCharsets.ISO_8859_1).strip();
                     return Item.ANNOTATION;
                 }
-                case BROKEN -> {
+                case BROKEN, REFUSED -> {
                     text = parser.error().replace("ERR Protocol error: ", "");
                     return Item.MALFORMED;
                 }

@@ -106,6 +106,14 @@ public final class Connection {
         }
     }
 
+    /**
+     * Writes a part of commands that are already encoded, so that a long one is never in the heap as a whole. Their replies go
+     * to {@link #onMessage}, and no other command may be sent before the last one. Completes when the socket has accepted the bytes.
+     */
+    public Future<Void> writeEncoded(Buffer bytes) {
+        return socket.write(bytes);
+    }
+
     /** Like {@link #sendAll} with less work per command, but the replies arrive together or not at all. */
     Future<List<Reply>> sendBatch(List<byte[][]> commands) {
         if (isClosed() || pending + commands.size() > IN_FLIGHT_MAX) {

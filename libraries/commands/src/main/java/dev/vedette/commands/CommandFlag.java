@@ -35,7 +35,9 @@ public enum CommandFlag {
     /** Not reported. The command runs Lua code, which can take arbitrarily long. */
     RUNS_SCRIPTS,
     /** Not reported. The reply depends on replicated data, although Redis does not flag the command {@link #READONLY}. */
-    SHOWS_DATA;
+    SHOWS_DATA,
+    /** Not reported. The command stores whole arguments as strings, so a {@link LongArgument} needs no copy. */
+    STORES_STRINGS;
 
     /** Returns the flag's bit in {@link Command#flagBits}. */
     public long bit() {

@@ -19,7 +19,8 @@ final class CommandInfo {
             CommandFlag.PROTECTED,
             CommandFlag.TOUCHES_ARBITRARY_KEYS,
             CommandFlag.RUNS_SCRIPTS,
-            CommandFlag.SHOWS_DATA);
+            CommandFlag.SHOWS_DATA,
+            CommandFlag.STORES_STRINGS);
 
     private CommandInfo() {}
 

@@ -214,6 +214,19 @@ final class BlobAllocator {
         return true;
     }
 
+    /** Returns the empty regions to the OS. Moves no blob, so it is safe during a command. */
+    void releaseEmptyRegions() {
+        if (evacuating != null) {
+            endEvacuation(evacuating);
+        }
+        for (Region region : regions) {
+            if (region != null && region.blobs.isEmpty()) {
+                spans.withdraw(region.memory.address());
+                endEvacuation(region);
+            }
+        }
+    }
+
     private boolean beginEvacuation() {
         // A dataset of less than a region tolerates only as much as it uses.
         if (gapBytes <= Math.max(Math.min(REGION_BYTES, usedBytes), usedBytes / SLACK_DIVISOR)) {

@@ -33,6 +33,9 @@ final class BlobHeap {
     /** The emptied objects of removed strings. Without their reuse, a full cache would keep filling the old generation. */
     private final Deque<StringValue> spareStrings = new ArrayDeque<>();
 
+    /** The part of {@link #liveBytes} that belongs to {@link IncomingString}s. */
+    long incomingBytes;
+
     private long liveBytes;
     private long reservedBytes;
     private long retainedBytes;

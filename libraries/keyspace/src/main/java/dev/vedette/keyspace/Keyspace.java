@@ -206,7 +206,7 @@ public final class Keyspace {
     /** Returns the off-heap part of {@link #dataBytes}. */
     public long offHeapBytes() {
         // A flushed table's blobs count as live until they are released.
-        return Math.min(dataBytes(), packedBytes() + blobs.liveBytes() + blobs.reservedBytes());
+        return Math.min(dataBytes(), packedBytes() + blobs.liveBytes() - blobs.incomingBytes + blobs.reservedBytes());
     }
 
     /** Returns the part of {@link #dataBytes} that is packed into cells. */
@@ -221,6 +221,7 @@ public final class Keyspace {
         }
         long bytes = allocatedBlobBytes()
                 - leasedBytes()
+                - blobs.incomingBytes
                 + blobs.reservedBytes()
                 + sum(database -> database.content().cells.blockBytes());
         for (Database.Content content : discarded.keySet()) {

@@ -141,6 +141,23 @@ public final class StringValue extends Value {
         write(at, from, offset, count);
     }
 
+    /** Like the overload above, but does not clear new pages, so the string must not be used until it is complete. */
+    void append(MemorySegment from, int finalLength) {
+        int count = Math.toIntExact(from.byteSize());
+        for (int done = 0; done < count; ) {
+            int index = length / PAGE_BYTES;
+            if (index == pages.length) {
+                Blob page = memory().allocateUninitialized(pageLength(index, finalLength));
+                pages = Arrays.copyOf(pages, index + 1);
+                pages[index] = page;
+            }
+            int part = inPage(length, count - done);
+            MemorySegment.copy(from, done, pages[index].segment(length % PAGE_BYTES, part), 0, part);
+            length += part;
+            done += part;
+        }
+    }
+
     /** Pads the string with zero bytes to at least {@code newLength}. */
     public void ensureLength(int newLength) {
         raw = true;

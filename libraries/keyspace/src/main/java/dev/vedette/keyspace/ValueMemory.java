@@ -68,6 +68,11 @@ public final class ValueMemory {
         return create(length, 0);
     }
 
+    /** Returns a new blob that the caller overwrites completely. */
+    Blob allocateUninitialized(int length) {
+        return create(length, length);
+    }
+
     /** Returns a new blob with a copy of the range. */
     public Blob copyOf(byte[] from, int offset, int length) {
         Blob blob = create(length, length);

@@ -281,6 +281,11 @@ public final class Call extends Request {
         return headroom.hasRoomForCopy(bytes);
     }
 
+    /** Replies with an OOM error that names the subject and the memory limits, and logs it. */
+    public void failDoesNotFit(String subject) {
+        fail(headroom.doesNotFit(subject));
+    }
+
     @Override
     public boolean fitsMaxMemory(long bytes) {
         long rest = settings().maxMemoryBytes - bytes;

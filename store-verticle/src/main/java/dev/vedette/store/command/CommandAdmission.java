@@ -164,7 +164,7 @@ final class CommandAdmission {
                 : keys.stream().anyMatch(key -> clients.migrations.contains(session.database(), args.bytes(key.arg())));
     }
 
-    private void reject(Session session, @Nullable Command command, String error) {
+    void reject(Session session, @Nullable Command command, String error) {
         reject(session, command, error, error.startsWith(Errors.REDIRECT));
     }
 

@@ -47,6 +47,7 @@ public final class Dispatcher {
     private final WriteBackpressure backpressure;
     private final CommandRunner runner;
     private final BlockedClients blocked;
+    private final LongRequests longRequests;
     private @Nullable ClientWatch watch;
 
     public Dispatcher(
@@ -72,6 +73,7 @@ public final class Dispatcher {
         this.replicaWrites = replicaWrites;
         checks = new CommandChecks(instance, dataset, clients.tracking, memory.headroom, scripts, eviction);
         admission = new CommandAdmission(instance, clients, stats, accessControl, checks);
+        longRequests = new LongRequests(instance, dataset, memory, commands, eviction, scripts);
         backpressure = new WriteBackpressure(dataset.extensions, commands);
         runner = new CommandRunner(
                 instance, dataset, clients, memory, commands, accessControl, checks, recorder, this::newCall);
@@ -89,6 +91,10 @@ public final class Dispatcher {
 
     public BlockedClients blocked() {
         return blocked;
+    }
+
+    public LongRequests longRequests() {
+        return longRequests;
     }
 
     public AccessControl accessControl() {
@@ -145,6 +151,17 @@ public final class Dispatcher {
             session.options.consumeAsking();
         }
         return done;
+    }
+
+    /** Replies to a request that was discarded unread. Like any rejected command, it aborts the client's transaction. */
+    public void refuse(Session session, String error) {
+        session.replies().setMuted(session.options.has(Flag.REPLY_OFF) || session.options.has(Flag.SKIP_NEXT_REPLY));
+        admission.reject(session, null, error);
+        session.options.set(Flag.SKIP_NEXT_REPLY, false);
+        session.replies().setMuted(session.options.has(Flag.REPLY_OFF));
+        if (session.options.isAsking() && !session.inTransaction()) {
+            session.options.consumeAsking();
+        }
     }
 
     private boolean runMuted(

@@ -1,5 +1,6 @@
 package dev.vedette.store.command;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.wire.resp.Reply;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +31,7 @@ public interface OtherServers {
      * if the connection fails or a command in {@code opening} returns an error.
      *
      * @param opening setup commands (AUTH, SELECT), which must all succeed before {@code commands} are sent
+     * @param commands RESP-encoded commands, which must stay valid until the callback runs
      */
-    void ask(Address server, List<List<byte[]>> opening, List<List<byte[]>> commands, Consumer<List<Reply>> replies);
+    void ask(Address server, List<List<byte[]>> opening, List<StreamBytes> commands, Consumer<List<Reply>> replies);
 }

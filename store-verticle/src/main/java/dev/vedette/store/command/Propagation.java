@@ -1,9 +1,10 @@
 package dev.vedette.store.command;
 
-import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.syntax.ByteText;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -119,11 +120,18 @@ public final class Propagation {
         endArg();
     }
 
+    /** Like {@link #arg}, for an argument of exactly {@code length} bytes that the writer adds piece by piece. */
+    public void streamArg(int length, Consumer<ByteQueue> writer) {
+        if (propagates()) {
+            changes.word(length, writer);
+        }
+        endArg();
+    }
+
     /** Like {@link #arg}, but copies an argument of the original command. */
     public void copyArg(int arg) {
         if (propagates()) {
-            Args args = call.args();
-            changes.word(args.array(arg), args.offset(arg), args.length(arg));
+            changes.word(call.args(), arg);
         }
         endArg();
     }

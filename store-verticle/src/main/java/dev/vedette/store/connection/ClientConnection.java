@@ -425,4 +425,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     public long heldInputBytes() {
         return input.heldBytes();
     }
+
+    @Override
+    public long pagedInputBytes() {
+        return input.pagedBytes();
+    }
 }

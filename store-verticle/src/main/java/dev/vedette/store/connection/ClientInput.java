@@ -1,15 +1,19 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.PagedArgument;
 import dev.vedette.store.command.feed.Lookahead;
 import dev.vedette.store.command.feed.ParsedRead;
 import dev.vedette.store.command.feed.RequestParser;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
-import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.lang.System.Logger.Level;
+import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Thread: the store's event loop.
  *
  * <p>Input is parsed in the shared read buffer. Only leftovers, such as an incomplete command or commands behind a
- * blocked one, are copied to an array from {@link InputArrays}.
+ * blocked one, are copied to an array from {@link InputArrays}. A long argument goes from the socket's buffer straight to
+ * its {@link PagedArgument}.
  */
 final class ClientInput {
 
@@ -44,8 +49,11 @@ final class ClientInput {
 
     private byte[] input = NONE;
     private int inputLength;
-    /** Input received by nested event-loop iterations while one of this client's commands is running. */
-    private byte[] nestedInput = NONE;
+    /** The bytes after {@link #input} that arrived while no command could run, or null if there are none. */
+    private @Nullable ByteQueue backlog;
+
+    /** A gathered command that was postponed. It precedes {@link #input}. */
+    private @Nullable Args postponed;
 
     /** The part of the current read that follows the batch. */
     private ByteBuf unread = Unpooled.EMPTY_BUFFER;
@@ -91,8 +99,18 @@ final class ClientInput {
         }
 
         @Override
-        public boolean hasRoomFor(long bytes) {
-            return clients.memory.clients.hasRoomFor(bytes);
+        public int pagedBytesMin(Args head) {
+            return clients.dispatcher.longRequests().pagedBytesMin(head, client.inTransaction());
+        }
+
+        @Override
+        public PagedArgument newArgument(int length) {
+            return clients.dispatcher.longRequests().newArgument(length);
+        }
+
+        @Override
+        public @Nullable String refusal(Args head, long totalBytes, long missingBytes) {
+            return clients.dispatcher.longRequests().refusal(head, totalBytes, missingBytes);
         }
 
         @Override
@@ -106,7 +124,7 @@ final class ClientInput {
     /** Handles bytes read on the store's own loop. */
     void received(ByteBuf bytes) {
         if (admits(bytes.readableBytes())) {
-            consume(bytes);
+            accept(bytes);
         }
     }
 
@@ -117,10 +135,10 @@ final class ClientInput {
             return;
         }
         clients.stats.increment(Counter.IO_THREADED_READS);
-        if (inputLength == 0 && !isHeldUp()) {
+        if (!hasPending() && !isHeldUp() && !parser.awaitsLongArgument()) {
             run(read.array(), read.from(), read.end(), read);
         } else {
-            consume(Unpooled.wrappedBuffer(read.array(), read.from(), length));
+            accept(Unpooled.wrappedBuffer(read.array(), read.from(), length));
         }
         output.flush();
     }
@@ -136,9 +154,7 @@ final class ClientInput {
         clients.stats.add(Counter.NET_INPUT_BYTES, length);
         client.traffic.received(length);
         clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
-        long total = (long) inputLength + nestedInput.length + length;
-        if (total - parser.scannedBytes() + parser.heldBytes() > clients.instance.settings().queryBufferLimitBytes
-                || total > Integer.MAX_VALUE - 16) {
+        if (pendingBytes() + length > clients.instance.settings().queryBufferLimitBytes) {
             clients.stats.increment(Counter.INPUT_LIMIT_DISCONNECTIONS);
             clients.log(
                     Level.WARNING,
@@ -150,26 +166,69 @@ final class ClientInput {
         return true;
     }
 
-    /** Runs the commands in the bytes, and keeps the rest. Most of a long command is copied straight to its own array. */
-    private void consume(ByteBuf bytes) {
-        if (running) {
-            nestedInput = joined(joined(nestedInput, unread), bytes);
+    private void accept(ByteBuf bytes) {
+        if (backlog == null && !isHeldUp()) {
+            consume(bytes);
             return;
         }
+        if (backlog == null) {
+            backlog = new ByteQueue();
+        }
+        byte[] copy = ByteBufUtil.getBytes(bytes);
+        backlog.add(copy, 0, copy.length);
+        if (!running) {
+            runBacklog();
+            checkMemory();
+        }
+    }
+
+    private void runBacklog() {
+        while (backlog != null && !isHeldUp()) {
+            byte[] next = backlog.take(clients.scratch.length);
+            if (backlog.size() == 0) {
+                backlog = null;
+            }
+            consume(Unpooled.wrappedBuffer(next));
+        }
+    }
+
+    /** Runs the commands in the bytes, and keeps the rest. */
+    private void consume(ByteBuf bytes) {
         unread = bytes;
         try {
             while (bytes.isReadable() && !ended && !client.isClosing()) {
-                if (inputLength == 0 && !isHeldUp()) {
+                if (inputLength > 0 || isHeldUp()) {
+                    append(bytes);
+                    runInput();
+                } else if (parser.awaitsLongArgument()) {
+                    fillLongArgument(bytes);
+                } else {
                     int count = Math.min(bytes.readableBytes(), clients.scratch.length);
                     bytes.readBytes(clients.scratch, 0, count);
                     run(clients.scratch, 0, count, null);
-                } else {
-                    append(bytes);
-                    runInput();
                 }
             }
         } finally {
             unread = Unpooled.EMPTY_BUFFER;
+        }
+    }
+
+    private void fillLongArgument(ByteBuf bytes) {
+        markActive();
+        bytes.skipBytes(parser.fill(MemorySegment.ofBuffer(bytes.nioBuffer())));
+        readSizes.received(parser.heldBytes(), 1);
+        checkMemory();
+    }
+
+    private void markActive() {
+        clients.instance.clock.tick();
+        client.touch(clients.instance.clock.nowMillis());
+        clients.memory.clients.setActive(client);
+    }
+
+    private void checkMemory() {
+        if (!ended) {
+            clients.memory.clients.check(client);
         }
     }
 
@@ -206,7 +265,7 @@ final class ClientInput {
     }
 
     private void runInput() {
-        if (inputLength > 0 && !isHeldUp()) {
+        if ((inputLength > 0 || postponed != null) && !isHeldUp()) {
             byte[] held = input;
             int length = inputLength;
             input = NONE;
@@ -216,6 +275,10 @@ final class ClientInput {
                 clients.inputArrays.giveBack(held);
             }
         }
+    }
+
+    private boolean hasPending() {
+        return inputLength > 0 || postponed != null || backlog != null;
     }
 
     private boolean isHeldUp() {
@@ -231,9 +294,8 @@ final class ClientInput {
 
     /** Runs the commands in the byte range and keeps the unprocessed rest. */
     private void run(byte[] bytes, int from, int end, @Nullable ParsedRead read) {
-        clients.instance.clock.tick();
-        client.touch(clients.instance.clock.nowMillis());
-        clients.memory.clients.setActive(client);
+        markActive();
+        long earlierBytes = parser.memoryBytes();
         running = true;
         output.beginRun();
         batch = bytes;
@@ -266,13 +328,16 @@ final class ClientInput {
         if (ended) {
             return;
         }
-        readSizes.received(end - from, Math.max(1, commands));
+        readSizes.received(earlierBytes + end - from, Math.max(1, commands));
         keep(bytes, batchAt, end);
         output.resumeReading();
     }
 
     /** Runs the next command. Returns false if none can run now. */
     private boolean step(Lookahead ahead, @Nullable ParsedRead read) {
+        if (postponed != null) {
+            return runGathered(postponed);
+        }
         if (!ahead.next()) {
             RequestParser.Found found = read != null && canUse(read)
                     ? ahead.fill(read, batchAt)
@@ -286,13 +351,37 @@ final class ClientInput {
         }
         int start = ahead.start();
         batchAt = ahead.end();
-        Command command = ahead.command(clients.commands);
+        if (ahead.isGathered()) {
+            return runGathered(ahead.args());
+        }
+        boolean done =
+                dispatch(ahead.command(clients.commands), ahead.args(), ahead.isCanonical() ? batch : null, start);
+        if (!done) {
+            batchAt = start;
+        }
+        return done;
+    }
+
+    /** Runs a gathered command and releases it, or keeps it if it is postponed. */
+    private boolean runGathered(Args args) {
+        postponed = null;
+        try {
+            checkMemory(); // a request stops counting when it starts to run
+            boolean done = ended || dispatch(clients.commands.find(args), args, null, batchAt);
+            postponed = done || ended ? null : args.retainedCopy();
+            return done;
+        } finally {
+            args.release();
+        }
+    }
+
+    /** Returns false if the command is postponed, which pauses the client. */
+    private boolean dispatch(@Nullable Command command, Args args, byte @Nullable [] encoded, int start) {
         boolean done = !connection.waitsForSocket(command)
-                && clients.dispatcher.dispatch(
-                        client, command, ahead.args(), ahead.isCanonical() ? batch : null, start, batchAt - start);
+                && clients.dispatcher.dispatch(client, command, args, encoded, start, batchAt - start);
         connection.commandEnded();
         if (!done) {
-            pause(start, ahead);
+            paused = true;
             if (movingToTask) {
                 movingToTask = false;
                 clients.dispatcher.scripts().whenReady(this::resume);
@@ -313,6 +402,10 @@ final class ClientInput {
     }
 
     private boolean noCommand(RequestParser.Found found) {
+        if (found == RequestParser.Found.REFUSED) {
+            clients.dispatcher.refuse(client, parser.error());
+            return true;
+        }
         if (found == RequestParser.Found.BROKEN) {
             client.replies().error(parser.error());
             clients.stats.countError(parser.error());
@@ -326,22 +419,6 @@ final class ClientInput {
         return found == RequestParser.Found.NOTHING;
     }
 
-    /** Pauses the client and keeps the postponed command so that it is dispatched again later. */
-    private void pause(int start, Lookahead ahead) {
-        paused = true;
-        if (!ahead.spannedReads()) {
-            batchAt = start;
-        } else {
-            // The command arrived in several reads and its original bytes are gone, so re-encode it.
-            byte[] again = RespEncoder.commandBytes(ahead.args().toArrays());
-            byte[] joined = Arrays.copyOf(again, again.length + batchEnd - batchAt);
-            System.arraycopy(batch, batchAt, joined, again.length, batchEnd - batchAt);
-            input = joined;
-            inputLength = joined.length;
-            batchAt = batchEnd;
-        }
-    }
-
     private void keep(byte[] bytes, int from, int end) {
         if (from < end) {
             inputLength = end - from;
@@ -352,12 +429,7 @@ final class ClientInput {
                 System.arraycopy(bytes, from, input, 0, inputLength);
             }
         }
-        if (nestedInput.length > 0) {
-            byte[] more = nestedInput;
-            nestedInput = NONE;
-            input = Arrays.copyOf(input, inputLength + more.length);
-            System.arraycopy(more, 0, input, inputLength, more.length);
-            inputLength += more.length;
+        if (backlog != null && !isHeldUp()) {
             runLater();
         }
     }
@@ -384,6 +456,7 @@ final class ClientInput {
         inTask = true;
         try {
             runInput();
+            runBacklog();
         } finally {
             inTask = false;
         }
@@ -412,7 +485,7 @@ final class ClientInput {
 
     /** Schedules any pending commands to run. Does not end a pause. */
     void runPending() {
-        if (inputLength > 0) {
+        if (hasPending()) {
             runLater();
         }
     }
@@ -424,7 +497,7 @@ final class ClientInput {
      * called again after they have run.
      */
     boolean defersEnd() {
-        endsAfterInput = inputLength > 0 && (resuming || output.pausesCommands());
+        endsAfterInput = hasPending() && (resuming || output.pausesCommands());
         return endsAfterInput;
     }
 
@@ -432,24 +505,41 @@ final class ClientInput {
     byte[] handOver() {
         ended = true;
         readSizes.reset(); // the next reader may not return buffers to the pool
-        return joined(Arrays.copyOfRange(batch, batchAt, batchEnd), unread);
+        byte[] later = backlog == null ? NONE : backlog.take(Integer.MAX_VALUE);
+        backlog = null;
+        return joined(joined(Arrays.copyOfRange(batch, batchAt, batchEnd), unread), Unpooled.wrappedBuffer(later));
     }
 
     void close() {
         ended = true;
         input = NONE;
         inputLength = 0;
-        nestedInput = NONE;
+        if (backlog != null) {
+            backlog.clear();
+            backlog = null;
+        }
+        if (postponed != null) {
+            postponed.release();
+            postponed = null;
+        }
         parser.reset();
     }
 
     // ------------------------------------------------------------------ memory
 
     long pendingBytes() {
-        return Math.max(0, inputLength - parser.scannedBytes()) + nestedInput.length + parser.heldBytes();
+        return Math.max(0, inputLength - parser.scannedBytes()) + backlogBytes() + parser.heldBytes();
     }
 
     long heldBytes() {
-        return input.length + nestedInput.length + parser.memoryBytes();
+        return input.length + backlogBytes() + parser.memoryBytes() + (postponed == null ? 0 : postponed.heldBytes());
+    }
+
+    long pagedBytes() {
+        return parser.pagedBytes() + (postponed == null ? 0 : postponed.longArgumentBytes());
+    }
+
+    private long backlogBytes() {
+        return backlog == null ? 0 : backlog.size();
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Connection;
@@ -7,10 +8,14 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +56,7 @@ public final class ServerConnections implements OtherServers {
 
     @Override
     public void ask(
-            Address server, List<List<byte[]>> opening, List<List<byte[]>> commands, Consumer<List<Reply>> replies) {
+            Address server, List<List<byte[]>> opening, List<StreamBytes> commands, Consumer<List<Reply>> replies) {
         Exchange exchange = new Exchange(server, opening, commands, replies);
         Idle kept = idle.remove(name(server));
         if (kept != null) {
@@ -91,15 +96,16 @@ public final class ServerConnections implements OtherServers {
     private final class Exchange {
         private final Address server;
         private final List<List<byte[]>> opening;
-        private final List<List<byte[]>> commands;
+        private final List<StreamBytes> commands;
         private final Consumer<List<Reply>> done;
         private final List<Reply> replies = new ArrayList<>();
         private @Nullable Connection connection;
         private boolean reused;
+        private boolean written;
         private boolean ended;
         private long timer = -1;
 
-        Exchange(Address server, List<List<byte[]>> opening, List<List<byte[]>> commands, Consumer<List<Reply>> done) {
+        Exchange(Address server, List<List<byte[]>> opening, List<StreamBytes> commands, Consumer<List<Reply>> done) {
             this.server = server;
             this.opening = opening;
             this.commands = commands;
@@ -125,19 +131,50 @@ public final class ServerConnections implements OtherServers {
             connection = with;
             reused = wasIdle;
             with.onLost(failure -> broken());
-            send(with, opening).onSuccess(opened -> {
+            sendOpening(with).onSuccess(opened -> {
                 if (replies.stream().anyMatch(Reply::isError)) {
                     end(false);
                 } else {
-                    send(with, commands).onSuccess(all -> end(true));
+                    with.onMessage(this::received);
+                    write(
+                            with,
+                            commands.stream()
+                                    .flatMap(command -> command.parts().stream())
+                                    .iterator());
                 }
             });
         }
 
         /** Collects each reply as it arrives, because MIGRATE deletes the confirmed keys even if the connection then fails. */
-        private Future<?> send(Connection to, List<List<byte[]>> requests) {
+        private void received(Reply reply) {
+            if (!ended) {
+                replies.add(reply);
+                // A target that replies to an incomplete command has lost its place in the stream.
+                if (replies.size() == opening.size() + commands.size()) {
+                    end(written);
+                }
+            }
+        }
+
+        /** Writes the parts as fast as the target reads them. Each write restarts the timeout. */
+        private void write(Connection to, Iterator<ByteBuf> parts) {
+            if (ended || to != connection) {
+                return;
+            }
             startTimer(server.timeoutMillis());
-            List<Future<Reply>> sent = to.sendAll(requests.stream()
+            Buffer bytes = Buffer.buffer();
+            while (parts.hasNext() && bytes.length() < StreamBytes.CHUNK_BYTES) {
+                bytes.appendBytes(ByteBufUtil.getBytes(parts.next()));
+            }
+            written = !parts.hasNext();
+            if (bytes.length() > 0) {
+                to.writeEncoded(bytes).onComplete(_ -> vertx.runOnContext(_ -> write(to, parts)), to::fail);
+            }
+        }
+
+        private Future<?> sendOpening(Connection to) {
+            startTimer(server.timeoutMillis());
+            List<Future<Reply>> sent = to.sendAll(opening.stream()
                     .map(request -> request.toArray(byte[][]::new))
                     .toList());
             sent.forEach(reply -> reply.onSuccess(replies::add));

@@ -218,6 +218,7 @@ final class AppendOnlyLoad {
                         feed,
                         bytesBefore,
                         failure -> {
+                            feed.forget();
                             if (failure != null) {
                                 end(new Outcome.Failed(failure));
                                 return;

@@ -4,6 +4,7 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
 import java.util.Arrays;
@@ -91,6 +92,12 @@ final class FileFeed extends CommandFeed {
         position += to - from;
         errorExpected = bytes[from] == '#'
                 && Arrays.equals(bytes, from, to, FailedCommand.EXPECTED, 0, FailedCommand.EXPECTED.length);
+    }
+
+    @Override
+    protected void ranLong(ByteQueue bytes, long count) {
+        position += count;
+        errorExpected = false;
     }
 
     @Override

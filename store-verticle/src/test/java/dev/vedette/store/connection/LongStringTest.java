@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import dev.vedette.keyspace.Keyspace;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.wire.rdb.DumpPayload;
 import io.netty.buffer.Unpooled;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -17,6 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +102,82 @@ class LongStringTest {
         }
         expect(":1", ":0", ":0", ":0");
         assertTrue(allocated < 30_000, allocated + " bytes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET a ?",
+                "SETEX a 100 ?",
+                "MSET a ? b ?",
+                "APPEND a ?",
+                "SETRANGE a 5 ?",
+                "HSET a f ?",
+                "LPUSH a ?",
+                "XADD a * f ?",
+                "RESTORE a 9000 ? REPLACE",
+                "MULTI;SET a ?;RPUSH b ?;EXEC"
+            })
+    void aLongArgumentLeavesNoGarbage(String template) {
+        byte[] value = new byte[17 << 20];
+        String payload = new String(DumpPayload.write(false, out -> out.string(value, 0, value.length)), ISO_8859_1);
+        byte[] request = commands(template, payload).getBytes(ISO_8859_1);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long least = Long.MAX_VALUE;
+        // The first request allocates the reused array, and a GC may drop it once more.
+        for (int i = 0; i < 4 && least > value.length / 8; i++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            client.channel.writeInbound(Unpooled.wrappedBuffer(request));
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+            server.runTasks();
+        }
+        assertTrue(keyspace.dataBytes() > value.length, lines::toString);
+        assertTrue(least <= value.length / 8, least + " bytes");
+    }
+
+    @Test
+    void reusedArraysKeepTheArgumentsApart() {
+        String a = text(2_200_000);
+        String b = text(2_100_000);
+        send(command("RPUSH", "l", a, b) + command("HSET", "h", b, a) + command("SET", a, b) + command("GET", a)
+                + command("HGET", "h", b) + "LPOP l 2\r\n");
+        expect(":2", ":1", "+OK", b, a, a, b);
+    }
+
+    @Test
+    void aLongArgumentMayExceedTheClientsShareOfTheHeap() {
+        server.store.memory.headroom.setBounds(new MemoryBounds(48 << 20, 512 << 20));
+        send(commands("MULTI;SET a ?;EXEC;STRLEN a", "x".repeat(20_000_000)));
+        expect("+OK", "+QUEUED", "+OK", ":20000000");
+    }
+
+    @Test
+    void aRequestThatDoesNotFitGetsAnErrorAndAbortsItsTransaction() {
+        server.store.memory.headroom.setBounds(new MemoryBounds(128 << 20, 190 << 20));
+        send(commands("MULTI;SET a ? NX;EXEC;PING", "x".repeat(30 << 20)));
+        String error = lines.remove(1);
+        assertTrue(error.matches("-OOM not enough memory for a request .* 190 MB in total.*"), error);
+        expect("+OK", "-EXECABORT Transaction discarded because of previous errors.", "+PONG");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MSET a ? b ?", "MULTI;SET a ?;SET b ?", "CLIENT PAUSE 100000 WRITE;SET a ?;SET b ?"})
+    void aClosedClientLeavesNoArgumentBehind(String template) {
+        String request = commands(template, text(2_500_000));
+        send(request.substring(0, request.length() - 1000));
+        assertTrue(allocatedBytes() >= 2_500_000);
+        client.channel.close();
+    }
+
+    @Test
+    void anArgumentSurvivesTheReplacementOfTheDataset() {
+        String value = text(900_000);
+        String request = command("SET", "a", value);
+        send(request.substring(0, 400_000));
+        keyspace.adopt(Keyspace.of(keyspace.databaseCount()));
+        send(request.substring(400_000) + "GET a\r\n");
+        expect("+OK", value);
+        assertEquals(value.length(), keyspace.offHeapBytes());
     }
 
     @Test
@@ -203,6 +283,15 @@ class LongStringTest {
         byte[] bytes = new byte[length / 2 + 1];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes).substring(0, length);
+    }
+
+    /** Encodes commands that are separated by semicolons, with the value in place of each question mark. */
+    private static String commands(String template, String value) {
+        return Stream.of(template.split(";"))
+                .map(line -> command(Stream.of(line.split(" "))
+                        .map(word -> word.equals("?") ? value : word)
+                        .toArray(String[]::new)))
+                .collect(Collectors.joining());
     }
 
     private static String command(String... arguments) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
@@ -36,7 +37,8 @@ class ServerConnectionsIT {
             OtherServers.Address address = new OtherServers.Address("127.0.0.1", target.getLocalPort(), LIMIT_MILLIS);
             ServerConnections connections = new ServerConnections(vertx, () -> null);
             BlockingQueue<List<Reply>> results = new LinkedBlockingQueue<>();
-            Handler<Void> request = _ -> connections.ask(address, commands("SELECT"), commands("A", "B"), results::add);
+            Handler<Void> request = _ -> connections.ask(
+                    address, List.of(List.of("SELECT".getBytes(US_ASCII))), commands("A", "B"), results::add);
 
             vertx.runOnContext(request);
             try (Socket cached = target.accept()) {
@@ -58,8 +60,10 @@ class ServerConnectionsIT {
         }
     }
 
-    private static List<List<byte[]>> commands(String... names) {
-        return Stream.of(names).map(name -> List.of(name.getBytes(US_ASCII))).toList();
+    private static List<StreamBytes> commands(String... names) {
+        return Stream.of(names)
+                .map(name -> StreamBytes.of(RespEncoder.command(name).getBytes()))
+                .toList();
     }
 
     private static void serve(Socket peer, String command, String reply) throws IOException {

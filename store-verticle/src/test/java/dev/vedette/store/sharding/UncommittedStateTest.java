@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.gate.HeldReplies;
@@ -61,7 +62,7 @@ class UncommittedStateTest {
     @ValueSource(booleans = {true, false})
     void migrateSendsOnlyCommittedValues(boolean committed) {
         enableQuorum();
-        List<List<byte[]>> sent = new ArrayList<>();
+        List<StreamBytes> sent = new ArrayList<>();
         node.server.otherServers = (_, _, commands, _) -> sent.addAll(commands);
         send(node.server.client(), "SET b 1");
         assertEquals("(waits)", send(client, "MIGRATE 127.0.0.1 7001 b 0 1000 COPY"));

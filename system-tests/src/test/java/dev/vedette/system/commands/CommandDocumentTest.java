@@ -64,7 +64,8 @@ class CommandDocumentTest {
                         command.flags().stream()
                                 .filter(flag -> flag != CommandFlag.TOUCHES_ARBITRARY_KEYS
                                         && flag != CommandFlag.RUNS_SCRIPTS
-                                        && flag != CommandFlag.SHOWS_DATA)
+                                        && flag != CommandFlag.SHOWS_DATA
+                                        && flag != CommandFlag.STORES_STRINGS)
                                 .map(CommandFlag::word)
                                 .toList()))
                 .append(" |\n");

@@ -146,6 +146,29 @@ class LargeValuesIT {
         }
     }
 
+    @Test
+    void theyAreMigratedAndSurviveInTheTargetsAppendOnlyFile() throws Exception {
+        byte[] value = new byte[5 * MEGABYTE];
+        new Random(3).nextBytes(value);
+        client.call(bytes("SET"), bytes("string"), value, bytes("EX"), bytes("1000"));
+        client.call(bytes("RPUSH"), bytes("list"), value);
+        try (Node target = Node.server(
+                        Maker.VEDETTE, folder.resolve("target"), "appendonly yes", "enable-debug-command yes");
+                TestClient there = target.connect()) {
+            String port = Integer.toString(target.port());
+            assertEquals("OK", client.text("MIGRATE", "127.0.0.1", port, "", "0", "30000", "KEYS", "string", "list"));
+            there.call("MULTI");
+            there.call(bytes("SET"), bytes("queued"), value);
+            there.call(bytes("APPEND"), bytes("queued"), value);
+            there.call("EXEC");
+            assertEquals("OK", there.text("DEBUG", "LOADAOF"));
+            assertArrayEquals(value, bulk(there.call("GET", "string")));
+            assertArrayEquals(value, bulk(there.call("LPOP", "list")));
+            assertArrayEquals(value, bulk(there.call("GETRANGE", "queued", Integer.toString(value.length), "-1")));
+        }
+        assertEquals("0", client.text("DBSIZE"));
+    }
+
     private long residentBytes() throws IOException {
         Path status = Path.of("/proc", client.info("server", "process_id"), "status");
         for (String line : Files.readAllLines(status)) {

@@ -130,7 +130,7 @@ public final class DumpPayload {
     /** Writes an RDB file that holds the payload as its only key. A negative time means no expiry. */
     @ApiStatus.Internal
     public static void writeAsFile(byte[] key, byte[] payload, long expireAtMillis, RdbSink sink) throws IOException {
-        int valueEnd = verified(payload, true);
+        int valueEnd = verified(PayloadBytes.of(payload), true);
         int version = version(payload, valueEnd);
         RdbWriter writer = new RdbWriter(sink, false, true);
         writer.header(Arrays.stream(RdbVersion.values())
@@ -153,12 +153,18 @@ public final class DumpPayload {
      *     ERR DUMP payload version or checksum are wrong}, and the others to {@code ERR Bad data format}
      */
     public static void read(byte[] payload, boolean checked, RdbVisitor visitor) throws IOException {
+        readPieces(PayloadBytes.of(payload), checked, visitor);
+    }
+
+    /** Like {@link #read}, for a payload that need not be in one array. */
+    @ApiStatus.Internal
+    public static void readPieces(PayloadBytes payload, boolean checked, RdbVisitor visitor) throws IOException {
         int valueEnd = verified(payload, checked);
-        int version = version(payload, valueEnd);
+        int version = version(footer(payload));
         if (valueEnd == 0) {
             throw RdbFormatException.corruptAt(0, "expected a type byte");
         }
-        RdbReader reader = reader(payload, valueEnd);
+        RdbReader reader = payload.reader(valueEnd);
         reader.bareValue(version, NO_KEY, visitor);
         if (reader.position() != valueEnd) {
             throw RdbFormatException.corruptAt(reader.position(), "unexpected bytes after the value");
@@ -172,8 +178,9 @@ public final class DumpPayload {
      * @throws RdbFormatException as for {@link #read}; of kind CORRUPT if the payload contains anything but libraries
      */
     public static void readFunctions(byte[] payload, boolean checked, Consumer<byte[]> sources) throws IOException {
-        int end = verified(payload, checked);
-        RdbReader reader = reader(payload, end);
+        PayloadBytes bytes = PayloadBytes.of(payload);
+        int end = verified(bytes, checked);
+        RdbReader reader = bytes.reader(end);
         while (reader.position() < end) {
             sources.accept(reader.bareFunction());
         }
@@ -226,9 +233,10 @@ public final class DumpPayload {
                 : Optional.empty();
     }
 
-    private static RdbReader reader(byte[] payload, int end) {
-        RdbSource nothingMore = (array, offset, length) -> -1;
-        return new RdbReader(nothingMore, false, payload, end);
+    /** Returns the footer of a valid payload, which suffices for {@link #version} and {@link #isPortable}. */
+    @ApiStatus.Internal
+    public static byte[] footer(PayloadBytes payload) {
+        return payload.toArray(payload.length() - FOOTER_BYTES, FOOTER_BYTES);
     }
 
     private static int version(byte[] payload, int footer) {
@@ -236,23 +244,24 @@ public final class DumpPayload {
     }
 
     /** Verifies the footer's version and, if {@code checked}, its checksum. Returns the footer's offset. */
-    private static int verified(byte[] payload, boolean checked) throws RdbFormatException {
-        int valueEnd = payload.length - FOOTER_BYTES;
+    private static int verified(PayloadBytes payload, boolean checked) throws RdbFormatException {
+        int valueEnd = payload.length() - FOOTER_BYTES;
         if (valueEnd < 0) {
             throw new RdbFormatException(
-                    RdbFormatException.Kind.CHECKSUM, payload.length, "DUMP payload shorter than its footer");
+                    RdbFormatException.Kind.CHECKSUM, payload.length(), "DUMP payload shorter than its footer");
         }
-        int version = version(payload, valueEnd);
+        byte[] footer = footer(payload);
+        int version = version(footer);
         if (version > RdbFormat.VERSION_READ_MAX && version != RdbFormat.VERSION_VALKEY_9) {
             throw new RdbFormatException(
                     RdbFormatException.Kind.VERSION, valueEnd, "Can't handle RDB format version " + version);
         }
-        long stored = (long) LONG_LE.get(payload, valueEnd + 2);
+        long stored = (long) LONG_LE.get(footer, 2);
         // As in an RDB file, zero means that the writer computed no checksum.
         if (!checked || stored == 0) {
             return valueEnd;
         }
-        long expected = Crc64.update(0, payload, 0, valueEnd + 2);
+        long expected = payload.checksum(valueEnd + 2);
         if (stored != expected) {
             throw new RdbFormatException(
                     RdbFormatException.Kind.CHECKSUM,

@@ -50,11 +50,9 @@ final class RdbInput {
         return bufferOffset + at;
     }
 
-    /** Returns an independent reader of the buffered bytes that follow. */
+    /** Returns an independent reader of the bytes that follow. Only for a {@link DumpPayload}. */
     RdbInput lookAhead() {
-        RdbInput ahead = new RdbInput((array, offset, length) -> -1, false, buffer, limit);
-        ahead.at = at;
-        return ahead;
+        return new RdbInput(((PayloadBytes.Source) source).from(position()), false, new byte[buffer.length], 0);
     }
 
     byte[] leftover() {

@@ -3,6 +3,8 @@ package dev.vedette.store.command.feed;
 import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.PagedArgument;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import io.vertx.core.buffer.Buffer;
@@ -22,6 +24,10 @@ public abstract class CommandFeed implements SessionTransport {
     /** An empty buffer larger than this is released. */
     private static final int KEPT_BYTES_MAX = 4 << 20;
 
+    /** From this length on, the parsed part of a command or transaction leaves {@link #pending}. */
+    private static final int SPILLED_BYTES_MIN = 64 * 1024;
+
+    private final boolean isFile;
     private final Keyspace keyspace;
     private final Dispatcher dispatcher;
     private final RequestParser parser;
@@ -32,7 +38,13 @@ public abstract class CommandFeed implements SessionTransport {
 
     private int length;
     private int parsed;
-    /** While commands are running, the offset up to which {@link #pending} has been applied. */
+
+    /** The unapplied bytes that precede {@link #pending}, off-heap. Those of a file are only counted. */
+    private final ByteQueue spilled = new ByteQueue();
+
+    private long spilledBytes;
+
+    /** While commands are running, the offset up to which {@link #pending} has been applied or spilled. */
     private int ranUpTo;
     /** The last parsed command if it was postponed, for example by CLIENT PAUSE; otherwise null. */
     private @Nullable Args paused;
@@ -43,13 +55,24 @@ public abstract class CommandFeed implements SessionTransport {
     private @Nullable FailedCommand fatal;
 
     /** Imposes no practical size limit, because the stream's writer has already validated its commands. */
-    public record Limits(boolean isFile) implements RequestParser.Limits {
+    public static class Limits implements RequestParser.Limits {
+        private final boolean isFile;
+
+        public Limits(boolean isFile) {
+            this.isFile = isFile;
+        }
+
+        @Override
+        public boolean isFile() {
+            return isFile;
+        }
+
         @Override
         public long bulkBytesMax() {
             return Integer.MAX_VALUE - 64;
         }
 
-        /** The feed keeps a command in one array anyway, until it has been applied. */
+        /** Short arguments take less memory in one array than in an array each. */
         @Override
         public int contiguousBytesMax() {
             return Integer.MAX_VALUE - 64;
@@ -61,10 +84,28 @@ public abstract class CommandFeed implements SessionTransport {
         }
     }
 
+    /** Receives long arguments in the keyspace's memory. */
+    private final class PagedLimits extends Limits {
+        PagedLimits(boolean isFile) {
+            super(isFile);
+        }
+
+        @Override
+        public int pagedBytesMin(Args head) {
+            return dispatcher.longRequests().pagedBytesMin(head, session().inTransaction());
+        }
+
+        @Override
+        public PagedArgument newArgument(int length) {
+            return dispatcher.longRequests().newArgument(length);
+        }
+    }
+
     public CommandFeed(Keyspace keyspace, Dispatcher dispatcher, boolean isFile) {
         this.keyspace = keyspace;
         this.dispatcher = dispatcher;
-        this.parser = new RequestParser(new Limits(isFile));
+        this.isFile = isFile;
+        this.parser = new RequestParser(new PagedLimits(isFile));
     }
 
     public final Dispatcher dispatcher() {
@@ -76,6 +117,9 @@ public abstract class CommandFeed implements SessionTransport {
 
     /** Called with a byte range that has been applied: a command, a transaction or ignorable input. */
     protected abstract void ran(byte[] bytes, int from, int to);
+
+    /** Like {@link #ran}, for a long command or transaction of {@code count} bytes. For a file, the queue is empty. */
+    protected abstract void ranLong(ByteQueue bytes, long count);
 
     /** Returns the error with which the feed stops before this command, or null to run it. */
     protected @Nullable String refusal(Args args) {
@@ -133,6 +177,9 @@ public abstract class CommandFeed implements SessionTransport {
         } finally {
             ahead.clear(NONE);
         }
+        if (parsed - ranUpTo >= SPILLED_BYTES_MIN) {
+            spill();
+        }
         if (ranUpTo > 0) {
             length -= ranUpTo;
             parsed -= ranUpTo;
@@ -150,21 +197,29 @@ public abstract class CommandFeed implements SessionTransport {
     }
 
     /** Returns the bytes received but not yet applied. */
-    protected final int waitingBytes() {
-        return length;
+    protected final long waitingBytes() {
+        return spilledBytes + length;
     }
 
     /** Retries the postponed command, if any. Returns false if it is still postponed. */
     private boolean runPaused() {
         Args waiting = paused;
-        if (waiting != null) {
-            if (!run(waiting)) {
-                return false;
+        paused = null;
+        return waiting == null || runAndRelease(waiting);
+    }
+
+    /** Returns false if the command has to wait, or if it failed with a fatal error. */
+    private boolean runAndRelease(Args args) {
+        try {
+            if (run(args)) {
+                passOn();
+                return true;
             }
-            paused = null;
-            passOn();
+            paused = fatal == null ? args.retainedCopy() : null;
+            return false;
+        } finally {
+            args.release();
         }
-        return true;
     }
 
     private boolean runParsed() {
@@ -187,20 +242,38 @@ public abstract class CommandFeed implements SessionTransport {
                 ahead.next();
             }
             parsed = ahead.end();
-            if (!run(ahead.args())) {
-                paused = fatal == null ? ahead.args().copy() : null;
+            if (!runAndRelease(ahead.args())) {
                 return true;
             }
-            passOn();
         }
     }
 
     /** Reports the applied bytes, except inside a transaction, which is reported as a whole after EXEC. */
     private void passOn() {
-        if (!session().inTransaction()) {
+        if (session().inTransaction()) {
+            return;
+        }
+        if (spilledBytes == 0) {
             ran(pending, ranUpTo, parsed);
             ranUpTo = parsed;
+        } else {
+            spill();
+            ranLong(spilled, spilledBytes);
+            dropSpilled();
         }
+    }
+
+    private void spill() {
+        if (!isFile) {
+            spilled.add(pending, ranUpTo, parsed - ranUpTo);
+        }
+        spilledBytes += parsed - ranUpTo;
+        ranUpTo = parsed;
+    }
+
+    private void dropSpilled() {
+        spilled.clear();
+        spilledBytes = 0;
     }
 
     /** Executes a command. Returns false if it has to wait, or if it failed with a fatal error. */
@@ -233,6 +306,10 @@ public abstract class CommandFeed implements SessionTransport {
     /** Discards all input that has not been applied, including an open transaction. */
     public final void forget() {
         parser.reset();
+        dropSpilled();
+        if (paused != null) {
+            paused.release();
+        }
         paused = null;
         session().endPostponement();
         length = 0;

@@ -88,11 +88,11 @@ public final class Lookahead {
             return first;
         }
         add(parser, from);
-        while (count < COMMANDS_MAX && parser.next() < end) {
+        // A gathered command is a batch of its own, so that its caller always gets to release it.
+        while (commands[0] == parsed[0] && count < COMMANDS_MAX && parser.next() < end) {
             int start = parser.next();
-            if (parser.parse(bytes, start, end, parsed[count]) != RequestParser.Found.COMMAND) {
+            if (!parser.parseAhead(bytes, start, end, parsed[count])) {
                 // Parse it again later, because the preceding commands may change the limits that apply to it.
-                parser.reset();
                 break;
             }
             add(parser, start);
@@ -231,8 +231,8 @@ public final class Lookahead {
         return canonical[at];
     }
 
-    /** Returns whether the current command arrived in several reads, so that its original bytes are unavailable. */
-    public boolean spannedReads() {
+    /** Returns whether the current command was gathered. Its original bytes are then gone, and the caller must release it. */
+    public boolean isGathered() {
         return commands[at] != parsed[at];
     }
 

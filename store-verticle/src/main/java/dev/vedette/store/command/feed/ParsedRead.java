@@ -111,10 +111,7 @@ public final class ParsedRead {
      */
     public static final class Encoder {
 
-        /**
-         * Limits arguments to less than any valid {@code proto-max-bulk-len}, and less than the size at which the
-         * parser allocates.
-         */
+        /** Limits arguments to less than any valid {@code proto-max-bulk-len}. */
         private record SmallArguments() implements RequestParser.Limits {
             @Override
             public long bulkBytesMax() {
@@ -156,8 +153,7 @@ public final class ParsedRead {
         private int addCommands(byte[] page, int from, int end, int limit) {
             int at = end;
             for (int next = from; next < end && page[next] == '*'; next = parser.next()) {
-                if (parser.parse(page, next, end, args) != RequestParser.Found.COMMAND || !parser.isCanonical()) {
-                    parser.reset();
+                if (!parser.parseAhead(page, next, end, args) || !parser.isCanonical()) {
                     break;
                 }
                 Command command = commands.find(args);

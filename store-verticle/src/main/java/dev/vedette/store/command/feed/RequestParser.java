@@ -1,10 +1,12 @@
 package dev.vedette.store.command.feed;
 
 import dev.vedette.commands.Args;
+import dev.vedette.store.command.PagedArgument;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Words;
-import java.util.Arrays;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +17,8 @@ import org.jspecify.annotations.Nullable;
  *   GET k\r\n                                 an inline command, quoted as in redis-cli
  * </pre>
  *
- * <p>An incomplete command stays in the caller's input, which must start with it again in the next call. Beyond {@link
- * Limits#contiguousBytesMax}, the parser copies the complete arguments instead, and collects a large argument in its own
- * array, which grows only as data arrives.
+ * <p>An incomplete command stays in the caller's input, which must start with it again in the next call. If it is too long
+ * for that, the parser consumes it into a {@link GatheredCommand} instead.
  * Limits and error messages match Redis's networking.c.
  */
 public final class RequestParser {
@@ -30,6 +31,8 @@ public final class RequestParser {
         NOTHING,
         /** More input is needed. The bytes before {@link #next()} have been consumed. */
         MORE,
+        /** A command that was discarded for lack of memory; see {@link #error()}. It ends at {@link #next()}. */
+        REFUSED,
         /** A protocol error, described by {@link #error()}. */
         BROKEN
     }
@@ -55,23 +58,28 @@ public final class RequestParser {
             return LINE_BYTES_MAX;
         }
 
-        /** Returns whether there is enough memory for an argument of this length. */
-        default boolean hasRoomFor(long bytes) {
-            return true;
+        /** Like {@link #contiguousBytesMax}, for a command that starts with {@code head} and has a long argument. */
+        default int pagedBytesMin(Args head) {
+            return contiguousBytesMax();
+        }
+
+        /** Returns empty storage for a long argument. */
+        default PagedArgument newArgument(int length) {
+            return PagedArgument.onHeap(length);
+        }
+
+        /** See {@link dev.vedette.store.command.LongRequests#refusal}. */
+        default @Nullable String refusal(Args head, long totalBytes, long missingBytes) {
+            return null;
         }
     }
 
+    private static final String NO_CRLF = "expected CRLF after a bulk string";
     private static final int LINE_BYTES_MAX = 64 * 1024;
     private static final int UNAUTHENTICATED_ARGUMENTS_MAX = 10;
     private static final int UNAUTHENTICATED_BULK_BYTES_MAX = 16 * 1024;
-    /** An incomplete argument of at least this size is collected in its own array. */
+    /** A gathered argument of at least this size is received in pages. */
     private static final int LARGE_BYTES = 32 * 1024;
-    /** Approximate heap overhead per argument. */
-    private static final int ARGUMENT_BYTES = 36;
-
-    private static final int FIRST_LARGE_BYTES = 1024 * 1024;
-    /** Once this much of an argument has arrived, its full declared length is allocated. */
-    private static final int TRUSTED_BYTES = 32 * 1024 * 1024;
 
     private final Limits limits;
     /** The arguments of the last command if it was assembled from several reads, otherwise null. */
@@ -80,7 +88,7 @@ public final class RequestParser {
     private int next;
     private boolean canonical;
     private String error = "";
-    private @Nullable Partial partial;
+    private @Nullable GatheredCommand partial;
 
     /** The number of arguments that an incomplete command in the caller's input lacks, or 0. */
     private int unscanned;
@@ -93,28 +101,12 @@ public final class RequestParser {
     /** The length of this argument's header if the argument is large, and otherwise 0. */
     private int largeHeader;
 
+    /** That command's {@link Limits#pagedBytesMin}. */
+    private int pagedBytesMin;
+
     // Results of line().
     private int lineEnd;
     private long number;
-
-    /** The state of a command that spans several reads. */
-    private static final class Partial {
-        final Args args;
-        int missing;
-        /** The large argument being collected, or null. */
-        byte @Nullable [] large;
-
-        int largeLength;
-        int filled;
-        /** Heap bytes used by the complete arguments. */
-        long argumentBytes;
-
-        Partial(Args args, int missing) {
-            this.args = args;
-            this.missing = missing;
-            this.argumentBytes = args.heldBytes();
-        }
-    }
 
     public RequestParser(Limits limits) {
         this.limits = limits;
@@ -122,7 +114,8 @@ public final class RequestParser {
 
     /**
      * Returns the parsed arguments: {@code given}, which was passed to {@link #parse}, or a separate object if the
-     * command spanned several reads. Slices are valid while the input array is unchanged.
+     * command was gathered. The caller must {@linkplain Args#release release} the latter.
+     * Slices are valid while the input array is unchanged.
      */
     public Args args(Args given) {
         return gathered == null ? given : gathered;
@@ -138,7 +131,7 @@ public final class RequestParser {
         return canonical;
     }
 
-    /** Returns the error reply, without the leading minus, after {@link Found#BROKEN}. */
+    /** Returns the error reply, without the leading minus, after {@link Found#BROKEN} or {@link Found#REFUSED}. */
     public String error() {
         return error;
     }
@@ -150,14 +143,27 @@ public final class RequestParser {
 
     /** Returns the bytes received so far of a large argument. */
     public long heldBytes() {
-        Partial held = partial;
-        return held == null ? 0 : held.filled;
+        return partial == null ? 0 : partial.receivedBytes();
     }
 
-    /** Returns the heap used for an incomplete command, including its complete arguments and spare capacity. */
+    /** Returns the memory that is used or reserved for the part of a command that the parser holds. */
     public long memoryBytes() {
-        Partial held = partial;
-        return held == null ? 0 : held.argumentBytes + (held.large == null ? 0 : held.large.length);
+        return partial == null ? 0 : partial.memoryBytes();
+    }
+
+    /** Returns the part of {@link #memoryBytes} that is for long arguments. */
+    public long pagedBytes() {
+        return partial == null ? 0 : partial.pagedBytes();
+    }
+
+    /** Returns whether the next input belongs to a long argument, so that it can be passed to {@link #fill}. */
+    public boolean awaitsLongArgument() {
+        return partial != null && partial.missingBytes() > 0;
+    }
+
+    /** Consumes the bytes up to the end of the awaited argument, and returns their number. They need not be in an array. */
+    public int fill(MemorySegment bytes) {
+        return Objects.requireNonNull(partial).fill(bytes);
     }
 
     /** Returns the parsed length of an incomplete command in the caller's input, which Redis omits from the query buffer. */
@@ -167,25 +173,17 @@ public final class RequestParser {
 
     /**
      * Returns the capacity to provide for the incomplete command in the caller's input, of which {@code received} bytes have
-     * arrived. A declared length is trusted only in proportion to these bytes.
+     * arrived.
      */
     public int capacityWanted(int received) {
-        return unscanned == 0 ? received : Math.max(received, trusted(needed, received));
-    }
-
-    private static int trusted(int declared, int received) {
-        if (received >= TRUSTED_BYTES) {
-            return declared;
-        }
-        int bytes = 2 * FIRST_LARGE_BYTES;
-        while (bytes <= received) {
-            bytes *= 4;
-        }
-        return Math.min(declared, bytes);
+        return unscanned == 0 ? received : Math.max(received, needed);
     }
 
     /** Discards any incomplete command. */
     public void reset() {
+        if (partial != null) {
+            partial.release();
+        }
         partial = null;
         unscanned = 0;
     }
@@ -202,9 +200,15 @@ public final class RequestParser {
         }
         into.clear();
         if (in[from] == '*') {
-            return array(in, from, end, into);
+            return array(in, from, end, into, true);
         }
         return limits.isFile() ? annotation(in, from, end) : inline(in, from, end, into);
+    }
+
+    /** Like {@link #parse}, directly after a command. Returns false and keeps no state unless a complete command follows. */
+    boolean parseAhead(byte[] in, int from, int end, Args into) {
+        into.clear();
+        return (in[from] == '*' ? array(in, from, end, into, false) : parse(in, from, end, into)) == Found.COMMAND;
     }
 
     private Found broken(String text) {
@@ -214,7 +218,7 @@ public final class RequestParser {
 
     // ------------------------------------------------------------------ arrays of bulk strings
 
-    private Found array(byte[] in, int from, int end, Args args) {
+    private Found array(byte[] in, int from, int end, Args args, boolean keepsIncomplete) {
         if (!line(in, from + 1, end)) {
             return end - from > LINE_BYTES_MAX ? broken("too big mbulk count string") : Found.MORE;
         }
@@ -242,14 +246,7 @@ public final class RequestParser {
             long length = number;
             boolean whole = header == Found.COMMAND && end - lineEnd >= length + 2;
             if (!whole) {
-                if (!canonical && limits.isFile() && end - from > LINE_BYTES_MAX) {
-                    return broken("expected CRLF after a bulk string");
-                }
-                if (awaits(header, in, from, at, end, count - i)) {
-                    return Found.MORE;
-                }
-                partial = new Partial(args.copy(), count - i);
-                return resume(partial, in, at, end);
+                return keepsIncomplete ? incomplete(header, in, from, at, end, args, count) : Found.MORE;
             }
             args.add(in, lineEnd, (int) length);
             at = lineEnd + (int) length;
@@ -257,7 +254,21 @@ public final class RequestParser {
             at += 2;
         }
         next = at;
-        return canonical || !limits.isFile() ? Found.COMMAND : broken("expected CRLF after a bulk string");
+        return canonical || !limits.isFile() ? Found.COMMAND : broken(NO_CRLF);
+    }
+
+    /** Handles a command of {@code count} arguments, of which the one at {@code at} is incomplete. */
+    private Found incomplete(Found header, byte[] in, int from, int at, int end, Args head, int count) {
+        if (!canonical && limits.isFile() && end - from > LINE_BYTES_MAX) {
+            return broken(NO_CRLF);
+        }
+        pagedBytesMin = limits.pagedBytesMin(head);
+        if (awaits(header, from, at, end, count - head.count())) {
+            return Found.MORE;
+        }
+        partial = new GatheredCommand(limits, count);
+        line(in, from + 1, end); // back to the first argument
+        return resume(partial, in, lineEnd, end);
     }
 
     /** Scans only the new part of an incomplete command, so that many reads take linear time. */
@@ -268,7 +279,7 @@ public final class RequestParser {
         for (; missing > 0; missing--) {
             Found header = bulkHeader(in, at, end);
             if (header != Found.COMMAND || end - lineEnd < number + 2) {
-                return header != Found.BROKEN && awaits(header, in, from, at, end, missing);
+                return header != Found.BROKEN && awaits(header, from, at, end, missing);
             }
             at = lineEnd + (int) number + 2;
             if (!isEnded(in, at - 2)) {
@@ -279,17 +290,16 @@ public final class RequestParser {
     }
 
     /** Leaves a command whose argument at {@code at} is incomplete in the input. Returns false if it is too long for that. */
-    private boolean awaits(Found header, byte[] in, int from, int at, int end, int missing) {
+    private boolean awaits(Found header, int from, int at, int end, int missing) {
         long bytes = (header == Found.COMMAND ? lineEnd + number + 2 : end) - from;
-        // The input array already counts as used, so only a command that fills it needs more memory.
-        boolean grows = bytes > 2L * FIRST_LARGE_BYTES && bytes >= in.length - from;
-        if (bytes > limits.contiguousBytesMax() || grows && !limits.hasRoomFor(bytes)) {
+        boolean large = header == Found.COMMAND && number >= LARGE_BYTES;
+        if (bytes > (large ? pagedBytesMin : limits.contiguousBytesMax())) {
             return false;
         }
         unscanned = missing;
         scanned = at - from;
         needed = (int) bytes;
-        largeHeader = header == Found.COMMAND && number >= LARGE_BYTES ? lineEnd - at : 0;
+        largeHeader = large ? lineEnd - at : 0;
         return true;
     }
 
@@ -316,61 +326,59 @@ public final class RequestParser {
         return Found.COMMAND;
     }
 
-    private Found resume(Partial part, byte[] in, int from, int end) {
-        int at = from;
-        while (part.missing > 0) {
-            if (part.large == null) {
-                Found header = bulkHeader(in, at, end);
-                if (header != Found.COMMAND) {
-                    next = at;
-                    return header;
-                }
-                int length = (int) number;
-                if (end - lineEnd >= length + 2) {
-                    if (!isEnded(in, lineEnd + length)) {
-                        return broken("expected CRLF after a bulk string");
-                    }
-                    part.args.add(Arrays.copyOfRange(in, lineEnd, lineEnd + length));
-                    part.argumentBytes += ARGUMENT_BYTES + length;
-                    at = lineEnd + length + 2;
-                    part.missing--;
-                    continue;
-                }
-                if (length < LARGE_BYTES) {
-                    next = at;
-                    return Found.MORE;
-                }
-                part.large = new byte[Math.min(length, FIRST_LARGE_BYTES)];
-                part.largeLength = length;
-                part.filled = 0;
-                at = lineEnd;
+    private Found resume(GatheredCommand command, byte[] in, int from, int end) {
+        next = from;
+        while (!command.isComplete()) {
+            Found found = command.isInLongArgument() ? longArgument(command, in, end) : argument(command, in, end);
+            if (found != Found.COMMAND) {
+                return found;
             }
-            int taken = gather(part, in, at, end);
-            if (taken < 0) {
-                error = "OOM no memory for an argument of " + part.largeLength + " bytes";
-                return Found.BROKEN;
-            }
-            at += taken;
-            if (part.filled < part.largeLength || end - at < 2) {
-                next = at;
-                return Found.MORE;
-            }
-            if (!isEnded(in, at)) {
-                return broken("expected CRLF after a bulk string");
-            }
-            at += 2;
-            byte[] large = part.large;
-            if (large != null) {
-                part.args.add(large, 0, part.largeLength);
-                part.argumentBytes += ARGUMENT_BYTES + large.length;
-            }
-            part.large = null;
-            part.missing--;
         }
         partial = null;
-        gathered = part.args;
+        String refusal = command.refusal();
+        if (refusal != null) {
+            error = refusal;
+            return Found.REFUSED;
+        }
+        gathered = command.args();
         canonical = false;
-        next = at;
+        return Found.COMMAND;
+    }
+
+    /** Consumes a short argument, or the header of a long one. Returns COMMAND if it has. */
+    private Found argument(GatheredCommand command, byte[] in, int end) {
+        Found header = bulkHeader(in, next, end);
+        if (header != Found.COMMAND) {
+            return header;
+        }
+        int length = (int) number;
+        if (length >= LARGE_BYTES) {
+            next = lineEnd;
+            command.beginLong(length);
+            return Found.COMMAND;
+        }
+        if (end - lineEnd < length + 2) {
+            return Found.MORE;
+        }
+        if (!isEnded(in, lineEnd + length)) {
+            return broken(NO_CRLF);
+        }
+        next = lineEnd + length + 2;
+        command.add(in, lineEnd, length);
+        return Found.COMMAND;
+    }
+
+    /** Consumes the available part of a long argument. Returns COMMAND if that completes it. */
+    private Found longArgument(GatheredCommand command, byte[] in, int end) {
+        next += command.fill(MemorySegment.ofArray(in).asSlice(next, end - next));
+        if (end - next < 2) {
+            return Found.MORE;
+        }
+        if (!isEnded(in, next)) {
+            return broken(NO_CRLF);
+        }
+        next += 2;
+        command.endLong();
         return Found.COMMAND;
     }
 
@@ -380,30 +388,6 @@ public final class RequestParser {
      */
     private boolean isEnded(byte[] in, int at) {
         return !limits.isFile() || in[at] == '\r' && in[at + 1] == '\n';
-    }
-
-    /**
-     * Appends available input to the large argument. Returns the number of bytes consumed, or -1 if memory is
-     * insufficient.
-     */
-    private int gather(Partial part, byte[] in, int from, int end) {
-        byte[] large = part.large;
-        if (large == null) {
-            return 0;
-        }
-        int count = Math.min(end - from, part.largeLength - part.filled);
-        if (part.filled + count > large.length) {
-            int wanted = part.filled + count;
-            int room = trusted(part.largeLength, wanted);
-            if (!limits.hasRoomFor(room)) {
-                return -1;
-            }
-            large = Arrays.copyOf(large, room);
-            part.large = large;
-        }
-        System.arraycopy(in, from, large, part.filled, count);
-        part.filled += count;
-        return count;
     }
 
     private static final long NOT_A_NUMBER = Long.MIN_VALUE;

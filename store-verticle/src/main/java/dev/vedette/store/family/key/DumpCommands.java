@@ -28,6 +28,7 @@ import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.PayloadBytes;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbString;
@@ -119,6 +120,9 @@ public final class DumpCommands {
         private @Nullable Value value;
         private boolean outOfMemory;
 
+        /** The length of a string that did not fit in memory, or 0. */
+        private long refusedBytes;
+
         Restored(ServerConfig config, Call call) {
             super(config);
             this.call = call;
@@ -144,7 +148,12 @@ public final class DumpCommands {
 
         @Override
         public void largeString(byte[] name, RdbString text, RdbMeta meta) throws IOException {
-            value = readString(text);
+            // A compressed string may be far longer than its payload.
+            if (text.length() < MEMORY_CHECK_BYTES || call.fromMaster() || call.hasRoomForValue(text.length())) {
+                value = readString(text);
+            } else {
+                refusedBytes = text.length();
+            }
         }
 
         @Override
@@ -198,12 +207,13 @@ public final class DumpCommands {
             call.fail("ERR Invalid TTL value, must be >= 0");
             return;
         }
-        byte[] payload = call.bytes(3);
+        Args args = call.args();
+        PayloadBytes payload =
+                new PayloadBytes(args.length(3), (at, to, offset, count) -> args.read(3, at, to, offset, count));
         Restored restored = read(call, payload);
         if (restored == null) {
             return;
         }
-        Args args = call.args();
         boolean replaces = options.replace && call.db().remove(args.array(1), args.offset(1), args.length(1));
         long expireAt = ttl == 0 ? -1 : options.absolute ? ttl : ttl + call.nowMillis();
         if (ttl != 0 && call.isDue(expireAt)) {
@@ -216,10 +226,10 @@ public final class DumpCommands {
             restored.putAt(1, expireAt);
             setAccessStats(call, options);
             call.modified(1, NotifyClass.GENERIC, "restore");
-            if (!DumpPayload.isPortable(payload)) {
+            if (!DumpPayload.isPortable(DumpPayload.footer(payload))) {
                 propagatePortably(call, options, expireAt);
             } else if (ttl != 0 && !options.absolute) {
-                propagate(call, options, expireAt, payload);
+                propagate(call, options, expireAt, null);
             }
         }
         call.out().ok();
@@ -227,15 +237,18 @@ public final class DumpCommands {
 
     /**
      * Propagates the command with an absolute expiry time (ABSTTL), so that replication delay does not extend the TTL.
+     *
+     * @param payload replaces the original payload, unless it is null
      */
-    private static void propagate(Call call, Options options, long expireAt, byte[] payload) {
+    private static void propagate(Call call, Options options, long expireAt, DumpPayload.@Nullable Encoder payload) {
         boolean relative = expireAt != -1 && !options.absolute;
         call.propagation().begin(call.argc() + (relative ? 1 : 0));
         for (int i = 0; i < call.argc(); i++) {
             if (i == 2 && relative) {
                 call.propagation().integer(expireAt);
-            } else if (i == 3) {
-                call.propagation().arg(payload);
+            } else if (i == 3 && payload != null) {
+                call.propagation()
+                        .streamArg(Math.toIntExact(payload.length()), queue -> payload.writeToMemory(queue::add));
             } else {
                 call.propagation().copyArg(i);
             }
@@ -250,11 +263,14 @@ public final class DumpCommands {
      * because Redis and Valkey cannot read each other's encoding of them.
      */
     private void propagatePortably(Call call, Options options, long expireAt) {
+        if (!call.propagation().propagates()) {
+            return;
+        }
         Args args = call.args();
         Object entry = Objects.requireNonNull(call.db().peekRaw(args.array(1), args.offset(1), args.length(1)));
         EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
         if (!(Entries.value(entry) instanceof HashValue hash)) {
-            propagate(call, options, expireAt, payloads.of(entry));
+            propagate(call, options, expireAt, payloads.encoder(entry));
             return;
         }
         propagate(call, options, expireAt, payloads.withoutFieldTtls(hash));
@@ -282,10 +298,14 @@ public final class DumpCommands {
     }
 
     /** Parses the payload. Replies with an error and returns null if it is invalid or empty. */
-    private @Nullable Restored read(Call call, byte[] payload) {
+    private @Nullable Restored read(Call call, PayloadBytes payload) {
         Restored restored = new Restored(instance.config, call);
         try {
-            DumpPayload.read(payload, !persistence.skipsChecksums(), restored);
+            DumpPayload.readPieces(payload, !persistence.skipsChecksums(), restored);
+            if (restored.refusedBytes > 0) {
+                call.failDoesNotFit("a string of " + restored.refusedBytes + " bytes");
+                return null;
+            }
             if (restored.outOfMemory) {
                 call.fail(Errors.OOM);
                 return null;
@@ -300,7 +320,7 @@ public final class DumpCommands {
             }
             instance.log.log(System.Logger.Level.DEBUG, bad.getMessage());
         } catch (IOException impossible) {
-            throw new AssertionError("reading from a byte array cannot fail", impossible);
+            throw new AssertionError("reading from memory cannot fail", impossible);
         }
         call.fail("ERR Bad data format");
         return null;

@@ -8,6 +8,7 @@ import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeySpec;
@@ -19,6 +20,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.persistence.snapshot.EntryPayloads;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.client.Migrations;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.gate.HeldReplies;
@@ -50,7 +52,7 @@ public final class MigrateCommand {
     private static final String NOT_COMMITTED =
             "NOREPLICAS The write quorum did not confirm the keys, so MIGRATE sent none of them";
     private static final String TOO_LARGE =
-            "OOM MIGRATE cannot hold the serialized keys in the Java heap; move fewer keys, or use a replica or slot migration";
+            "OOM MIGRATE cannot send a value of more than 2000 MB; use a replica or slot migration";
     private static final long PAYLOAD_BYTES_MAX = 2000L << 20;
     private static final long MEMORY_CHECK_BYTES = 8 << 20;
     private static final int FIRST_OPTION = 6;
@@ -181,29 +183,27 @@ public final class MigrateCommand {
         }
         Transfer transfer = new Transfer(call, options.copy);
         EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
-        List<List<byte[]>> commands = new ArrayList<>();
-        long heapBytes = 0;
+        long totalBytes = 0;
         for (int arg : keyArgs(args)) {
             Object entry = call.lookupNoTouch(arg);
             if (entry != null) {
                 byte[] key = args.bytes(arg);
                 Set<DataFeature> features = payloads.features(entry);
                 DumpPayload.Encoder payload = payloads.encoder(entry);
-                // The connection copies each payload, and field TTLs need a second encoding.
-                heapBytes += payload.length() * (features.contains(DataFeature.FIELD_TTL) ? 3 : 2);
-                if (payload.length() > PAYLOAD_BYTES_MAX
-                        || (heapBytes > MEMORY_CHECK_BYTES && !call.hasRoomFor(heapBytes))) {
-                    call.fail(TOO_LARGE);
+                // Field TTLs need a second encoding.
+                totalBytes += payload.length() * (features.contains(DataFeature.FIELD_TTL) ? 2 : 1);
+                if (!fits(call, payload.length(), totalBytes)) {
+                    transfer.items.forEach(Item::release);
                     return;
                 }
-                List<byte[]> forValkey = features.contains(DataFeature.FIELD_TTL)
-                        ? restore(call, key, entry, payloads.forValkey(entry).toArray(), options.replace)
+                StreamBytes forValkey = features.contains(DataFeature.FIELD_TTL)
+                        ? restore(call, key, entry, payloads.forValkey(entry), options.replace)
                         : null;
-                transfer.items.add(new Item(key, features, forValkey));
-                commands.add(restore(call, key, entry, payload.toArray(), options.replace));
+                transfer.items.add(
+                        new Item(key, features, restore(call, key, entry, payload, options.replace), forValkey));
             }
         }
-        if (commands.isEmpty()) {
+        if (transfer.items.isEmpty()) {
             call.out().simple("NOKEY");
             return;
         }
@@ -215,35 +215,61 @@ public final class MigrateCommand {
         int port = args.isInteger(2) && args.integer(2) > 0 && args.integer(2) < 1 << 16 ? (int) args.integer(2) : 0;
         transfer.begin(
                 new OtherServers.Address(args.latin(1), port, timeout <= 0 ? DEFAULT_TIMEOUT_MILLIS : timeout),
-                opening,
-                commands);
+                opening);
     }
 
-    private static List<byte[]> restore(Call call, byte[] key, Object entry, byte[] payload, boolean replace) {
+    /** Replies with an error and returns false if a payload, or all payloads so far, are too long. */
+    private static boolean fits(Call call, long payloadBytes, long totalBytes) {
+        if (payloadBytes > PAYLOAD_BYTES_MAX) {
+            call.fail(TOO_LARGE);
+        } else if (totalBytes > MEMORY_CHECK_BYTES && !call.hasRoomFor(totalBytes)) {
+            call.failDoesNotFit("the " + totalBytes + " bytes that MIGRATE would send");
+        }
+        return !call.failed();
+    }
+
+    /** Returns the encoded RESTORE command, off-heap if it is long. The caller must release it. */
+    private static StreamBytes restore(
+            Call call, byte[] key, Object entry, DumpPayload.Encoder payload, boolean replace) {
         long expireAt = Entries.expireAt(entry);
         long left = expireAt < 0 ? 0 : Math.max(1, expireAt - call.nowMillis());
         String name = call.inClusterMode() ? "RESTORE-ASKING" : "RESTORE";
-        List<byte[]> words =
-                new ArrayList<>(List.of(ByteText.bytes(name), key, ByteText.bytes(Long.toString(left)), payload));
-        if (replace) {
-            words.add(ByteText.bytes("REPLACE"));
-        }
-        return words;
+        byte[] head = ByteText.bytes((replace ? "*5\r\n" : "*4\r\n") + bulk(name) + bulk(ByteText.of(key))
+                + bulk(Long.toString(left)) + "$" + payload.length() + "\r\n");
+        byte[] tail = ByteText.bytes("\r\n" + (replace ? bulk("REPLACE") : ""));
+        ByteQueue command = new ByteQueue();
+        command.add(head, 0, head.length);
+        payload.writeToMemory(command::add);
+        command.add(tail, 0, tail.length);
+        return command.takeAll();
+    }
+
+    private static String bulk(String argument) {
+        return "$" + argument.length() + "\r\n" + argument + "\r\n";
     }
 
     /** One key of a transfer. */
     private static final class Item {
         private final byte[] key;
         private final Set<DataFeature> features;
+        private final StreamBytes restore;
         /** The RESTORE command to try if the target rejects the first payload. */
-        private final @Nullable List<byte[]> forValkey;
+        private final @Nullable StreamBytes forValkey;
         /** The target's latest reply, or null if it has not arrived. */
         private @Nullable Reply reply;
 
-        Item(byte[] key, Set<DataFeature> features, @Nullable List<byte[]> forValkey) {
+        Item(byte[] key, Set<DataFeature> features, StreamBytes restore, @Nullable StreamBytes forValkey) {
             this.key = key;
             this.features = features;
+            this.restore = restore;
             this.forValkey = forValkey;
+        }
+
+        void release() {
+            restore.release();
+            if (forValkey != null) {
+                forValkey.release();
+            }
         }
 
         boolean isFormatRejected() {
@@ -286,7 +312,9 @@ public final class MigrateCommand {
             this.copy = copy;
         }
 
-        void begin(OtherServers.Address address, List<List<byte[]>> opening, List<List<byte[]>> commands) {
+        void begin(OtherServers.Address address, List<List<byte[]>> opening) {
+            List<StreamBytes> commands =
+                    items.stream().map(item -> item.restore).toList();
             call.waitFor(this);
             call.propagation().suppress();
             migrations.begin(database.number(), keys());
@@ -312,6 +340,7 @@ public final class MigrateCommand {
         @Override
         public void discarded() {
             betweenCommands(() -> {
+                items.forEach(Item::release);
                 migrations.end(database.number(), keys());
                 if (session.waiting() == this) {
                     dispatcher.blocked().endWait(session, NOT_COMMITTED);
@@ -332,7 +361,7 @@ public final class MigrateCommand {
                 OtherServers.Address address,
                 List<List<byte[]>> opening,
                 List<Item> sent,
-                List<List<byte[]>> commands,
+                List<StreamBytes> commands,
                 Runnable next) {
             otherServers.ask(address, opening, commands, replies -> {
                 for (int i = Math.min(opening.size(), replies.size()) - 1; i >= 0; i--) {
@@ -353,7 +382,7 @@ public final class MigrateCommand {
 
         private void retryForValkey(OtherServers.Address address, List<List<byte[]>> opening) {
             List<Item> again = new ArrayList<>();
-            List<List<byte[]>> commands = new ArrayList<>();
+            List<StreamBytes> commands = new ArrayList<>();
             for (Item item : items) {
                 if (item.forValkey != null && item.isFormatRejected()) {
                     again.add(item);
@@ -389,6 +418,7 @@ public final class MigrateCommand {
             } else if (!copy) {
                 error = "ERR this server became a replica during MIGRATE; the keys were copied but not deleted";
             }
+            items.forEach(Item::release);
             migrations.end(database.number(), keys());
             String finalError = error;
             if (session.waiting() == this) {

@@ -11,7 +11,6 @@ import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
-import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
@@ -113,9 +112,7 @@ public final class TransactionCommands {
         long start = out.position();
         out.array(transaction.queued().size());
         aofState.deferRewrites(true);
-        for (Args args : transaction.queued()) {
-            call.dispatcher().runner().executeQueued(session, args);
-        }
+        transaction.run(args -> call.dispatcher().runner().executeQueued(session, args));
         aofState.deferRewrites(false);
         if (session.waiting() instanceof DeferredExec wait
                 && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0

@@ -56,8 +56,8 @@ public final class EntryPayloads {
     }
 
     /** Returns the payload of a hash without its field TTLs, which every server accepts. */
-    public byte[] withoutFieldTtls(HashValue hash) {
-        return DumpPayload.write(compression, out -> HashType.writeWithoutTtls(hash, out));
+    public DumpPayload.Encoder withoutFieldTtls(HashValue hash) {
+        return new DumpPayload.Encoder(compression, RdbVersion.BASELINE, out -> HashType.writeWithoutTtls(hash, out));
     }
 
     /** Returns the number of bytes that the value takes in a dump, excluding its type byte and its key. */

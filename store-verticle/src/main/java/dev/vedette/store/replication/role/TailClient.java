@@ -1,5 +1,6 @@
 package dev.vedette.store.replication.role;
 
+import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
@@ -49,7 +50,7 @@ public record TailClient(ServerConfig config, CommandTable<Command> commands, Ot
         connections.ask(
                 server,
                 List.of(opening),
-                List.of(command),
+                List.of(StreamBytes.of(RespEncoder.commandBytes(command.toArray(byte[][]::new)))),
                 replies -> done.accept(replies.isEmpty() ? new Reply.Error("no answer") : replies.getLast()));
     }
 

@@ -7,6 +7,7 @@ import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
@@ -93,6 +94,11 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     @Override
     protected void ran(byte[] bytes, int from, int to) {
         dataset.changes.append(bytes, from, to - from);
+    }
+
+    @Override
+    protected void ranLong(ByteQueue bytes, long count) {
+        dataset.changes.append(bytes);
     }
 
     @Override

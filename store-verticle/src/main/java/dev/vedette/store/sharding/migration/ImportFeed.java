@@ -4,6 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
+import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
@@ -72,6 +73,11 @@ final class ImportFeed extends CommandFeed {
     @Override
     protected void ran(byte[] bytes, int from, int to) {
         dataset.changes.append(bytes, from, to - from);
+    }
+
+    @Override
+    protected void ranLong(ByteQueue bytes, long count) {
+        dataset.changes.append(bytes);
     }
 
     @Override

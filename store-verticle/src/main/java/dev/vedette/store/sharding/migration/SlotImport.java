@@ -221,6 +221,7 @@ final class SlotImport {
         task.keysTotal = committed ? host.database().slotsSize(slots) : 0;
         task.keysCopied = task.keysTotal;
         task.end(committed);
+        feed.forget();
         step(new TargetRules.Ended());
     }
 

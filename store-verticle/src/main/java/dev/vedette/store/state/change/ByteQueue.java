@@ -164,7 +164,7 @@ public final class ByteQueue {
     }
 
     /** Removes and returns all bytes. The caller must release them. */
-    StreamBytes takeAll() {
+    public StreamBytes takeAll() {
         sealTail();
         StreamBytes all = new StreamBytes(new ArrayList<>(chunks), size);
         chunks.clear();

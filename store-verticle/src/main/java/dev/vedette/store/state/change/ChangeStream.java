@@ -5,6 +5,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +198,7 @@ public final class ChangeStream {
         }
         header('*', args.count());
         for (int i = 0; i < args.count(); i++) {
-            word(args.array(i), args.offset(i), args.length(i));
+            word(args, i);
         }
         end(database);
     }
@@ -226,6 +227,22 @@ public final class ChangeStream {
     public void word(byte[] array, int from, int length) {
         header('$', length);
         unit.add(array, from, length);
+        unit.add(CRLF, 0, CRLF.length);
+    }
+
+    /** Appends a copy of argument {@code i} to the started command. */
+    public void word(Args args, int i) {
+        if (args.longArgument(i) == null) {
+            word(args.array(i), args.offset(i), args.length(i));
+        } else {
+            word(args.length(i), queue -> args.forEachPiece(i, (_, piece, length) -> queue.add(piece, 0, length)));
+        }
+    }
+
+    /** Appends an argument to the started command. The writer must add exactly {@code length} bytes to the queue. */
+    public void word(int length, Consumer<ByteQueue> writer) {
+        header('$', length);
+        writer.accept(unit);
         unit.add(CRLF, 0, CRLF.length);
     }
 
@@ -303,10 +320,7 @@ public final class ChangeStream {
                 append(MULTI, 0, MULTI.length);
             }
             if (isOpen()) {
-                scheduleTake();
-                local.addStream(unit, length);
-                unit.moveTo(batch, length);
-                offset += length;
+                moveToBatch(unit, length);
             } else {
                 unit.skip(length);
             }
@@ -394,6 +408,20 @@ public final class ChangeStream {
         scheduleTake();
         local.addStream(bytes, from, length);
         batch.add(bytes, from, length);
+        offset += length;
+    }
+
+    /** Like the overload above, but moves the queue's bytes without copying them. */
+    public void append(ByteQueue bytes) {
+        if (isOpen()) {
+            moveToBatch(bytes, bytes.size());
+        }
+    }
+
+    private void moveToBatch(ByteQueue source, long length) {
+        scheduleTake();
+        local.addStream(source, length);
+        source.moveTo(batch, length);
         offset += length;
     }
 

@@ -4,6 +4,7 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.CountedBytes;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Transaction;
 
 /**
  * The account of the bytes in transit: requests, replies, and removed values that readers still need. Shared bytes count
@@ -46,6 +47,11 @@ public final class ClientBytes {
                 + outputOf(session)
                 + session.connection().heldInputBytes()
                 + session.heldBytes();
+    }
+
+    private static long pagedInputOf(Session session) {
+        Transaction transaction = session.transaction();
+        return session.connection().pagedInputBytes() + (transaction == null ? 0 : transaction.pagedBytes());
     }
 
     private static long outputOf(Session session) {
@@ -103,13 +109,17 @@ public final class ClientBytes {
         long copied = output - shared;
         forget(session);
         session.counted.set(
-                of(session), shared, Math.max(0, copied - HEAP_OUTPUT_BYTES), session.tracking() == null ? 0 : copied);
+                of(session),
+                shared,
+                Math.max(0, copied - HEAP_OUTPUT_BYTES),
+                session.tracking() == null ? 0 : copied,
+                pagedInputOf(session));
         sum.add(session.counted, 1);
     }
 
     /** Removes a client from the totals. */
     public void forget(Session session) {
         sum.add(session.counted, -1);
-        session.counted.set(0, 0, 0, 0);
+        session.counted.set(0, 0, 0, 0, 0);
     }
 }

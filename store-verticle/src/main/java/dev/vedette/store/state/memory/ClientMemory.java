@@ -157,9 +157,9 @@ public final class ClientMemory {
         return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
     }
 
-    /** Returns whether there is enough memory to receive an argument of this length. */
+    /** Returns whether a request may grow by this many off-heap bytes. The margin keeps it from causing an eviction. */
     public boolean hasRoomFor(long length) {
-        return bytes.sum().onHeap() + length <= room.clientBytesMax() && room.hasRoomFor(length);
+        return excessBytes() + 2 * ADMITTED_BYTES <= 0 && bytes.total() + length <= totalBytesMax();
     }
 
     // ------------------------------------------------------------------ eviction

@@ -25,6 +25,7 @@ public final class MemoryHeadroom {
     private static final int BYTES_OF_COMMAND = 1024;
 
     private static final long LOG_MILLIS = 60_000;
+    private static final long REFUSAL_LOG_MILLIS = 1000;
 
     private final MemoryUse memory;
     private final ServerClock clock;
@@ -32,6 +33,7 @@ public final class MemoryHeadroom {
     private long leftBytes = Long.MAX_VALUE;
     private int bytesUntilCheck;
     private long loggedMillis;
+    private long nextRefusalLogMillis;
 
     MemoryHeadroom(MemoryUse memory, ServerClock clock, System.Logger log) {
         this.memory = memory;
@@ -84,9 +86,8 @@ public final class MemoryHeadroom {
     }
 
     /** Returns whether a single allocation of this size fits on the heap. */
-    public boolean hasRoomFor(long bytes) {
-        measure();
-        return bytes < leftBytes;
+    public boolean hasRoomOnHeap(long bytes) {
+        return bytes < memory.bounds.heapLeftBytes(memory.onHeapBytes());
     }
 
     /** Returns whether the memory that counts towards maxmemory is at most the limit. */
@@ -115,6 +116,19 @@ public final class MemoryHeadroom {
         long heap = memory.bounds.heapBytes();
         long besideData = heap - heap / 8 - memory.heapDataBytes();
         return Math.clamp(besideData, heap / CLIENT_SHARE_MIN, heap / CLIENT_SHARE);
+    }
+
+    /** Returns the error reply for something that is too large for the free memory, and logs it at most once per second. */
+    public String doesNotFit(String subject) {
+        String reason = "not enough memory for " + subject + ": " + (memory.usedBytes() >> 20)
+                + " MB are in use, and the limits are " + memory.bounds + " (jvm_heap_max, process_memory_limit)";
+        if (clock.nowMillis() >= nextRefusalLogMillis) {
+            nextRefusalLogMillis = clock.nowMillis() + REFUSAL_LOG_MILLIS;
+            log.log(
+                    Level.WARNING,
+                    "Rejected a command: " + reason + ". Use smaller values, or give the server more memory.");
+        }
+        return "OOM " + reason;
     }
 
     private void logFull() {

@@ -6,12 +6,15 @@ public final class CountedBytes {
     private long shared;
     private long offHeapOutput;
     private long trackedOutput;
+    private long pagedInput;
 
-    public void set(long totalBytes, long sharedBytes, long offHeapOutputBytes, long trackedOutputBytes) {
+    public void set(
+            long totalBytes, long sharedBytes, long offHeapOutputBytes, long trackedOutputBytes, long pagedInputBytes) {
         total = totalBytes;
         shared = sharedBytes;
         offHeapOutput = offHeapOutputBytes;
         trackedOutput = trackedOutputBytes;
+        pagedInput = pagedInputBytes;
     }
 
     /** Adds another count, or subtracts it if {@code sign} is -1. */
@@ -20,6 +23,7 @@ public final class CountedBytes {
         shared += sign * other.shared;
         offHeapOutput += sign * other.offHeapOutput;
         trackedOutput += sign * other.trackedOutput;
+        pagedInput += sign * other.pagedInput;
     }
 
     /** The usage if nothing were shared: {@code tot-mem} in CLIENT LIST. */
@@ -44,7 +48,7 @@ public final class CountedBytes {
 
     /** The part of {@link #own} that is on the heap. */
     public long onHeap() {
-        return own() - offHeapOutput;
+        return own() - offHeapOutput - pagedInput;
     }
 
     /** The part of {@link #own} that is output for a client with CLIENT TRACKING on. */

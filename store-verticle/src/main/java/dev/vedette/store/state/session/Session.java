@@ -341,6 +341,9 @@ public final class Session {
     }
 
     public void endTransaction() {
+        if (transaction != null) {
+            transaction.release();
+        }
         transaction = null;
     }
 

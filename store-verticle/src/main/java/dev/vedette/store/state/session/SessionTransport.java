@@ -45,9 +45,14 @@ public interface SessionTransport {
     /** Returns the number of bytes received but not yet executed. */
     long pendingInputBytes();
 
-    /** Returns the heap used by unexecuted requests: {@link #pendingInputBytes} plus spare buffer capacity. */
+    /** Returns the memory used by unexecuted requests: {@link #pendingInputBytes} plus spare buffer capacity. */
     default long heldInputBytes() {
         return pendingInputBytes();
+    }
+
+    /** Returns the part of {@link #heldInputBytes} that is long arguments, which are off-heap. */
+    default long pagedInputBytes() {
+        return 0;
     }
 
     /**

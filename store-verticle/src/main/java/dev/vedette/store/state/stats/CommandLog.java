@@ -6,7 +6,6 @@ import dev.vedette.store.state.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -88,8 +87,8 @@ public final class CommandLog {
 
     private static byte[] truncated(Args args, int arg, int length) {
         byte[] end = more(args.length(arg) - length, "bytes");
-        byte[] truncated =
-                Arrays.copyOfRange(args.array(arg), args.offset(arg), args.offset(arg) + length + end.length);
+        byte[] truncated = new byte[length + end.length];
+        args.read(arg, 0, truncated, 0, length);
         System.arraycopy(end, 0, truncated, length, end.length);
         return truncated;
     }

@@ -4,6 +4,7 @@ import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
 import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.STORES_STRINGS;
 import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.ACCESS_UPDATE;
@@ -26,6 +27,7 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.PagedArgument;
 import dev.vedette.store.state.session.LongDoubles;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
@@ -59,7 +61,7 @@ final class StringCommands {
                     .runs(StringCommands::get),
             string("set", "Stores a string at a key, replacing any value, with an optional condition and TTL.")
                     .arity(-3)
-                    .flags(WRITE, DENYOOM)
+                    .flags(WRITE, DENYOOM, STORES_STRINGS)
                     .keys(at(1, VARIABLE_UPDATE))
                     .keyFlags(StringCommands::setKeyFlags)
                     .runs(StringCommands::set),
@@ -77,24 +79,24 @@ final class StringCommands {
                     .runs(StringCommands::getdel),
             string("getset", "Stores a string and returns the previous value.")
                     .arity(3)
-                    .flags(WRITE, DENYOOM, FAST)
+                    .flags(WRITE, DENYOOM, FAST, STORES_STRINGS)
                     .keys(at(1, ACCESS_UPDATE))
                     .runs(StringCommands::getset),
             string("setnx", "Stores a string unless the key exists.")
                     .arity(3)
-                    .flags(WRITE, DENYOOM, FAST)
+                    .flags(WRITE, DENYOOM, FAST, STORES_STRINGS)
                     .keys(at(1, OVERWRITE_INSERT))
                     .runs(StringCommands::setnx),
             string("setex", "Stores a string with a TTL in seconds.")
                     .since("2.0.0")
                     .arity(4)
-                    .flags(WRITE, DENYOOM)
+                    .flags(WRITE, DENYOOM, STORES_STRINGS)
                     .keys(at(1, OVERWRITE))
                     .runs(call -> setGeneric(call, 3, SetOptions.timed(SetOptions.EX, 2))),
             string("psetex", "Stores a string with a TTL in milliseconds.")
                     .since("2.6.0")
                     .arity(4)
-                    .flags(WRITE, DENYOOM)
+                    .flags(WRITE, DENYOOM, STORES_STRINGS)
                     .keys(at(1, OVERWRITE))
                     .runs(call -> setGeneric(call, 3, SetOptions.timed(SetOptions.PX, 2))),
             string("mget", "Reads the strings at several keys.")
@@ -108,7 +110,7 @@ final class StringCommands {
                     .since("1.0.1")
                     .complexity("O(N) for N keys.")
                     .arity(-3)
-                    .flags(WRITE, DENYOOM)
+                    .flags(WRITE, DENYOOM, STORES_STRINGS)
                     .keys(range(1, -1, 2, OVERWRITE))
                     .tips("request_policy:multi_shard", "response_policy:all_succeeded")
                     .runs(StringCommands::mset),
@@ -116,7 +118,7 @@ final class StringCommands {
                     .since("1.0.1")
                     .complexity("O(N) for N keys.")
                     .arity(-3)
-                    .flags(WRITE, DENYOOM)
+                    .flags(WRITE, DENYOOM, STORES_STRINGS)
                     .keys(range(1, -1, 2, OVERWRITE_INSERT))
                     .tips("request_policy:multi_shard", "response_policy:agg_min")
                     .runs(StringCommands::msetnx),
@@ -124,7 +126,7 @@ final class StringCommands {
                     .since("8.4.0")
                     .complexity("O(N) for N keys.")
                     .arity(-4)
-                    .flags(WRITE, DENYOOM, MOVABLEKEYS)
+                    .flags(WRITE, DENYOOM, MOVABLEKEYS, STORES_STRINGS)
                     .keys(new KeySpec(1, "", 0, new KeySpec.KeyNum(0, 1, 2), OVERWRITE))
                     .tips("request_policy:multi_shard", "response_policy:all_succeeded")
                     .runs(StringCommands::msetex),
@@ -272,7 +274,16 @@ final class StringCommands {
     // ------------------------------------------------------------------ writing whole strings
 
     private static void store(Call call, int keyArg, int valueArg, long expireAt) {
+        setString(call, keyArg, valueArg, expireAt);
+        call.modified(keyArg, NotifyClass.STRING, "set");
+    }
+
+    private static void setString(Call call, int keyArg, int valueArg, long expireAt) {
         Args args = call.args();
+        if (args.longArgument(valueArg) instanceof PagedArgument value && value.hasPages()) {
+            call.db().put(args.array(keyArg), args.offset(keyArg), args.length(keyArg), value.store(), expireAt);
+            return;
+        }
         call.db()
                 .setString(
                         args.array(keyArg),
@@ -282,7 +293,6 @@ final class StringCommands {
                         args.offset(valueArg),
                         args.length(valueArg),
                         expireAt);
-        call.modified(keyArg, NotifyClass.STRING, "set");
     }
 
     private static List<String> setKeyFlags(Args args) {
@@ -596,7 +606,7 @@ final class StringCommands {
         }
         int more = args.length(2);
         if (present == null) {
-            call.db().setString(args.array(1), args.offset(1), args.length(1), args.array(2), args.offset(2), more, -1);
+            setString(call, 1, 2, -1);
             call.modified(1, NotifyClass.STRING, "append");
             call.out().integer(more);
             return;
@@ -613,7 +623,12 @@ final class StringCommands {
         Args args = call.args();
         int count = args.length(valueArg);
         Object entry = call.stringForChange(1, at + count);
-        Entries.writeString(entry, at, args.array(valueArg), args.offset(valueArg), count);
+        if (args.longArgument(valueArg) == null) {
+            Entries.writeString(entry, at, args.array(valueArg), args.offset(valueArg), count);
+        } else {
+            args.forEachPiece(
+                    valueArg, (position, piece, length) -> Entries.writeString(entry, at + position, piece, 0, length));
+        }
     }
 
     private static void setrange(Call call) {
