@@ -45,7 +45,7 @@ class EveryTypeAtTheLimitIT {
 
     private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:MaxRAM=384m -Dvedette.audit=true";
 
-    /** A request or a reply may take a quarter of the heap, and MIGRATE sends the value as one request. */
+    /** Leaves space for copies of the value, which MIGRATE sends as one request. */
     private static final int HEAP_BYTES = 8 * LargeValue.BYTES;
 
     /** Too small for two copies of the value, so the replica must load and save it in pieces. */
