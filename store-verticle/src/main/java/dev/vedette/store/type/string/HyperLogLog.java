@@ -213,9 +213,7 @@ final class HyperLogLog {
 
     private int runLength(int at) throws CorruptException {
         if (!isLongZeroRun(at)) {
-            // The sign selects the mask without a branch, which would often be mispredicted.
-            int valueBits = bytes[at] >> 7 & 0x3c;
-            return (bytes[at] & 63 & ~valueBits) + 1;
+            return (bytes[at] & (isValueRun(at) ? 3 : 63)) + 1;
         }
         if (at + 1 >= end()) {
             throw new CorruptException();

@@ -44,10 +44,19 @@ final class Registers {
     /** Raises every register to its value in the dense encoding at {@code from}, which must follow a sketch's header. */
     void mergeDense(byte[] bytes, int from) {
         long[] source = SOURCE.get();
+        readWords(bytes, from, source);
+        mergeWords(source);
+    }
+
+    /** Loads each six bytes into the high bits of a word. */
+    private static void readWords(byte[] bytes, int from, long[] source) {
         for (int i = 0, at = from - UNUSED_BYTES; i < WORDS; i++, at += WORD_BYTES) {
             source[i] = (long) LONGS.get(bytes, at);
         }
-        // A separate loop, so that the JIT can vectorize it.
+    }
+
+    /** Separate from the loads, so that the JIT can vectorize it. */
+    private void mergeWords(long[] source) {
         for (int i = 0; i < WORDS; i++) {
             words[i] = max(words[i], source[i] >>> UNUSED_BYTES * Byte.SIZE);
         }
