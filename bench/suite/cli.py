@@ -34,7 +34,7 @@ The suite, which measures all peers in one run
   large             3 GiB of large values or in one collection: rate, p99, memory, snapshot and restart; 25 min
   eviction          Vedette's resident memory at maxmemory while value sizes shift, and after deletes; 21 min
   sweep             Every command family with small and large inputs: CPU and memory against the better peer, worst first; 4 min
-  summary           The published cases; needs root; 30 min, and 21 for eviction. --publish also writes every published figure
+  summary           The published cases; needs root; 33 min, and 21 for eviction. --publish also writes every published figure
   page FILE...      Write the published figures from the JSON results of one commit
 
 Detailed benchmarks, which run once per peer
