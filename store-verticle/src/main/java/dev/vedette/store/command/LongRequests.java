@@ -59,7 +59,8 @@ public final class LongRequests {
         return inTransaction || storesPages(head) ? STORED_BYTES_MIN : RESERVED_BYTES;
     }
 
-    private boolean storesPages(Args head) {
+    /** Returns whether the command that starts with these arguments stores a long string without copying it. */
+    public boolean storesPages(Args head) {
         Command command = head.count() < 2 || head.longArgument(0) != null ? null : commands.find(head);
         return command != null && command.has(CommandFlag.STORES_STRINGS);
     }

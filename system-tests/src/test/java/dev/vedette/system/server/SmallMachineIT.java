@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,6 +121,27 @@ class SmallMachineIT {
         }
         server.signal("CONT");
         othersAreServed();
+    }
+
+    @Test
+    void scriptsThatPassLongValues() throws Exception {
+        String script = """
+                redis.call('set', KEYS[1], ARGV[1])
+                for i = 1, 3 do cmsgpack.pack(ARGV[1]) end
+                return redis.call('get', KEYS[1])
+                """;
+        try (TestClient client = new TestClient(port)) {
+            client.text("CONFIG", "SET", "maxmemory", "200mb", "maxmemory-policy", "allkeys-lru");
+            for (int i = 0; i < 16; i++) {
+                String value = "x".repeat((15 << 20) + i);
+                assertEquals(
+                        value.length(),
+                        client.text("EVAL", script, "1", "key" + i, value).length());
+            }
+            String status = Files.readString(Path.of("/proc", client.info("server", "process_id"), "status"));
+            long peakKilobytes = Long.parseLong(status.replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1"));
+            assertTrue(peakKilobytes < 512 << 10, status);
+        }
     }
 
     @Test

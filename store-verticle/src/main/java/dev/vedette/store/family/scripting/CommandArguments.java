@@ -5,7 +5,11 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.Arguments;
+import dev.vedette.store.command.LongRequests;
+import dev.vedette.store.command.PagedArgument;
 import dev.vedette.syntax.Doubles;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +32,7 @@ final class CommandArguments {
 
     /** Reads all values on the stack. Returns an error message, or null on success. */
     @Nullable
-    String read(long thread) throws LuaError {
+    String read(long thread, LongRequests longRequests) throws LuaError {
         int count = Lua.top(thread);
         if (count == 0) {
             return "Please specify at least one argument for this redis lib call";
@@ -45,7 +49,7 @@ final class CommandArguments {
                     // A script can pass the same long string thousands of times, and all copies exist together.
                     copiedBytes += Lua.objectLength(thread, i);
                     state.memory().reserve(copiedBytes);
-                    args.add(Arguments.string(thread, i));
+                    addCopy(Arguments.stringView(thread, i), longRequests);
                 } else {
                     args.add(buffer, used, length);
                     used += length;
@@ -57,8 +61,20 @@ final class CommandArguments {
         return null;
     }
 
-    /** Drops the references to long arguments. Call after each {@link #read}, even a failed one. */
+    /** Copies a string straight to its final storage if it is long and the command stores it, and otherwise to the heap. */
+    private void addCopy(MemorySegment string, LongRequests longRequests) {
+        if (string.byteSize() >= BUFFER_BYTES && longRequests.storesPages(args)) {
+            PagedArgument argument = longRequests.newArgument(Math.toIntExact(string.byteSize()));
+            args.add(argument);
+            argument.append(string);
+        } else {
+            args.add(string.toArray(ValueLayout.JAVA_BYTE));
+        }
+    }
+
+    /** Releases the long arguments. Call after each {@link #read}, even a failed one. */
     void release() {
+        args.release();
         args.clear();
         args.forget();
     }

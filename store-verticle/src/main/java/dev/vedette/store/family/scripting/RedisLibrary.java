@@ -126,7 +126,7 @@ final class RedisLibrary implements HostLibrary {
     private int call(long thread, boolean raise) throws LuaError {
         ScriptRun run = run(thread, "redis.call/pcall");
         try {
-            String error = arguments.read(thread);
+            String error = arguments.read(thread, scripting.longRequests());
             Lua.setTop(thread, 0); // the arguments can fill the stack
             if (error != null) {
                 LuaReplies.pushOwnError(thread, LuaReplies.withCode(error));
@@ -149,7 +149,7 @@ final class RedisLibrary implements HostLibrary {
     private int checkPermission(long thread) throws LuaError {
         run(thread, "redis.acl_check_cmd");
         try {
-            String error = arguments.read(thread);
+            String error = arguments.read(thread, scripting.longRequests());
             if (error != null) {
                 throw error(thread, error);
             }

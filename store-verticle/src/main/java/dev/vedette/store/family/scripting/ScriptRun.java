@@ -5,6 +5,8 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.sandbox.Invocation;
 import dev.vedette.lua.sandbox.Sandbox;
 import dev.vedette.store.state.session.Session;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -121,10 +123,32 @@ final class ScriptRun implements Invocation {
         pushArray(thread, FIRST_KEY + keyCount, args.count());
     }
 
+    /** Returns the memory that passing the arguments takes. One at a time is gathered in a temporary buffer. */
+    long argumentBytes() {
+        int longest = 0;
+        for (int i = FIRST_KEY; i < args.count(); i++) {
+            longest = Math.max(longest, args.length(i));
+        }
+        return args.heldBytes() + longest;
+    }
+
+    private void pushArgument(long thread, int i) {
+        if (args.longArgument(i) == null) {
+            Lua.push(thread, args.array(i), args.offset(i), args.length(i));
+        } else {
+            Lua.pushGathered(thread, args.length(i), to -> copyArgument(i, to));
+        }
+    }
+
+    private void copyArgument(int i, MemorySegment to) {
+        args.forEachPiece(
+                i, (at, piece, length) -> MemorySegment.copy(piece, 0, to, ValueLayout.JAVA_BYTE, at, length));
+    }
+
     private void pushArray(long thread, int from, int to) {
         Lua.createTable(thread, to - from, 0);
         for (int i = from; i < to; i++) {
-            Lua.push(thread, args.array(i), args.offset(i), args.length(i));
+            pushArgument(thread, i);
             Lua.rawSet(thread, -2, i - from + 1);
         }
     }

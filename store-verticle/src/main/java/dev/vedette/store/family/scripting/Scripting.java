@@ -11,6 +11,7 @@ import dev.vedette.lua.sandbox.Sandbox;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.LongRequests;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.platform.heap.LargeGarbage;
 import dev.vedette.store.state.dataset.Dataset;
@@ -326,6 +327,10 @@ public final class Scripting implements Scripts {
         return calls().call(run, dispatcher(), args, thread);
     }
 
+    LongRequests longRequests() {
+        return dispatcher().longRequests();
+    }
+
     void setProtocol(int protocol) {
         calls().setProtocol(protocol);
     }
@@ -465,7 +470,7 @@ public final class Scripting implements Scripts {
         current = run;
         calls().begin(run);
         try {
-            if (!sandbox.state().memory().tryReserve(run.args.heldBytes())) {
+            if (!sandbox.state().memory().tryReserve(run.argumentBytes())) {
                 call.fail("ERR " + sandbox.state().memory().refusal());
                 return;
             }
