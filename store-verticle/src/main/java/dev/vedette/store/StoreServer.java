@@ -450,7 +450,18 @@ public final class StoreServer {
      */
     ReplicationInbox newInbox(Runnable onGarbage, Context context) {
         DatasetReplacement fullSync = new DatasetReplacement(
-                instance, dataset, stats, scripting, roles, master, saving, appendOnly, loader, onGarbage, control);
+                instance,
+                dataset,
+                stats,
+                scripting,
+                roles,
+                master,
+                saving,
+                appendOnly,
+                loader,
+                onGarbage,
+                control,
+                context);
         return new ReplicationInbox(
                 instance.clock,
                 dataset,

@@ -34,6 +34,8 @@ final class DataGuard {
 
     private final NodeServices node;
     private String lastSaved = "";
+    /** The ID of a master whose offsets have restarted. It stays suspect while they grow. */
+    private String restartedReplid = "";
 
     DataGuard(NodeServices node) {
         this.node = node;
@@ -44,51 +46,68 @@ final class DataGuard {
      * and fails with {@link EmptyMasterException} if the master is refused. It also fails if the store cannot keep its data.
      *
      * @param replid the master's replication ID
+     * @param offset the master's replication offset
      */
-    Future<Void> admit(ReplicationConfig config, Follow master, String replid) {
+    Future<Void> admit(ReplicationConfig config, Follow master, String replid, long offset) {
         StreamIdentity mine = node.history().identity();
-        Backlog backlog = node.history().backlog();
-        boolean mayLose = master.savesLostWrites() && backlog != null && backlog.historyBytes() > 0;
-        if (replid.equals(mine.replid()) || (!mayLose && !config.refuseEmptyMaster() && !master.managed())) {
+        if (replid.equals(mine.replid())) {
             return Future.succeededFuture();
         }
-        if (!mayLose && !config.refuseEmptyMaster() && (mine.offset() == 0 || !master.savesLostWrites())) {
+        if (!config.refuseEmptyMaster() && (mine.offset() == 0 || !master.savesLostWrites())) {
             return keepData(false);
         }
         return MasterInfoQuery.ask(node.vertx(), config, master.host(), master.port())
                 .transform(answer -> {
-                    MasterInfo facts = answer.succeeded() ? answer.result() : null;
-                    if (facts == null) {
-                        node.log().log(
-                                INFO,
-                                "Could not read the master's replication IDs from INFO: " + reason(answer.cause()));
-                        return protect(config, master, mine, MasterInfo.UNRELATED);
+                    if (answer.failed()) {
+                        return checkWithoutInfo(config, master, replid, offset, reason(answer.cause()))
+                                .compose(_ -> protect(config, master, mine, MasterInfo.UNRELATED));
                     }
-                    long shared = facts.sharedWith(mine);
-                    boolean suspicious = facts.empty() && shared == MasterInfo.UNRELATED;
-                    return suspicious && config.refuseEmptyMaster()
-                            ? refuseIfThereAreKeys(config, master)
-                            : protect(config, master, mine, shared);
+                    long shared = answer.result().sharedWith(mine);
+                    if (!config.refuseEmptyMaster() || !answer.result().empty() || shared != MasterInfo.UNRELATED) {
+                        return protect(config, master, mine, shared);
+                    }
+                    return refuseIfThereAreKeys(
+                                    master, "is empty (or recently started empty) and has an unrelated replication ID")
+                            .compose(_ -> protect(config, master, mine, shared));
                 });
     }
 
-    private Future<Void> refuseIfThereAreKeys(ReplicationConfig config, Follow master) {
-        return node.store().<Long>ask(new ToStore.CountKeys()).transform(keys -> {
-            long count = keys.succeeded() ? keys.result() : 0;
-            return count > 0
-                    ? Future.failedFuture(
-                            new EmptyMasterException("Full resync refused: the master " + master.host() + ":"
-                                    + master.port()
-                                    + " is empty (or recently started empty) and has an unrelated replication ID; this replica"
-                                    + " has " + count
-                                    + " keys. To sync anyway, run CONFIG SET replica-refuse-empty-master no"))
-                    : protect(config, master, node.history().identity(), MasterInfo.UNRELATED);
-        });
+    /** A promoted replica continues this node's offsets, whereas a master that has lost its data starts again at 0. */
+    private Future<Void> checkWithoutInfo(
+            ReplicationConfig config, Follow master, String replid, long offset, String failure) {
+        node.log().log(INFO, "Could not read the master's replication IDs from INFO: " + failure);
+        if (!config.refuseEmptyMaster()) {
+            return Future.succeededFuture();
+        }
+        long shared = node.history().sharedOffset();
+        long reached = shared < 0 ? node.history().identity().offset() : shared;
+        if (offset <= reached / 2 || replid.equals(restartedReplid)) {
+            restartedReplid = replid;
+            return refuseIfThereAreKeys(
+                    master,
+                    "has restarted its offsets and may be empty, and its INFO is unavailable (masteruser needs +info)");
+        }
+        node.log().log(
+                WARNING,
+                "replica-refuse-empty-master cannot check whether the master has keys, and accepts it because of its"
+                        + " offset. Give masteruser the permission +info.");
+        return Future.succeededFuture();
+    }
+
+    private Future<Void> refuseIfThereAreKeys(Follow master, String finding) {
+        return node.store()
+                .<Long>ask(new ToStore.CountKeys())
+                .compose(keys -> keys == 0
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(
+                                new EmptyMasterException("Full resync refused: the master " + master.host() + ":"
+                                        + master.port() + " " + finding + "; this replica has " + keys
+                                        + " keys. To sync anyway, run CONFIG SET replica-refuse-empty-master no")));
     }
 
     private Future<Void> protect(ReplicationConfig config, Follow master, StreamIdentity mine, long shared) {
         return saveLostWrites(config, master, mine, shared)
-                .compose(whole -> master.managed() && shared < mine.offset()
+                .compose(whole -> shared < mine.offset()
                         ? keepData(whole && shared != MasterInfo.UNRELATED)
                         : Future.succeededFuture());
     }

@@ -399,7 +399,7 @@ final class MasterLink implements FullSync.Link {
 
     /** Handles +FULLRESYNC. The socket stays paused until {@link DataGuard} allows the sync. */
     private void considerSync(String replid, long offset) {
-        Future<Void> admitted = guard.admit(config, to, replid);
+        Future<Void> admitted = guard.admit(config, to, replid, offset);
         if (admitted.succeeded()) {
             startSync(replid, offset);
             return;

@@ -1,9 +1,11 @@
 package dev.vedette.system.interop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
@@ -11,6 +13,8 @@ import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -122,6 +126,72 @@ class HistoriesPartIT {
         try (TestClient client = replica.connect()) {
             assertEquals("1", client.text("DBSIZE"));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Maker.class)
+    void withoutInfoPermissionAnEmptyMasterIsRefusedAndAPromotedReplicaIsNot(Maker maker) throws Exception {
+        String[] login = {"user copier on >secret +psync +replconf +ping", "masteruser copier", "masterauth secret"};
+        Node master = servers.start(maker, login);
+        Node promoted = servers.start(maker, login);
+        Node replica = servers.start(Maker.VEDETTE, login);
+        TestClient.text(replica.port(), "CONFIG", "SET", "replica-refuse-empty-master", "yes");
+        for (Node node : List.of(promoted, replica)) {
+            node.follow(master);
+            node.awaitUp();
+        }
+        TestClient.text(master.port(), "SET", "shared", "v".repeat(1000));
+        promoted.awaitSynced(master);
+        TestClient.text(promoted.port(), "REPLICAOF", "NO", "ONE");
+        TestClient.text(master.port(), "SET", "later", "v");
+        replica.awaitSynced(master);
+        restartEmpty(master);
+        replica.awaitLog("may be empty, and its INFO is unavailable");
+        assertEquals("2", TestClient.text(replica.port(), "DBSIZE"));
+        replica.follow(promoted);
+        replica.awaitSynced(promoted);
+        assertEquals("1", TestClient.text(replica.port(), "DBSIZE"));
+    }
+
+    @Test
+    void aReplicaThatPersistsKeepsTheNewestAndTheLargestCopyThatAnEmptyMasterWipes() throws Exception {
+        Node master = servers.start(Maker.REDIS);
+        Node replica = servers.start(Maker.VEDETTE, "save 3600 1");
+        Node cache = servers.start(Maker.VEDETTE);
+        replica.follow(master);
+        cache.follow(master);
+        List<Path> copies = new ArrayList<>();
+        for (String value :
+                List.of("the longest value, which is also the first and the most important one", "b", "c")) {
+            TestClient.text(master.port(), "SET", "k", value);
+            awaitKeys("1", replica, cache);
+            restartEmpty(master);
+            awaitKeys("0", replica, cache);
+            copies.add(Path.of(replica.info("replication", "replaced_data_file")));
+        }
+        Eventually.equal(
+                "the copies that exist",
+                List.of(true, false, true),
+                () -> copies.stream().map(Files::exists).toList());
+        assertFalse(TestClient.info(cache.port(), "replication").containsKey("replaced_data_file"));
+        master.signal("KILL");
+        Files.copy(copies.getLast(), master.file("dump.rdb"));
+        master.start();
+        master.awaitServing();
+        assertEquals("c", TestClient.text(master.port(), "GET", "k"));
+    }
+
+    private static void awaitKeys(String count, Node... nodes) {
+        for (Node node : nodes) {
+            Eventually.equal("the keys of " + node, count, () -> TestClient.text(node.port(), "DBSIZE"));
+            node.awaitUp();
+        }
+    }
+
+    private static void restartEmpty(Node master) throws IOException {
+        master.signal("KILL");
+        master.start();
+        master.awaitServing();
     }
 
     /** The master receives 3 MB while a replica is disconnected, with the default backlog of 1 MB. */

@@ -18,6 +18,7 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.rdb.RdbSource;
+import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -67,7 +68,8 @@ public final class DatasetReplacement {
             AppendOnlyFile appendOnly,
             DumpLoader loader,
             Runnable garbage,
-            ControlAgent control) {
+            ControlAgent control,
+            Context context) {
         this.control = control;
         this.instance = instance;
         this.dataset = dataset;
@@ -79,7 +81,7 @@ public final class DatasetReplacement {
         this.appendOnly = appendOnly;
         this.loader = loader;
         this.garbage = garbage;
-        replacedData = new ReplacedData(instance, dataset, saving, control.lineage());
+        replacedData = new ReplacedData(instance, dataset, saving, control.lineage(), context);
     }
 
     private void log(String line) {

@@ -5,23 +5,37 @@ import dev.vedette.store.persistence.snapshot.Saving;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
- * Saves a copy that has lost a recovery, before a full sync replaces it. The RDB file is written from memory, so it is complete whatever the server's
+ * Saves data that the master may lack, before a full sync replaces it. The RDB file is written from memory, so it is complete whatever the server's
  * persistence settings are. Runs on the store's event loop.
+ *
+ * <p>Under a map, the sync waits until the copy is saved. Plain replication promises less, and Redis would sync at once. There,
+ * only a server that persists saves a copy, a failure does not stop the sync, and two copies are kept at most.
  */
 final class ReplacedData {
+    private static final String PLAIN_PREFIX = "replaced-async-";
+
     private final Instance instance;
     private final Dataset dataset;
     private final Saving saving;
     private final LineageKeeper lineage;
+    private final Context context;
     private Future<Void> lastSave = Future.succeededFuture();
 
-    ReplacedData(Instance instance, Dataset dataset, Saving saving, LineageKeeper lineage) {
+    ReplacedData(Instance instance, Dataset dataset, Saving saving, LineageKeeper lineage, Context context) {
+        this.context = context;
         this.instance = instance;
         this.dataset = dataset;
         this.saving = saving;
@@ -31,12 +45,13 @@ final class ReplacedData {
     /** Completes when a full sync may replace the data. A failure's message is a complete log line. */
     Future<Void> keep(boolean tailSaved) {
         ReplicationState replication = dataset.replication;
-        Path file =
-                instance.config.resolve("replaced-" + replication.replid() + "-" + dataset.changes.offset() + ".rdb");
+        boolean managed = dataset.control.isManaged();
+        Path file = instance.config.resolve((managed ? "replaced-" : PLAIN_PREFIX) + replication.replid() + "-"
+                + dataset.changes.offset() + ".rdb");
         if ((dataset.keyspace.size() == 0
                         && dataset.persistence.definitions.current().isEmpty())
                 || !instance.config.getBool("replica-keep-replaced-data")
-                || !lineage.mustKeepData(tailSaved)
+                || !(managed ? lineage.mustKeepData(tailSaved) : !tailSaved && persists())
                 || file.toString().equals(replication.replacedDataFile())) {
             return Future.succeededFuture();
         }
@@ -44,20 +59,62 @@ final class ReplacedData {
             return Future.failedFuture(
                     "Full resync postponed: this server is still saving the data that it would replace");
         }
-        lastSave = Future.future(saved -> save(file, saved));
+        lastSave = managed ? save(file).recover(failure -> refuseSync(file, failure)) : saveIfPossible(file);
         return lastSave;
     }
 
-    private void save(Path file, Promise<Void> saved) {
+    private boolean persists() {
+        return instance.config.getBool("appendonly")
+                || !instance.config.savePoints().isEmpty();
+    }
+
+    private Future<Void> refuseSync(Path file, Throwable failure) {
+        String refusal = "Full resync refused: the master may lack writes that this server has, and saving them to "
+                + file + " failed: " + failure.getMessage()
+                + ". Fix the disk or, to discard them, run CONFIG SET replica-keep-replaced-data no";
+        dataset.replication.replacedDataNotSaved(refusal);
+        return Future.failedFuture(refusal);
+    }
+
+    private Future<Void> saveIfPossible(Path file) {
+        // Besides the copy, the sync needs space for its own file and for a new AOF.
+        Future<Void> saved = context.executeBlocking(
+                        () -> file.resolveSibling(".").toFile().getUsableSpace(), false)
+                .compose(free -> free / 3 < dataset.keyspace.dataBytes()
+                        ? Future.failedFuture("too little disk space")
+                        : save(file))
+                .onSuccess(_ -> context.executeBlocking(Executors.callable(() -> deleteOlderCopies(file)), false));
+        return saved.onFailure(failure -> instance.log.log(
+                        Level.WARNING,
+                        "The master may lack writes that this server has, and the full resync will discard them:"
+                                + " could not save " + file + ": " + failure.getMessage()))
+                .otherwiseEmpty();
+    }
+
+    /** Spares the largest one, because a master in a crash loop causes a series of nearly empty copies. */
+    private void deleteOlderCopies(Path newest) {
+        try (Stream<Path> files = Files.list(newest.resolveSibling("."))) {
+            List<Path> older = files.filter(
+                            file -> file.getFileName().toString().matches(PLAIN_PREFIX + "\\p{XDigit}+-\\d+\\.rdb"))
+                    .filter(file -> !file.getFileName().equals(newest.getFileName()))
+                    .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
+                    .skip(1)
+                    .toList();
+            for (Path file : older) {
+                Files.delete(file);
+                instance.log.log(Level.INFO, "Deleted the older copy " + file);
+            }
+        } catch (IOException failure) {
+            instance.log.log(Level.WARNING, "Could not delete an older copy of replaced data: " + failure);
+        }
+    }
+
+    private Future<Void> save(Path file) {
+        Promise<Void> saved = Promise.promise();
         long keys = dataset.keyspace.size();
         saving.saveCopy(file, error -> {
             if (error != null) {
-                String refusal =
-                        "Full resync refused: the master may lack writes that this server has, and saving them to "
-                                + file + " failed: " + error
-                                + ". Fix the disk or, to discard them, run CONFIG SET replica-keep-replaced-data no";
-                dataset.replication.replacedDataNotSaved(refusal);
-                saved.fail(refusal);
+                saved.fail(error);
                 return;
             }
             dataset.replication.replacedDataSaved(file.toString());
@@ -68,5 +125,6 @@ final class ReplacedData {
                             + " 'Restore a replaced copy'. Otherwise delete the file.");
             saved.complete();
         });
+        return saved.future();
     }
 }
