@@ -15,6 +15,9 @@ import java.util.ArrayDeque;
  */
 final class DirectBuffers {
 
+    /** Spare buffers count towards no limit, so one huge reply must not leave all of its buffers here. */
+    private static final long SPARE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
     private final int bufferBytes;
 
     /** The free buffers, most recently returned first. */
@@ -39,7 +42,7 @@ final class DirectBuffers {
 
     private synchronized void giveBack(Buffer buffer) {
         taken--;
-        if (closed) {
+        if (closed || (long) spare.size() * bufferBytes >= SPARE_BYTES_MAX) {
             buffer.free();
         } else {
             spare.addFirst(buffer);

@@ -143,7 +143,8 @@ public final class MemoryUse {
             return left;
         }
         long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
-        return Math.min(left, bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + clients.total()));
+        long inTransit = clients.total() - clients.sum().offHeapOutput(); // direct buffers have their own limit
+        return Math.min(left, bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + inTransit));
     }
 
     /** Returns the heap bytes used by data, snapshots, key views and clients. */
