@@ -74,6 +74,7 @@ final class StringWrites {
                         && segment.object(slot).value instanceof StringValue string
                         && !db.keyspace().isHeld(string)
                         && !string.isLent()
+                        && !string.hasOtherHolder()
                 ? string
                 : null;
     }

@@ -74,6 +74,11 @@ public abstract class Value {
         }
     }
 
+    /** Returns whether a stored value has a holder besides its key, such as the request that it arrived in. */
+    final boolean hasOtherHolder() {
+        return holders > 1;
+    }
+
     /** Returns whether the value has blobs that no key, holder or reader needs. */
     final boolean isAbandoned() {
         return holders == 0 && blobs != null && !blobs.isPinned();

@@ -24,13 +24,11 @@ public final class Quoting {
         return quote(ByteText.of(word));
     }
 
-    /** Appends a range of the array in the format of {@link #quote(String)}. */
-    public static void append(StringBuilder to, byte[] array, int offset, int length) {
-        to.append('"');
+    /** Appends a range of the array in the format of {@link #quote(String)}, without the surrounding quotes. */
+    public static void escape(StringBuilder to, byte[] array, int offset, int length) {
         for (int i = offset; i < offset + length; i++) {
             append(to, (char) (array[i] & 0xff));
         }
-        to.append('"');
     }
 
     private static void append(StringBuilder quoted, char c) {

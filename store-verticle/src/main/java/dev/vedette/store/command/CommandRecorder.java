@@ -27,6 +27,9 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class CommandRecorder {
 
+    /** A longer MONITOR line is written in pieces, so that the limits on output apply while it grows. */
+    private static final int MONITOR_PIECE_BYTES = 16 * 1024;
+
     private final Instance instance;
     private final Set<Session> monitors;
     private final ServerStats stats;
@@ -146,17 +149,28 @@ public final class CommandRecorder {
         }
         line.append(session.connection().remoteAddress()).append(']');
         for (int i = 0; i < args.count(); i++) {
-            line.append(' ');
+            line.append(" \"");
             if (command.isSecret(args, i)) {
-                line.append("\"(redacted)\"");
+                line.append("(redacted)");
             } else {
-                Quoting.append(line, args.array(i), args.offset(i), args.length(i));
+                args.forEachPiece(i, (_, piece, length) -> {
+                    Quoting.escape(line, piece, 0, length);
+                    if (line.length() >= MONITOR_PIECE_BYTES) {
+                        moveToMonitors(line);
+                    }
+                });
             }
+            line.append('"');
         }
-        byte[] bytes = line.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
+        moveToMonitors(line.append("\r\n"));
+        monitors.forEach(Session::push);
+    }
+
+    private void moveToMonitors(StringBuilder text) {
+        byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
+        text.setLength(0);
         for (Session monitor : monitors) {
             monitor.replies().notice(bytes);
-            monitor.push();
         }
     }
 }

@@ -127,7 +127,11 @@ public final class CommandRunner {
             errorsCounted++;
             return;
         }
+        long before = session.replies().position();
         execute(session, command, args, null, 0, 0, true);
+        if (session.replies().position() == before) {
+            session.replies().omitElement();
+        }
         session.connection().checkReply(args);
     }
 

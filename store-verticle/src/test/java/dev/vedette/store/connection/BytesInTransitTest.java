@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.wire.resp.RespEncoder;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -109,12 +112,67 @@ class BytesInTransitTest {
         assertTrue(client.channel.isOpen());
     }
 
+    @Test
+    void dataThatReachesTheHeapLimitLeavesRoomForReplies() {
+        client.send("SETRANGE filler " + 23 * MB + " x");
+        run("SET k ?", 10_000);
+        server.store.memory.headroom.setBounds(new MemoryBounds(32 * MB, 1024 * MB));
+        lines.clear();
+        client.send("MGET" + " k".repeat(600));
+        assertEquals(600, lines.size(), lines.getFirst());
+    }
+
+    @Test
+    void aClientThatClosesDuringAWriteLeavesTheAccount() {
+        server.store.memory.clients.measure();
+        long before = server.store.memory.usage.clientBytes();
+        GatedServer.Peer gone = server.new Peer(_ -> {});
+        gone.channel.close();
+        // A failed write closes the connection, and its caller then applies backpressure.
+        server.store.memory.clients.unreadBytesMax(gone.connection.session(), MB);
+        assertEquals(before, server.store.memory.usage.clientBytes());
+    }
+
+    @Test
+    void aRepeatedKeyDoesNotOverwriteALongArgument() {
+        List<String> monitored = new ArrayList<>();
+        server.new Peer(monitored::add).send("MONITOR");
+        String second = "y".repeat(20_000);
+        run("MSET k ? k " + second, MB);
+        assertEquals(List.of("+OK"), lines);
+        assertTrue(monitored.getLast().endsWith(" \"" + "x".repeat(MB) + "\" \"k\" \"" + second + "\""));
+    }
+
+    @Test
+    void aMonitorLineIsNeverWholeOnTheHeap() {
+        stallOn("MONITOR");
+        ByteBuf request = request("SET k ?", 8 * MB);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        client.channel.writeInbound(request);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertEquals(8, megabytesInTransit());
+        // Each piece is copied twice. A whole line would add the argument's array and a doubling buffer.
+        assertTrue(allocated < 32 * MB, allocated + " bytes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLIENT REPLY SKIP", "REPLCONF ACK 1"})
+    void aQueuedCommandMayHaveNoReply(String command) {
+        client.send("MULTI", "INCR n", command, "EXEC");
+        assertEquals(List.of("+OK", "+QUEUED", "+QUEUED", ":1"), lines);
+        assertTrue(client.channel.isOpen());
+    }
+
     /** Runs a command in which a question mark stands for a string of the given length. */
     private void run(String command, int length) {
-        String[] arguments = command.replace("?", "x".repeat(length)).split(" ");
-        client.channel.writeInbound(
-                Unpooled.wrappedBuffer(RespEncoder.command(arguments).getBytes()));
+        client.channel.writeInbound(request(command, length));
         server.runTasks();
+    }
+
+    private static ByteBuf request(String command, int length) {
+        String[] arguments = command.replace("?", "x".repeat(length)).split(" ");
+        return Unpooled.wrappedBuffer(RespEncoder.command(arguments).getBytes());
     }
 
     private void stallOn(String command) {

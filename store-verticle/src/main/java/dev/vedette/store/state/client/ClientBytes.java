@@ -102,8 +102,11 @@ public final class ClientBytes {
         count(session);
     }
 
-    /** Records a client's current usage and updates the totals. */
+    /** Records a client's current usage and updates the totals. Ignores a disconnected client, which nothing would remove again. */
     public void count(Session session) {
+        if (clients.get(session.id()) == null) {
+            return;
+        }
         long output = outputOf(session);
         long shared = Math.min(output, session.replies().output().sharedBytes());
         long copied = output - shared;

@@ -99,9 +99,15 @@ public final class ClientMemory {
 
     // ------------------------------------------------------------------ limits
 
-    /** Returns the limit for {@link #totalBytes}. It leaves an eighth of the free memory, so that writes can continue. */
+    /** Returns the limit for {@link #totalBytes}. Data that has only reached the heap's limit leaves room for replies. */
     private long totalBytesMax() {
-        long free = usage.valueLeftBytes() + bytes.total();
+        long besideFullHeap = Math.min(room.clientBytesMax(), shareOf(usage.machineLeftBytes()));
+        return Math.max(shareOf(usage.valueLeftBytes()), besideFullHeap);
+    }
+
+    /** Returns the clients' share of the free memory. It leaves an eighth, so that writes can continue. */
+    private long shareOf(long leftBytes) {
+        long free = leftBytes + bytes.total();
         return Math.max(free - free / 8, usage.bounds().heapBytes() / 16);
     }
 
@@ -159,7 +165,7 @@ public final class ClientMemory {
 
     /** Returns whether a request may grow by this many off-heap bytes. The margin keeps it from causing an eviction. */
     public boolean hasRoomFor(long length) {
-        return excessBytes() + 2 * ADMITTED_BYTES <= 0 && bytes.total() + length <= totalBytesMax();
+        return excessBytes() + 2 * ADMITTED_BYTES <= 0 && bytes.total() + length <= shareOf(usage.valueLeftBytes());
     }
 
     // ------------------------------------------------------------------ eviction

@@ -72,7 +72,7 @@ public final class MemoryHeadroom {
     /** Returns whether this many off-heap bytes fit for a limited time, such as the copies that a write makes during a snapshot. */
     public boolean hasRoomForCopy(long bytes) {
         measureBeforeNextCommand();
-        return bytes < memory.bounds.machineLeftBytes(memory.onHeapBytes(), memory.offHeapBytes());
+        return bytes < memory.machineLeftBytes();
     }
 
     /** Like {@link #hasRoomForCopy}, for temporary objects on the heap. */

@@ -138,7 +138,7 @@ public final class MemoryUse {
      * them too: operators rely on -Xmx to keep servers that share a machine apart.
      */
     long valueLeftBytes() {
-        long left = bounds.machineLeftBytes(onHeapBytes(), offHeapBytes());
+        long left = machineLeftBytes();
         if (config.getLong("maxmemory") > 0) {
             return left;
         }
@@ -172,6 +172,11 @@ public final class MemoryUse {
                 + scriptBytes.getAsLong() * 5 / 4 // with the overhead of malloc
                 + clients.total()
                 - clients.sum().onHeap();
+    }
+
+    /** Like {@link #leftBytes}, for the machine's limit alone. */
+    long machineLeftBytes() {
+        return bounds.machineLeftBytes(onHeapBytes(), offHeapBytes());
     }
 
     /** Returns the limits of the heap and of the whole process. */

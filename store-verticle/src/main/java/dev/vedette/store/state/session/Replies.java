@@ -137,6 +137,11 @@ public final class Replies implements ReplyWriter {
         }
     }
 
+    /** Accepts a missing element. As in Redis, EXEC's array has none for a command without a reply, such as CLIENT REPLY SKIP. */
+    public void omitElement() {
+        shape.value(0);
+    }
+
     /** Withdraws the output from the position at which a command began. */
     public void truncate(long position) {
         shape.exempt();
@@ -162,7 +167,7 @@ public final class Replies implements ReplyWriter {
         stream.message(encoded.buffer(), encoded.length(), protocol == 3, rest);
     }
 
-    /** Appends a message that is encoded identically in both protocols, such as a MONITOR line. */
+    /** Appends a message that is encoded identically in both protocols, such as a MONITOR line, or its next piece. */
     public void notice(byte[] resp) {
         stream.message(resp, resp.length, false, null);
     }
