@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class CommandSpec<C extends CommandSpec<C>> {
 
+    /** A longer argument names no command, and is not decoded. */
+    static final int LOOKUP_BYTES_MAX = 512;
+
     /**
      * Returns the indexes of key arguments that key specifications cannot describe ({@code SORT ... STORE}, {@code
      * MIGRATE}).
@@ -378,6 +381,11 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
     /** Returns the subcommand with the name, ignoring case, or null. */
     public @Nullable C subcommand(String anyCase) {
         return subcommands.get(anyCase.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the subcommand that argument 1 names, or null. */
+    public @Nullable C subcommandIn(Args args) {
+        return args.length(1) > LOOKUP_BYTES_MAX ? null : subcommand(args.text(1));
     }
 
     @Override

@@ -124,12 +124,14 @@ public final class CommandTable<C extends CommandSpec<C>> {
     /** Returns the top-level command that the arguments name, or null. */
     @SuppressWarnings("unchecked") // The slots hold only values of byName.
     public @Nullable C find(Args args) {
-        byte[] array = args.array(0);
-        int offset = args.offset(0);
         int length = args.length(0);
         if (length > NAME_BYTES_MAX) {
-            return length > 512 ? null : byName.get(args.text(0).toLowerCase(Locale.ROOT));
+            return length > CommandSpec.LOOKUP_BYTES_MAX
+                    ? null
+                    : byName.get(args.text(0).toLowerCase(Locale.ROOT));
         }
+        byte[] array = args.array(0);
+        int offset = args.offset(0);
         int slot = hash(array, offset, length) & slots.length - 1;
         while (true) {
             C command = (C) slots[slot];
@@ -147,7 +149,7 @@ public final class CommandTable<C extends CommandSpec<C>> {
     public @Nullable C resolve(Args args) {
         C command = find(args);
         if (command != null && !command.subcommands().isEmpty() && args.count() > 1) {
-            return command.subcommand(args.text(1));
+            return command.subcommandIn(args);
         }
         return command;
     }

@@ -1,5 +1,6 @@
 package dev.vedette.commands;
 
+import dev.vedette.syntax.ByteText;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +58,15 @@ public final class Errors {
     public static String unknownCommand(Args args) {
         StringBuilder shown = new StringBuilder();
         for (int i = 1; i < args.count() && shown.length() < QUOTED_MAX; i++) {
-            String argument = shorten(args.latin(i), QUOTED_MAX - shown.length());
+            String argument = shorten(args, i, QUOTED_MAX - shown.length());
             shown.append('\'').append(argument).append("' ");
         }
-        return "ERR unknown command '" + shorten(args.latin(0), QUOTED_MAX) + "', with args beginning with: " + shown;
+        return "ERR unknown command '" + shorten(args, 0, QUOTED_MAX) + "', with args beginning with: " + shown;
     }
 
     /** Returns the error for an unknown subcommand, as a byte string. */
     public static String unknownSubcommand(Args args, CommandSpec<?> container) {
-        return "ERR unknown subcommand '" + shorten(args.latin(1), QUOTED_MAX) + "'. Try "
+        return "ERR unknown subcommand '" + shorten(args, 1, QUOTED_MAX) + "'. Try "
                 + container.name().toUpperCase(Locale.ROOT) + " HELP.";
     }
 
@@ -75,7 +76,9 @@ public final class Errors {
                 + " HELP.";
     }
 
-    private static String shorten(String text, int max) {
-        return text.length() <= max ? text : text.substring(0, max);
+    private static String shorten(Args args, int i, int max) {
+        byte[] prefix = new byte[Math.min(args.length(i), max)];
+        args.read(i, 0, prefix, 0, prefix.length);
+        return ByteText.of(prefix);
     }
 }

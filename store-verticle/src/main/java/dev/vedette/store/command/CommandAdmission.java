@@ -51,7 +51,7 @@ final class CommandAdmission {
     Command resolve(Session session, @Nullable Command found, Args args) {
         Command command = found;
         if (found != null && !found.subcommands().isEmpty() && args.count() > 1) {
-            command = found.subcommand(args.text(1));
+            command = found.subcommandIn(args);
         }
         if (command == null) {
             session.noteCommand("NULL");

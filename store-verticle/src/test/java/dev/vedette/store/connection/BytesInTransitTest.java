@@ -146,11 +146,7 @@ class BytesInTransitTest {
     @Test
     void aMonitorLineIsNeverWholeOnTheHeap() {
         stallOn("MONITOR");
-        ByteBuf request = request("SET k ?", 8 * MB);
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
-        client.channel.writeInbound(request);
-        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        long allocated = heapBytesAllocatedBy(request("SET k ?", 8 * MB));
         assertEquals(8, megabytesInTransit());
         // Each piece is copied twice. A whole line would add the argument's array and a doubling buffer.
         assertTrue(allocated < 32 * MB, allocated + " bytes");
@@ -162,6 +158,22 @@ class BytesInTransitTest {
         client.send("MULTI", "INCR n", command, "EXEC");
         assertEquals(List.of("+OK", "+QUEUED", "+QUEUED", ":1"), lines);
         assertTrue(client.channel.isOpen());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"?", "NOSUCH ?", "CONFIG ?"})
+    void anUnknownCommandIsNotCopiedToTheHeap(String command) {
+        long allocated = heapBytesAllocatedBy(request(command, 16 * MB));
+        client.send("PING");
+        assertTrue(lines.getFirst().startsWith("-ERR unknown"), lines.getFirst());
+        assertTrue(allocated < 16 * MB, allocated + " bytes");
+    }
+
+    private long heapBytesAllocatedBy(ByteBuf request) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        client.channel.writeInbound(request);
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     /** Runs a command in which a question mark stands for a string of the given length. */
