@@ -126,8 +126,8 @@ public final class GroupStatus {
         if (!majority) {
             return controller.votes() && 2 * unreachable.size() < voters
                     ? "The voters are electing a leader. If that takes long, raise voter-election-timeout"
-                    : "The voters have no majority, so there can be no failover. Start the stopped sentinels."
-                            + " If they are lost for good, use " + recoverVoters;
+                    : "The voters have no majority, so there can be no failover. Start the stopped sentinels,"
+                            + " or restore the network. If they are lost for good, use " + recoverVoters;
         }
         if (controller.nodes.anyFenced(map)) {
             return "A recovery of the voters has not finished. Repeat " + recoverVoters;

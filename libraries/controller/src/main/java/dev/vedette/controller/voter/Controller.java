@@ -95,7 +95,7 @@ public final class Controller {
         }
         wanted.addAll(mode.verdicts(map, shards));
         for (NodeReport report : reports) {
-            if (report.belongsTo(map) && report.featureLevel() >= map.featureLevel()) {
+            if (report.belongsTo(map) && !report.isFencedAgainst(map) && report.featureLevel() >= map.featureLevel()) {
                 wanted.addAll(report.proposals());
             }
         }

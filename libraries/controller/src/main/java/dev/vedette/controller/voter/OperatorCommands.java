@@ -100,7 +100,7 @@ public final class OperatorCommands {
 
     /**
      * Founds the next generation of the group with this process as its only voter; others then join. The nodes are fenced before their maps are read,
-     * so voters of the lost group that return can no longer change anything.
+     * so none of them obeys voters of the lost group that return. Without {@code force}, the {@link RefoundingRules} must hold.
      */
     public Future<String> recoverVoters(ClusterMap map, boolean force) {
         if (!recovery.isComplete()) {
@@ -116,7 +116,7 @@ public final class OperatorCommands {
                         refuse("The voters have a majority, so no recovery is needed");
                     }
                     // Check before fencing, which would disable the old voters even if they return.
-                    refuse(force ? null : RecoveryRules.againstRefounding(map, reached));
+                    refuse(force ? null : RefoundingRules.objection(map, reached));
                     return fence(map, reached, force);
                 }));
         return recovery;
@@ -149,12 +149,10 @@ public final class OperatorCommands {
             refuse("The voters have changed in the meantime. Check their status");
         }
         refuse(fenced.isEmpty() ? "No server could store the fence. Start one, and repeat the command" : null);
-        String risk = RecoveryRules.againstRefounding(newest, fenced);
+        String risk = RefoundingRules.objection(newest, fenced);
         refuse(force || risk == null ? null : risk + ". Another recovery may be in progress; if not, repeat this one");
-        boolean safe =
-                risk == null && PromotionRules.ofShards(newest, fenced).stream().allMatch(PromotionRules::isLed);
         String outcome = "Founded generation " + generation + " from map version " + newest.version()
-                + (safe ? "" : ". Confirmed writes may be missing");
+                + (risk == null ? "" : ". Confirmed writes may be missing");
         String own = log.identity().clusterId();
         Future<Void> spare = own == null || own.equals(newest.clusterId()) ? Future.succeededFuture() : log.leave();
         return spare.compose(_ -> {

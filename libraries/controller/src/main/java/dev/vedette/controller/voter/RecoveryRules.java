@@ -1,19 +1,17 @@
 package dev.vedette.controller.voter;
 
-import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Impairment;
 import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a shard needs an operator, and the preconditions of the recovery commands. Each text names the cause and the remedy. */
+/** Whether a shard needs an operator, and the preconditions of RECOVER-SHARD. Each text names the cause and the remedy. */
 public final class RecoveryRules {
     private RecoveryRules() {}
 
@@ -80,24 +78,6 @@ public final class RecoveryRules {
     }
 
     /**
-     * Returns why a new group must not start from the fenced nodes' newest map, or null.
-     *
-     * <p>The master knows the in-sync set that it commits with. If fewer nodes are missing than the smallest in-sync set has members, every other set
-     * that the lost group could have committed, or can still commit, contains a fenced node. A master that has restarted may have lost its newest
-     * map, so then no node may be missing.
-     */
-    static @Nullable String againstRefounding(ClusterMap newest, Collection<NodeReport> fenced) {
-        for (PromotionRules rules : PromotionRules.ofShards(newest, fenced)) {
-            List<Node> missing = unresponsive(rules).toList();
-            if (missing.size() >= (rules.isLed() ? rules.shard().minInSync() : 1)) {
-                return "These servers did not respond and may have a newer map: " + addresses(missing)
-                        + ". Start them, or make sure that they stay stopped and add FORCE, which can lose confirmed writes";
-            }
-        }
-        return null;
-    }
-
-    /**
      * Returns why the shard must not be restarted from a copy that may lack confirmed writes, or null.
      *
      * @param chosen true if the operator has named the server
@@ -108,6 +88,9 @@ public final class RecoveryRules {
                     + (rules.map().sharded() ? "CLUSTER" : "SENTINEL") + " FAILOVER";
         }
         for (NodeReport report : rules.reports()) {
+            if (!force && report.isFencedAgainst(rules.map())) {
+                return "A recovery of the voters has not finished. Repeat RECOVER-VOTERS first";
+            }
             // Otherwise the first server to register would be promoted, even if it is empty.
             if (rules.map().nodes().containsKey(report.nodeId()) && !report.loading() && !rules.isRegistered(report)) {
                 return "The server at " + report.endpoint() + " has just started. Repeat the command in a moment";
@@ -119,7 +102,8 @@ public final class RecoveryRules {
                 .toList();
         if (!force && !missing.isEmpty()) {
             return "These servers are unreachable, and may have more data: " + addresses(missing)
-                    + ". Start them and wait, or add FORCE to continue without them";
+                    + ". Start them or restore the network. Otherwise stop them, because they may still be confirming"
+                    + " writes, and add FORCE to continue without them";
         }
         return !force && rules.reports().stream().anyMatch(NodeReport::loading)
                 ? "A server is still loading its data. Wait for it, or add FORCE to continue without it"
@@ -145,12 +129,12 @@ public final class RecoveryRules {
                 + ". A server with data that the new master may lack saves it to replaced-*.rdb in its dir";
     }
 
-    private static Stream<Node> unresponsive(PromotionRules rules) {
+    static Stream<Node> unresponsive(PromotionRules rules) {
         return rules.map().nodes().values().stream()
                 .filter(node -> node.shardId().equals(rules.shard().id()) && rules.reportOf(node.id()) == null);
     }
 
-    private static String addresses(List<Node> nodes) {
+    static String addresses(List<Node> nodes) {
         return nodes.stream().map(node -> node.endpoint().toString()).sorted().collect(Collectors.joining(", "));
     }
 }

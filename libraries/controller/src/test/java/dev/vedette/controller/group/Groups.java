@@ -39,6 +39,7 @@ public final class Groups {
         public @Nullable Fitness fitness;
         public long keys;
         public boolean stale;
+        public List<MapChange> proposals = List.of();
         public @Nullable List<String> claimedCopies;
         public @Nullable Lineage lineage;
 
@@ -68,7 +69,7 @@ public final class Groups {
                     loading,
                     blockedMs,
                     founding,
-                    List.of(),
+                    proposals,
                     stale,
                     0,
                     keys,

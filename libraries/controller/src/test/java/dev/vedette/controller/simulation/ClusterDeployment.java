@@ -92,7 +92,10 @@ final class ClusterDeployment extends Deployment {
     /** Runs CLUSTER RESET, which a master with keys refuses. */
     void reset(Machine server, boolean hard) {
         SimulatedStore store = server.store();
-        if (server.isRunning() && !store.loading && (store.replication().isReplica() || store.data.keys() == 0)) {
+        if (server.isRunning()
+                && !store.loading
+                && !store.isBusy()
+                && (store.replication().isReplica() || store.data.keys() == 0)) {
             world.log("operator on " + server + ": RESET, hard " + hard);
             store.agent.becomeLone(hard);
             for (int slot = 0; slot < History.SLOTS; slot++) {
@@ -102,6 +105,7 @@ final class ClusterDeployment extends Deployment {
     }
 
     /** Returns the servers that the newest map lists as they are. */
+    @Override
     List<Machine> members() {
         ClusterMap map = world.ledger.map;
         return servers.stream()
@@ -217,31 +221,34 @@ final class ClusterDeployment extends Deployment {
     }
 
     @Override
-    Future<String> recoverVoters(boolean force) {
-        return execute(members(), new ToVoter.RecoverVoters(force));
+    Future<String> recoverVotersAt(SimulatedProcess member, boolean force) {
+        return member.cluster.execute(new ToVoter.RecoverVoters(force));
     }
 
-    /** Adds a server only if the shard has too few, so that it cannot hide a member that fails to catch up. */
     @Override
-    void addReplica(int slot) {
-        if (membersOf(slot).size() < world.ledger.owner(slot).minInSync()) {
-            Machine member = world.any(members());
-            Machine server = newServer();
-            server.start();
-            world.reply(meet(server, member));
-            world.reply(submit(
-                    server,
-                    "REPLICATE",
-                    new MapChange.Replicate(
-                            server.agent().nodeId(),
-                            world.ledger.owner(slot).leader().nodeId())));
+    void addReplica(int slot, Machine member) {
+        Machine server = startServerBeside(member);
+        world.reply(meet(server, member));
+        for (Shard shard : member.agent().map().shards().values()) {
+            if (shard.slots().contains(slot)) {
+                world.reply(submit(
+                        server,
+                        "REPLICATE",
+                        new MapChange.Replicate(
+                                server.agent().nodeId(), shard.leader().nodeId())));
+            }
         }
     }
 
     @Override
-    Future<String> forget(Machine member) {
+    long serverCount(int slot) {
+        return membersOf(slot).size();
+    }
+
+    @Override
+    Future<String> forget(List<Machine> side, Machine member) {
         return submit(
-                world.any(members()),
+                world.any(side),
                 "FORGET " + member,
                 new MapChange.Forget(member.agent().nodeId()));
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.topology.FeatureLevel;
+import dev.vedette.topology.local.ToVoter;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -81,13 +83,39 @@ class ControllerSimulationTest {
         assertTrue(lossless > 0.7 * SEEDS && unaided > 0.7 * SEEDS && unaided < SEEDS, totals);
     }
 
-    /** The map that lists new voters reaches no node: they lose their majority first, or an unfinished recovery has fenced the nodes. */
-    @ParameterizedTest
-    @ValueSource(longs = {5_074_381, 13_058_066})
-    void anOutdatedListOfVotersDoesNotHideTheRemedy(long seed) {
-        Result result = run(seed, false);
+    @Test
+    void aFencedNodeThatFindsNoLeaderAdvisesToRepeatTheRecovery() {
+        World world = new World(1);
+        Deployment cluster = new ClusterDeployment(world, new Setup(true, 3, false, false, FeatureLevel.LATEST));
+        cluster.createUnderLoad();
+        Machine leader = new Observer(world, cluster).raftLeader();
+        Machine node = world.any(cluster.servers.stream()
+                .filter(server -> !server.equals(leader))
+                .toList());
+        node.agent().fence(1, _ -> {});
+        Faults faults = new Faults(cluster);
+        faults.isolate(node, List.of(leader));
+        String status = world.reply(node.process.cluster.execute(new ToVoter.Status()));
+        assertTrue(status.contains("no-leader") && status.contains("Repeat CLUSTER RECOVER-VOTERS"), status);
+        faults.heal();
+        String reply = world.reply(cluster.recoverVoters(false));
+        assertTrue(reply.startsWith("Founded"), reply);
+        cluster.requireWrites("after the recovery");
+    }
+
+    /** The map that lists new voters reaches no node, because they lose their majority first. */
+    @Test
+    void anOutdatedListOfVotersDoesNotHideTheRemedy() {
+        Result result = run(5_074_381, false);
         assertNull(result.failure);
         assertFalse(result.unaided, "this seed no longer needs a recovery");
+    }
+
+    /** In seed 5,034,267, an operator forgets servers on the old voters' side of a partition. */
+    @ParameterizedTest
+    @ValueSource(longs = {5_034_267, 13_058_066})
+    void seedsThatHaveFoundABugPass(long seed) {
+        assertNull(run(seed, false).failure);
     }
 
     @Test

@@ -33,12 +33,23 @@ abstract class Deployment {
 
     abstract Future<String> recoverShard(int slot, boolean force);
 
-    abstract Future<String> recoverVoters(boolean force);
+    /** Returns the machines that accept an operator's commands. */
+    abstract List<Machine> members();
 
-    abstract void addReplica(int slot);
+    abstract Future<String> recoverVotersAt(SimulatedProcess member, boolean force);
+
+    /** Starts a new replica on this member's side of any network partition. */
+    abstract void addReplica(int slot, Machine member);
+
+    /** Returns the number of running servers in this slot's shard. */
+    abstract long serverCount(int slot);
 
     /** Removes a stopped server or sentinel. */
-    abstract Future<String> forget(Machine member);
+    Future<String> forget(Machine member) {
+        return forget(members(), member);
+    }
+
+    abstract Future<String> forget(List<Machine> side, Machine member);
 
     /** Returns the warning about zones in a running member's status, or an empty string. */
     abstract String zoneWarning();
@@ -50,6 +61,25 @@ abstract class Deployment {
         });
         servers.add(server);
         return server;
+    }
+
+    Machine startServerBeside(Machine neighbour) {
+        Machine server = newServer();
+        server.unreachable.addAll(neighbour.unreachable);
+        world.machines.stream()
+                .filter(other -> !other.reaches(neighbour))
+                .forEach(other -> other.unreachable.add(server));
+        server.start();
+        return server;
+    }
+
+    Future<String> recoverVoters(boolean force) {
+        return recoverVoters(members(), force);
+    }
+
+    Future<String> recoverVoters(List<Machine> side, boolean force) {
+        return send(side, "RECOVER-VOTERS, force " + force, at -> recoverVotersAt(at, force))
+                .onSuccess(reply -> world.ledger.votersRecovered(reply, force));
     }
 
     /** Creates the deployment, starts its clients and waits until all copies are in sync. */

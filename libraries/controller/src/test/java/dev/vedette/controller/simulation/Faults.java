@@ -1,5 +1,6 @@
 package dev.vedette.controller.simulation;
 
+import dev.vedette.topology.Impairment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,21 @@ final class Faults {
         }
     }
 
+    void overloadOrAddReplica() {
+        if (world.chance(70)) {
+            overload(List.of(world.any(deployment.servers)));
+        } else if (!deployment.members().isEmpty()) {
+            deployment.addReplica(0, world.any(deployment.members()));
+        }
+    }
+
+    /** Makes all these servers reply OOM, or all of them BUSY. */
+    void overload(List<Machine> servers) {
+        Impairment cause = world.chance(50) ? Impairment.MEMORY : Impairment.SCRIPT;
+        world.log(servers + " " + cause.symptom);
+        servers.forEach(server -> server.store().setOverload(cause));
+    }
+
     void isolate(Machine machine, List<Machine> others) {
         for (Machine other : others) {
             if (!other.equals(machine)) {
@@ -158,6 +174,9 @@ final class Faults {
         machine.unreachable.clear();
         machine.disk = Machine.DiskState.WORKING;
         machine.process.resume();
+        if (machine.store() != null) {
+            machine.store().setOverload(null);
+        }
         machine.start();
     }
 

@@ -157,18 +157,29 @@ final class GroupDeployment extends Deployment {
     }
 
     @Override
-    Future<String> recoverVoters(boolean force) {
-        return send(sentinels, "RECOVER-VOTERS, force " + force, at -> at.group.commands.recoverVoters(force));
+    List<Machine> members() {
+        return sentinels;
     }
 
-    /** All servers of a group are running by now and rejoin automatically, so a new one would only hide a fault. */
     @Override
-    void addReplica(int slot) {}
+    Future<String> recoverVotersAt(SimulatedProcess member, boolean force) {
+        return member.group.commands.recoverVoters(force);
+    }
 
     @Override
-    Future<String> forget(Machine member) {
+    void addReplica(int slot, Machine member) {
+        startServerBeside(member);
+    }
+
+    @Override
+    long serverCount(int slot) {
+        return servers.stream().filter(Machine::isRunning).count();
+    }
+
+    @Override
+    Future<String> forget(List<Machine> side, Machine member) {
         return send(
-                sentinels,
+                side,
                 "FORGET " + member,
                 at -> at.group.commands.forget(
                         voter -> voter.host().equals(member.host),

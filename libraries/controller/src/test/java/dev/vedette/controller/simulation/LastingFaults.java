@@ -50,6 +50,21 @@ final class LastingFaults {
         observer.heal();
     }
 
+    static void overloadedMaster(Observer observer) {
+        new Faults(observer.deployment()).overload(List.of(observer.master()));
+        observer.world().run(REACTION_MS);
+        observer.requireSteadyWrites(PERIOD_MS);
+        observer.requireFailovers(1);
+        observer.heal();
+    }
+
+    static void allOverloaded(Observer observer) {
+        new Faults(observer.deployment()).overload(observer.deployment().servers);
+        observer.world().run(REACTION_MS);
+        observer.requireFailovers(0);
+        observer.heal();
+    }
+
     private static void breakDisks(World world, List<Machine> machines) {
         Machine.DiskState fault = world.chance(50) ? Machine.DiskState.FULL : Machine.DiskState.HUNG;
         world.log("the disks of " + machines + " are " + fault);

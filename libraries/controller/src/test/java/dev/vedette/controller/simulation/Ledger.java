@@ -4,8 +4,11 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -29,8 +32,11 @@ final class Ledger {
     /** By shard, the epoch of its last forced promotion. Earlier masters promise nothing. */
     private final Map<String, Long> forcedEpochs = new HashMap<>();
 
-    /** True after a recovery of the voters that has announced a possible loss. The old voters may still be running. */
-    private boolean waived;
+    private final Generations generations = new Generations();
+    private final List<Confirmation> confirmations = new ArrayList<>();
+
+    /** @param mapVersion the map that the master obeyed when it replied */
+    private record Confirmation(long mapVersion, int slot, History writes) {}
 
     Ledger(World world) {
         this.world = world;
@@ -60,21 +66,34 @@ final class Ledger {
     }
 
     void logged(String line) {
-        if (line.startsWith("Founded generation") && line.contains("may be missing")) {
-            waived = true;
-            lossAnnounced = true;
+        if (generations.record(line, false)) {
+            dropAbandonedWrites();
         }
     }
 
-    /** The manual excludes this: voters that a recovery has replaced lower the minimum, which lets the unfenced servers commit. */
-    void checkReplacedVoters(ClusterMap before, ClusterMap after) {
-        boolean lowered = after.shards().values().stream()
-                .anyMatch(shard -> shard.minInSync()
-                        < before.shards().getOrDefault(shard.id(), shard).minInSync());
-        if (lowered && after.clusterId().equals(map.clusterId()) && after.generation() < map.generation()) {
-            waived = true;
+    /** Takes the reply to RECOVER-VOTERS. A loss is excused only if the operator has sent FORCE and the reply announces it. */
+    void votersRecovered(String reply, boolean force) {
+        if (force && reply.contains("may be missing")) {
             lossAnnounced = true;
+            generations.record(reply, true);
+            dropAbandonedWrites();
         }
+    }
+
+    /** Gives up the writes that were confirmed only under maps that a forced recovery has abandoned. */
+    private void dropAbandonedWrites() {
+        confirmations.removeIf(each -> generations.isAbandoned(each.mapVersion, map.version()));
+        Arrays.setAll(
+                confirmed,
+                slot -> confirmations.stream()
+                        .filter(each -> each.slot == slot)
+                        .map(each -> each.writes.commonPrefix(confirmed[slot]))
+                        .max(Comparator.comparingLong(writes -> writes.length))
+                        .orElse(History.EMPTY));
+        // The new generation may start from before a forced promotion, and its master must be checked.
+        map.shards()
+                .forEach(
+                        (id, shard) -> forcedEpochs.computeIfPresent(id, (_, epoch) -> Math.min(epoch, shard.epoch())));
     }
 
     void committed(ClusterMap next, MapChange change) {
@@ -106,20 +125,21 @@ final class Ledger {
     }
 
     /** Checks a reply that shows these writes, given those that had been confirmed when its command arrived. */
-    void replied(Shard shard, int slot, History shown, History confirmedBefore, long arrivedMs) {
+    void replied(long mapVersion, Shard shard, int slot, History shown, History confirmedBefore, long arrivedMs) {
         writtenMs[slot] = Math.max(writtenMs[slot], arrivedMs);
-        if (waived
-                || !world.writeQuorum
+        if (!world.writeQuorum
+                || generations.isAbandoned(mapVersion, map.version())
                 || shard.epoch() < forcedEpochs.getOrDefault(shard.id(), 0L)
                 || !map.shards().containsKey(shard.id())) {
             return;
         }
         replies++;
-        if (!shown.startsWith(confirmedBefore)
+        if (!shown.startsWith(confirmedBefore.commonPrefix(confirmed[slot]))
                 || !(shown.startsWith(confirmed[slot]) || confirmed[slot].startsWith(shown))) {
             world.violated("Safety: a reply of epoch " + shard.epoch() + " lacks a confirmed write to slot " + slot);
         } else if (shown.length > confirmed[slot].length) {
             confirmed[slot] = shown;
+            confirmations.add(new Confirmation(mapVersion, slot, shown));
             checkCopies();
         }
     }
@@ -127,8 +147,7 @@ final class Ledger {
     void checkCopies() {
         survivors.observe();
         for (Machine machine : world.machines) {
-            if (waived
-                    || map == null
+            if (map == null
                     || !machine.isUp()
                     || machine.store() == null
                     || !machine.agent().state().registered()) {

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.NullUnmarked;
 
-/** One direction of a TCP connection: messages arrive in order, and wait during a network partition. */
+/** One direction of a TCP connection: messages arrive in order, and wait during a network partition or the receiver's script. */
 @NullUnmarked
 final class Pipe {
     private final Machine from;
@@ -35,7 +35,7 @@ final class Pipe {
     }
 
     private void deliver() {
-        if (to.alive && !from.reaches(to.machine)) {
+        if (to.alive && (!from.reaches(to.machine) || to.store.isBusy())) {
             from.world.after(300, this::deliver);
             return;
         }

@@ -3,7 +3,6 @@ package dev.vedette.controller.simulation;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
-import dev.vedette.topology.local.ToVoter;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -52,9 +51,7 @@ final class ReplacedVoters {
 
     /** Returns in the millisecond in which the new generation is founded. */
     private static void recoverVoters(Observer observer, Machine founder) {
-        Future<String> recovery = observer.deployment().setup.sharded()
-                ? founder.process.cluster.execute(new ToVoter.RecoverVoters(false))
-                : founder.process.group.commands.recoverVoters(false);
+        Future<String> recovery = observer.deployment().recoverVotersAt(founder.process, false);
         for (int ms = 0; ms < 10_000 && !recovery.isComplete(); ms++) {
             observer.world().run(1);
         }

@@ -40,6 +40,9 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
         new Scenario("an isolated master gets a read", _ -> true, Confirmations::isolatedMasterServesNoRead),
         running("the master's fsyncs are slow", Setup::fsyncAlways, Confirmations::masterWaitsForItsOwnFsync),
         running("a displaced replica returns", SPARE_COPY.negate(), Confirmations::displacedReplicaReturns),
+        running("operators act on both sides of a partition", SPARE_COPY, SplitOperators::run),
+        running("the master is overloaded", SPARE_COPY, LastingFaults::overloadedMaster),
+        running("all servers are overloaded", _ -> true, LastingFaults::allOverloaded),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */

@@ -24,7 +24,7 @@ final class SimulatedGate extends CommitGate {
         super(rounds);
         this.store = store;
         this.rounds = rounds;
-        rounds.onOpened(() -> store.process.after(0, this::endIteration));
+        rounds.onOpened(() -> store.process.after(0, () -> store.betweenScripts(this::endIteration)));
     }
 
     /** Sends a reply that depends on data, as soon as the gate allows it. */

@@ -53,7 +53,6 @@ final class SimulatedRaft {
     Verdict apply(MapChange change) {
         Outcome outcome = MapRules.apply(maps.getLast(), change);
         if (outcome.map().version() != maps.getLast().version()) {
-            world.ledger.checkReplacedVoters(maps.getLast(), outcome.map());
             maps.add(outcome.map());
             world.log("commit " + outcome.map().version() + ": "
                     + change.getClass().getSimpleName());

@@ -13,6 +13,7 @@ import dev.vedette.topology.quorum.ReplicaLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +47,8 @@ final class SimulatedStore implements Store, Store.Resources {
     private final Endpoint endpoint;
     private final SimulatedReplication replication;
     private final SimulatedGate gate;
+    private final ArrayDeque<Runnable> afterScript = new ArrayDeque<>();
+    private Impairment overload;
     private String refusal;
 
     /** The data in the AOF, or null while a full sync has suspended it. */
@@ -98,7 +101,7 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     void shutDown() {
-        if (!loading && machine.disk == Machine.DiskState.WORKING) {
+        if (!loading && !isBusy() && machine.disk == Machine.DiskState.WORKING) {
             machine.volume.data = data;
             machine.volume.verified = true;
             machine.volume.replid = replid;
@@ -114,19 +117,20 @@ final class SimulatedStore implements Store, Store.Resources {
                 && !loading
                 && !diskFailing
                 && !stalled
+                && !isBusy()
                 && replication.acceptsWrites();
         return serves && agent.map() != null ? agent.state().shard() : null;
     }
 
     /** Runs a client's command, if this server considers itself the slot's master. */
     void serve(int slot, boolean write) {
-        Shard shard = servedShard();
+        Shard shard = write && overload == Impairment.MEMORY ? null : servedShard();
         if (shard != null && Ledger.owns(agent.map(), shard, slot) && !migrating.get(slot)) {
             Ledger ledger = process.world.ledger;
             History before = ledger.confirmed(slot);
             History shown = write ? data.slot(slot).next() : data.slot(slot);
             long arrivedMs = process.nowMs();
-            Runnable reply = () -> ledger.replied(shard, slot, shown, before, arrivedMs);
+            Runnable reply = () -> ledger.replied(agent.state().map().version(), shard, slot, shown, before, arrivedMs);
             if (write) {
                 append(data.with(slot, shown), reply);
             } else {
@@ -294,7 +298,23 @@ final class SimulatedStore implements Store, Store.Resources {
 
     @Override
     public void betweenScripts(Runnable task) {
-        task.run();
+        if (isBusy()) {
+            afterScript.add(task);
+        } else {
+            task.run();
+        }
+    }
+
+    boolean isBusy() {
+        return overload == Impairment.SCRIPT;
+    }
+
+    /** Fills the memory (OOM) or starts an endless script (BUSY). Null ends either, as a restart does. */
+    void setOverload(Impairment cause) {
+        overload = loading ? null : cause;
+        while (!isBusy() && !afterScript.isEmpty()) {
+            process.execute(afterScript.poll());
+        }
     }
 
     @Override
@@ -304,7 +324,7 @@ final class SimulatedStore implements Store, Store.Resources {
 
     @Override
     public Impairment overload() {
-        return null;
+        return overload;
     }
 
     @Override

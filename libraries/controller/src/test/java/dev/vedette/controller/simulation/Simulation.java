@@ -21,8 +21,12 @@ public final class Simulation {
 
     private final Deployment deployment;
 
+    /** True in a quarter of the seeds. New servers in every run would make a shortage of copies rare. */
+    private final boolean growing;
+
     Simulation(long seed) {
         world = new World(seed);
+        growing = seed % 4 == 0;
         Setup setup = Setup.of(world);
         world.log(setup.toString());
         deployment = setup.sharded() ? new ClusterDeployment(world, setup) : new GroupDeployment(world, setup);
@@ -52,6 +56,9 @@ public final class Simulation {
         for (int i = world.random.nextInt(8, 24); i > 0; i--) {
             world.run(world.random.nextInt(world.chance(30) ? 1800 : 150));
             faults.inject();
+            if (growing && world.chance(25)) {
+                faults.overloadOrAddReplica();
+            }
         }
         faults.heal();
         recover();
@@ -93,10 +100,17 @@ public final class Simulation {
             runRecovery(deployment::recoverVoters);
         } else if (advice.contains("RECOVER-SHARD")) {
             world.ledger.lossRequested = true;
-            deployment.addReplica(slot);
+            addMissingReplica(slot);
             runRecovery(force -> deployment.recoverShard(slot, force));
         } else if (advice.contains("a replica")) {
-            deployment.addReplica(slot);
+            addMissingReplica(slot);
+        }
+    }
+
+    /** Adds a server only if the shard has too few, so that it cannot hide a member that fails to catch up. */
+    private void addMissingReplica(int slot) {
+        if (deployment.serverCount(slot) < world.ledger.owner(slot).minInSync()) {
+            deployment.addReplica(slot, world.any(deployment.members()));
         }
     }
 

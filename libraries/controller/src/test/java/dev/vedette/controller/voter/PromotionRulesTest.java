@@ -121,10 +121,10 @@ class PromotionRulesTest {
     }
 
     @Test
-    void refoundingNeedsTheMasterAndANodeOfEveryPossibleSet() {
-        assertNull(RecoveryRules.againstRefounding(map, rules(m, p).reports()));
-        assertNotNull(RecoveryRules.againstRefounding(map, rules(p, q).reports()));
-        assertNotNull(RecoveryRules.againstRefounding(map, rules(m).reports()));
+    void refoundingNeedsEveryNode() {
+        assertNotNull(RefoundingRules.objection(map, rules(m, p).reports()));
+        assertNotNull(RefoundingRules.objection(map, rules(p, q).reports()));
+        assertNotNull(RefoundingRules.objection(map, rules(m).reports()));
     }
 
     @Test
@@ -204,8 +204,8 @@ class PromotionRulesTest {
     @Test
     void afterTheMastersRestartRefoundingNeedsEveryNode() {
         restart(m, "copy");
-        assertNotNull(RecoveryRules.againstRefounding(map, rules(m, p).reports()));
-        assertNull(RecoveryRules.againstRefounding(map, rules(m, p, q).reports()));
+        assertNotNull(RefoundingRules.objection(map, rules(m, p).reports()));
+        assertNull(RefoundingRules.objection(map, rules(m, p, q).reports()));
     }
 
     private static Fitness impaired(Impairment impairment, long durationMs) {

@@ -22,6 +22,16 @@ class RecoveryRulesTest {
                 obstacleWithReplicaFencedIn(1));
     }
 
+    @Test
+    void votersThatAreBeingReplacedRecoverNoShard() {
+        Groups.Report fenced = new Groups.Report("q");
+        fenced.fence = 1;
+        PromotionRules rules = new PromotionRules(map, map.onlyShard(), List.of(fenced.build()));
+        assertEquals(
+                "A recovery of the voters has not finished. Repeat RECOVER-VOTERS first",
+                RecoveryRules.againstForcedPromotion(rules, false, false));
+    }
+
     private @Nullable String obstacleWithReplicaFencedIn(long epoch) {
         Groups.Report master = new Groups.Report("m");
         Groups.Report replica = new Groups.Report("p");
