@@ -60,7 +60,6 @@ import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.persistence.snapshot.Snapshots;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.replication.control.ControlledStore;
-import dev.vedette.store.replication.role.FailoverPreparation;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.replication.role.ProcessPauseGuard;
 import dev.vedette.store.replication.role.ReplicaLag;
@@ -221,7 +220,7 @@ public final class StoreServer {
                 fromMaster,
                 environment::roleChanged);
         PlannedFailover failover =
-                new PlannedFailover(instance, dataset, clients.pauses, roles, new FailoverPreparation(clock, records));
+                new PlannedFailover(instance, dataset, clients.pauses, dispatcher.scripts(), roles, records);
         ReplicationReports replicationReports = new ReplicationReports(
                 instance.log,
                 dataset,
@@ -258,7 +257,8 @@ public final class StoreServer {
         changes.recordTo(appendOnly, fromMaster::database);
         loader = new DumpLoader(config, dataset.persistence, snapshotEnvironment, scripting::checkLibraries);
         snapshots = new Snapshots(keyspace, config, dataset.persistence, snapshotEnvironment, saving, records::tell);
-        shutdown = new Shutdown(instance, dataset, clients, dispatcher, saving, appendOnly, environment);
+        shutdown =
+                new Shutdown(instance, dataset, clients, dispatcher, roles, failover, saving, appendOnly, environment);
         SiblingStreams siblings = new SiblingStreams(
                 instance,
                 dataset,

@@ -8,10 +8,12 @@ import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToReplication.TailWanted;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.controller.HostPort;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
-import io.vertx.core.net.HostAndPort;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ public final class Follower {
     private final NodeServices node;
     private final Consumer<Boolean> onLink;
     private final DataGuard guard;
-    private final PreparedLinks prepared;
+    private final Map<HostPort, PreparedLink> prepared = new HashMap<>();
     private final ReconnectBackoff backoff = new ReconnectBackoff();
     private ReplicationConfig config;
 
@@ -44,7 +46,6 @@ public final class Follower {
         this.config = config;
         this.onLink = onLink;
         this.guard = new DataGuard(node);
-        this.prepared = new PreparedLinks(node);
     }
 
     // ------------------------------------------------------------------ messages from the store
@@ -60,13 +61,20 @@ public final class Follower {
     }
 
     /** See {@link dev.vedette.bus.local.ToReplication.PrepareFailover}. */
-    public void prepareFailover(List<HostAndPort> targets) {
-        prepared.prepare(config, targets);
+    public void prepareFailover(List<HostPort> targets) {
+        prepared.values().forEach(unused -> unused.socket.close());
+        prepared.clear();
+        targets.forEach(this::prepare);
+    }
+
+    private void prepare(HostPort target) {
+        node.log().log(INFO, "Connecting to " + target + " in preparation for FAILOVER");
+        prepared.put(target, new PreparedLink(node, config, target, () -> prepare(target)));
     }
 
     /** Stops following, because the node is now a master. */
     public void unfollow() {
-        prepared.closeAll();
+        prepareFailover(List.of());
         giveUpLink();
         master = null;
         failoverWanted = false;
@@ -74,7 +82,7 @@ public final class Follower {
 
     /** Closes the link for shutdown, without logging a lost connection. */
     public void close() {
-        prepared.closeAll();
+        prepareFailover(List.of());
         endLink();
         master = null;
     }
@@ -199,7 +207,9 @@ public final class Follower {
             return;
         }
         NodeServices services = backoff.isRepeating() ? node.with(new QuietLog(node.log())) : node;
-        PreparedLink ready = to.failover() ? prepared.take(to.host(), to.port()) : null;
+        HostPort target = new HostPort(to.host(), to.port());
+        PreparedLink opened = prepared.get(target);
+        PreparedLink ready = failoverWanted && opened != null && opened.isReady() ? prepared.remove(target) : null;
         MasterLink next = new MasterLink(services, config, to, guard, new LinkOwner(), ready);
         link = next;
         next.connect();
@@ -223,7 +233,9 @@ public final class Follower {
         public void ended(MasterLink.Ending ending) {
             link = null;
             Follow to = master;
-            if (to != null) {
+            if (to != null && failoverWanted) {
+                node.store().tell(new ToStore.FailoverAnswered(to.term(), false, "the connection has failed"));
+            } else if (to != null) {
                 connectAfter(ending, to);
             }
         }

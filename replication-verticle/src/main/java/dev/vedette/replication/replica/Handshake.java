@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.controller.Handover;
 import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.ReplicationConfig;
@@ -74,11 +75,15 @@ final class Handshake {
 
     private static final int REPLID_LENGTH = 40;
 
+    /** How long PSYNC FAILOVER is valid. Leaves time for its reply before this node becomes the master again. */
+    private static final long FAILOVER_VALID_MILLIS = Handover.SWITCH_MS - 1000;
+
     private final ReplicationConfig config;
     private final boolean fenced;
     private final System.Logger log;
     private Expecting expecting = Expecting.PONG;
     private String askedFor = "?";
+    private long firstReplyMillis = Long.MAX_VALUE;
 
     /** @param fenced true in quorum mode, where the master must accept this node's epoch */
     Handshake(ReplicationConfig config, boolean fenced, System.Logger log) {
@@ -95,6 +100,19 @@ final class Handshake {
     /** Returns true while waiting for the reply to PSYNC. */
     boolean expectsPsyncAnswer() {
         return expecting == Expecting.PSYNC;
+    }
+
+    /** Records a time by which the other node had accepted the connection. */
+    void repliedAt(long nowMillis) {
+        firstReplyMillis = Math.min(firstReplyMillis, nowMillis);
+    }
+
+    /**
+     * Returns the PSYNC command that promotes the other node. MAXAGE keeps one that was frozen from becoming a second master. It is
+     * an age of the connection, so the clocks need not agree. Redis ignores it.
+     */
+    Buffer psyncFailover(@Nullable StreamIdentity mine, long nowMillis) {
+        return psync(mine, "FAILOVER", "MAXAGE", Long.toString(nowMillis - firstReplyMillis + FAILOVER_VALID_MILLIS));
     }
 
     /** Processes one line from the master, without its line ending. */
@@ -217,9 +235,8 @@ final class Handshake {
      * Returns the PSYNC command to send.
      *
      * @param mine this node's replication ID and offset, or null to request a full sync
-     * @param failover true to add FAILOVER, which asks the other node to become the master
      */
-    Buffer psync(@Nullable StreamIdentity mine, boolean failover) {
+    Buffer psync(@Nullable StreamIdentity mine, String... options) {
         expecting = Expecting.PSYNC;
         String offset;
         if (mine == null) {
@@ -231,7 +248,9 @@ final class Handshake {
             offset = Long.toString(mine.offset() + 1);
             log.log(INFO, "Trying a partial resynchronization (request " + askedFor + ":" + offset + ").");
         }
-        return failover ? command("PSYNC", askedFor, offset, "FAILOVER") : command("PSYNC", askedFor, offset);
+        List<String> words = new ArrayList<>(List.of("PSYNC", askedFor, offset));
+        words.addAll(List.of(options));
+        return command(words.toArray(String[]::new));
     }
 
     private Step answered(String line) {

@@ -317,10 +317,13 @@ final class MasterLink implements FullSync.Link {
     // ------------------------------------------------------------------ the handshake
 
     private void step(String line) {
+        handshake.repliedAt(node.nowMillis());
         boolean answersFailover = owner.wantsFailover() && handshake.expectsPsyncAnswer();
         Handshake.Step step = handshake.line(line);
-        if (answersFailover && !(step instanceof Handshake.Step.Wait)) {
-            boolean accepted = step instanceof Handshake.Step.Continue || step instanceof Handshake.Step.Full;
+        if (answersFailover) {
+            // A keepalive precedes +FULLRESYNC, which may take longer than the handover waits.
+            boolean accepted =
+                    line.isEmpty() || step instanceof Handshake.Step.Continue || step instanceof Handshake.Step.Full;
             owner.failoverAnswered();
             node.store().tell(new ToStore.FailoverAnswered(to.term(), accepted, line));
             if (!accepted) {
@@ -371,7 +374,9 @@ final class MasterLink implements FullSync.Link {
             }
             StreamIdentity mine = answer.result();
             boolean known = mine.offset() > 0 || node.history().everOpen();
-            socket.send(handshake.psync(known ? mine : null, owner.wantsFailover()));
+            StreamIdentity from = known ? mine : null;
+            socket.send(
+                    owner.wantsFailover() ? handshake.psyncFailover(from, node.nowMillis()) : handshake.psync(from));
         });
     }
 

@@ -1,46 +1,47 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.controller.HostPort;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.LineReader;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * A connection to the target of a planned failover. It runs the handshake up to PSYNC while this node is still the master, and
- * changes nothing on either node. After any failure it closes, and the {@link MasterLink} connects and reports errors as usual.
+ * A connection to a target of a planned failover, opened while this node is still the master. It runs the handshake, and then sends
+ * PSYNC FAILOVER with an invalid replication ID. That changes nothing, and only a replica that permits the command objects to the ID.
  */
 final class PreparedLink implements MasterSocket.Listener {
 
+    /** A replica can announce any number as its port. */
+    private static final int PORT_MAX = 65535;
+
     final MasterSocket socket;
     final Handshake handshake;
-    private final ReplicationConfig config;
+    private final NodeServices node;
+    private final HostPort target;
+    private final Runnable reopen;
     private final LineReader lines = new LineReader();
-    private final Promise<Void> settled = Promise.promise();
+    private boolean probing;
     private boolean ready;
 
-    PreparedLink(NodeServices node, ReplicationConfig config) {
-        this.config = config;
+    /** @param reopen replaces this link if it closes after the proof, as by an idle timeout or CLIENT KILL */
+    PreparedLink(NodeServices node, ReplicationConfig config, HostPort target, Runnable reopen) {
+        this.node = node;
+        this.target = target;
+        this.reopen = reopen;
         socket = new MasterSocket(node.vertx());
         handshake = new Handshake(config, false, node.log());
-    }
-
-    /** Returns a future that succeeds when the link is ready or closed. */
-    Future<Void> connect(String host, int port) {
-        socket.connect(config, host, port, this);
-        return settled.future();
+        if (target.port() < 1 || target.port() > PORT_MAX) {
+            notConnected("invalid port");
+        } else {
+            socket.connect(config, target.host(), target.port(), this);
+        }
     }
 
     /** Returns true if the connection is open and PSYNC is the next command. */
     boolean isReady() {
         return ready;
-    }
-
-    void close() {
-        ready = false;
-        socket.close();
-        settled.tryComplete();
     }
 
     @Override
@@ -53,20 +54,26 @@ final class PreparedLink implements MasterSocket.Listener {
         for (int at = 0; at < bytes.length(); at = lines.consumed()) {
             String line = lines.next(bytes, at);
             if (lines.overflown() || line != null && !step(line)) {
-                close();
+                notConnected(line == null ? "the reply is too long" : line);
                 return;
             }
         }
     }
 
-    /** Returns false if the handshake has failed. */
+    /** Returns false if the target has refused. */
     private boolean step(String line) {
+        handshake.repliedAt(node.nowMillis());
+        if (probing && line.contains("replid must match")) {
+            ready = true;
+            node.store().tell(new ToStore.FailoverPrepared(target, null));
+            return true;
+        }
         switch (handshake.line(line)) {
             case Handshake.Step.Wait _ -> {}
             case Handshake.Step.Send(Buffer bytes) -> socket.send(bytes);
             case Handshake.Step.AskPosition _ -> {
-                ready = true;
-                settled.tryComplete();
+                probing = true;
+                socket.send(Handshake.command("PSYNC", "probe", "0", "FAILOVER"));
             }
             default -> {
                 return false;
@@ -77,11 +84,18 @@ final class PreparedLink implements MasterSocket.Listener {
 
     @Override
     public void notConnected(String reason) {
-        close();
+        ready = false;
+        socket.close();
+        node.store().tell(new ToStore.FailoverPrepared(target, reason));
     }
 
     @Override
     public void broken(String reason) {
-        close();
+        if (ready) {
+            socket.close();
+            reopen.run();
+        } else {
+            notConnected(reason);
+        }
     }
 }

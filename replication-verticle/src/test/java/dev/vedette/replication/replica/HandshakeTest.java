@@ -64,7 +64,7 @@ class HandshakeTest {
         assertInstanceOf(Step.Wait.class, handshake.line("+OK"));
         assertInstanceOf(Step.Wait.class, handshake.line("+OK"));
         assertInstanceOf(Step.AskPosition.class, handshake.line("+OK"));
-        assertEquals(resp("PSYNC", "?", "-1"), handshake.psync(null, false).toString());
+        assertEquals(resp("PSYNC", "?", "-1"), handshake.psync(null).toString());
         Step.Full full = assertInstanceOf(Step.Full.class, handshake.line("+FULLRESYNC " + A + " 1234"));
         assertEquals(A, full.replid());
         assertEquals(1234, full.offset());
@@ -90,7 +90,7 @@ class HandshakeTest {
 
         Handshake accepted = identified();
         assertInstanceOf(Step.AskPosition.class, accepted.line("+OK"));
-        accepted.psync(null, false);
+        accepted.psync(null);
         assertInstanceOf(Step.Retry.class, accepted.line("-ERR unknown command 'PSYNC'"));
     }
 
@@ -130,18 +130,18 @@ class HandshakeTest {
         Handshake handshake = untilPsync();
         assertEquals(
                 resp("PSYNC", A, "101"),
-                handshake.psync(StreamIdentity.fresh(A, 100), false).toString());
+                handshake.psync(StreamIdentity.fresh(A, 100)).toString());
         assertInstanceOf(Step.Wait.class, handshake.line(""));
         assertNull(assertInstanceOf(Step.Continue.class, handshake.line("+CONTINUE " + A))
                 .replid());
 
         handshake = untilPsync();
-        handshake.psync(StreamIdentity.fresh(A, 100), false);
+        handshake.psync(StreamIdentity.fresh(A, 100));
         assertNull(assertInstanceOf(Step.Continue.class, handshake.line("+CONTINUE"))
                 .replid());
 
         handshake = untilPsync();
-        handshake.psync(StreamIdentity.fresh(A, 100), false);
+        handshake.psync(StreamIdentity.fresh(A, 100));
         assertEquals(
                 B,
                 assertInstanceOf(Step.Continue.class, handshake.line("+CONTINUE " + B))
@@ -152,21 +152,21 @@ class HandshakeTest {
     void asksTheOtherToTakeOver() {
         assertEquals(
                 resp("PSYNC", A, "1", "FAILOVER"),
-                untilPsync().psync(StreamIdentity.fresh(A, 0), true).toString());
+                untilPsync().psync(StreamIdentity.fresh(A, 0), "FAILOVER").toString());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-NOMASTERLINK Can't SYNC while not connected with my master", "-LOADING Redis is loading"})
     void comesBackToAMasterThatIsNotReady(String answer) {
         Handshake handshake = untilPsync();
-        handshake.psync(null, false);
+        handshake.psync(null);
         assertInstanceOf(Step.Retry.class, handshake.line(answer));
     }
 
     @Test
     void fallsBackToSync() {
         Handshake handshake = untilPsync();
-        handshake.psync(null, false);
+        handshake.psync(null);
         assertEquals(
                 "SYNC\r\n",
                 assertInstanceOf(Step.OldSync.class, handshake.line("-ERR unknown command 'PSYNC'"))
@@ -180,14 +180,14 @@ class HandshakeTest {
             })
     void doesNotTrustAWrongFullresync(String answer) {
         Handshake handshake = untilPsync();
-        handshake.psync(null, false);
+        handshake.psync(null);
         assertInstanceOf(Step.Retry.class, handshake.line(answer));
     }
 
     @Test
     void doesNotContinueWhatItHasNot() {
         Handshake handshake = untilPsync();
-        handshake.psync(null, false);
+        handshake.psync(null);
         assertInstanceOf(Step.Retry.class, handshake.line("+CONTINUE " + A));
     }
 }

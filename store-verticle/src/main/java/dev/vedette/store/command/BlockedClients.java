@@ -144,6 +144,10 @@ public final class BlockedClients {
                     return false;
                 }
                 boolean runs = entry != null && Entries.type(entry) == type ? ready.mayServe() : failsOnLoss;
+                if (runs && pauses.postponesPop(session)) {
+                    retryAfter(session, PAUSED_RETRY_MILLIS);
+                    return false;
+                }
                 return runs && serve(session, command, args, attempt, ready.place());
             }
 
@@ -266,7 +270,7 @@ public final class BlockedClients {
             if (pauses.postpones(true) || heldSlots.contains(session.slot())) {
                 retryAfter(session, PAUSED_RETRY_MILLIS);
             } else {
-                keyWaits.keyAdded(onKeys.database(), onKeys.keys().getFirst().bytes());
+                onKeys.keys().forEach(key -> keyWaits.keyAdded(onKeys.database(), key.bytes()));
                 afterCommand();
             }
         })));

@@ -65,6 +65,8 @@ class FailoverPreparationIT {
             assertEquals(option, command(link).get(1));
             link.write("+OK\r\n".getBytes(US_ASCII));
         }
+        assertEquals(List.of("PSYNC", "probe", "0", "FAILOVER"), command(link));
+        link.write("-ERR PSYNC FAILOVER replid must match my replid.\r\n".getBytes(US_ASCII));
         return link;
     }
 
@@ -75,7 +77,7 @@ class FailoverPreparationIT {
 
     private void acceptPromotion(TestClient link) throws IOException {
         List<String> psync = command(link);
-        assertEquals(List.of("PSYNC", "FAILOVER"), List.of(psync.getFirst(), psync.getLast()));
+        assertEquals(List.of("PSYNC", "FAILOVER", "MAXAGE"), List.of(psync.getFirst(), psync.get(3), psync.get(4)));
         link.write("+CONTINUE\r\n".getBytes(US_ASCII));
         master.awaitInfo("replication", "master_failover_state", "no-failover");
         assertEquals("up", master.info("replication", "master_link_status"));
@@ -97,10 +99,26 @@ class FailoverPreparationIT {
         operator.send("FAILOVER", "TO", "127.0.0.1", port);
         handshake().close();
         assertEquals("OK", operator.read().text());
-        catchUp();
         try (TestClient link = handshake()) {
+            catchUp();
             acceptPromotion(link);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writesResumeIfTheTargetDies(boolean afterCatchingUp) throws IOException {
+        operator.send("FAILOVER", "TO", "127.0.0.1", port);
+        try (TestClient link = handshake()) {
+            assertEquals("OK", operator.read().text());
+            if (afterCatchingUp) {
+                catchUp();
+                assertEquals("PSYNC", command(link).getFirst());
+            }
+            target.close();
+        }
+        master.awaitLog("Failover target rejected psync request");
+        assertEquals("OK", operator.text("SET", "key", "later"));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package dev.vedette.bus.local;
 
+import dev.vedette.controller.HostPort;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.rdb.ReplicaProfile;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -117,9 +117,10 @@ public sealed interface ToReplication {
 
     /**
      * Connects to the possible targets of a planned failover, and runs the handshake up to PSYNC. The next {@link Follow} with
-     * {@code failover} uses its target's connection if that is ready. Completion arrives as {@link ToStore.FailoverPrepared}.
+     * {@code failover} uses its target's connection if that is ready. Each result arrives as {@link ToStore.FailoverPrepared}.
+     * Closes the connections of an earlier request.
      */
-    record PrepareFailover(List<HostAndPort> targets) implements ToReplication {}
+    record PrepareFailover(List<HostPort> targets) implements ToReplication {}
 
     /** Closes the master link. The node stays a replica, and has no master until the next {@link Follow}. */
     record Detach(long term) implements ToReplication {}

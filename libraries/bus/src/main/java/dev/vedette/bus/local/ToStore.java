@@ -1,5 +1,6 @@
 package dev.vedette.bus.local;
 
+import dev.vedette.controller.HostPort;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.rdb.RdbSource;
 import io.vertx.core.buffer.Buffer;
@@ -257,8 +258,8 @@ public sealed interface ToStore {
      */
     record Traffic(long receivedBytes, long sentBytes) implements ToStore {}
 
-    /** Reports that each connection of a {@link ToReplication.PrepareFailover} is ready or has failed. */
-    record FailoverPrepared() implements ToStore {}
+    /** Reports that a target of {@link ToReplication.PrepareFailover} would accept its promotion, or why it would not. */
+    record FailoverPrepared(HostPort target, @Nullable String refusal) implements ToStore {}
 
     /** Reports the other node's reply to {@code PSYNC ... FAILOVER}. */
     record FailoverAnswered(long term, boolean accepted, String answer) implements ToStore {}

@@ -1,5 +1,6 @@
 package dev.vedette.controller.agent;
 
+import dev.vedette.controller.Handover;
 import dev.vedette.controller.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -74,8 +75,8 @@ public interface Store {
         /** Disconnects the applications, which check the role only when they connect. */
         void closeClients();
 
-        /** Pauses writes for a planned failover. A duration of 0 ends the pause. */
-        void pauseWrites(long durationMs);
+        /** Returns the clients that a planned failover pauses. */
+        Handover.Clients failoverPause();
     }
 
     /** A master's replies that wait for their offset to be committed. */

@@ -1,5 +1,6 @@
 package dev.vedette.controller.sharding;
 
+import dev.vedette.controller.Handover;
 import dev.vedette.controller.Transport.Topic;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.topology.ClusterMap;
@@ -8,13 +9,14 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter.FailoverMode;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 
 /**
- * CLUSTER FAILOVER. By default the replica has its master pause writes and release its held replies, catches up, and
+ * CLUSTER FAILOVER. By default the replica has its master run a {@link Handover}, catches up, and
  * proposes its own promotion. FORCE skips the master. TAKEOVER also works without a majority, by founding new voters.
  */
-final class ManualFailover {
+final class ManualFailover implements Handover.Successor {
 
     record Pause(String clusterId, long epoch) {}
 
@@ -38,13 +40,21 @@ final class ManualFailover {
 
     private final LocalNode node;
     private final ClusterMembers voters;
+    private final Handover handover;
+    private Promise<Void> released = Promise.promise();
+    private Future<Boolean> drained = Future.succeededFuture(false);
     private long pausedEpoch;
     private long attempts;
 
     ManualFailover(LocalNode node, ClusterMembers voters) {
         this.node = node;
         this.voters = voters;
-        node.transport().serve(PAUSE, (request, host) -> pause(request));
+        Store store = node.agent().store();
+        handover = new Handover(
+                (delayMs, task) -> node.platform().after(delayMs, () -> store.betweenScripts(task)),
+                store.replication().failoverPause(),
+                this);
+        node.transport().serve(PAUSE, (request, host) -> node.betweenScripts(() -> pause(request)));
     }
 
     private Future<Paused> pause(Pause request) {
@@ -53,34 +63,41 @@ final class ManualFailover {
             return Future.failedFuture("it is not the master in epoch " + request.epoch());
         }
         node.platform().info("Manual failover requested by a replica; pausing writes.");
+        onMap();
         pausedEpoch = request.epoch();
-        return pauseWrites(2 * TIMEOUT_MS)
-                .compose(_ -> node.agent().drain(DRAIN_MS))
-                .compose(this::drained);
+        handover.begin(new Handover.Limits(0, DRAIN_MS, 2 * TIMEOUT_MS, false));
+        return released.future().map(_ -> new Paused(node.agent().store().offset()));
     }
 
-    private Future<Paused> drained(boolean inTime) {
-        if (inTime) {
-            return Future.succeededFuture(new Paused(node.agent().store().offset()));
+    /** The replica compares the offsets itself, before it proposes its promotion. */
+    @Override
+    public boolean isCurrent() {
+        return drained.succeeded() && drained.result();
+    }
+
+    @Override
+    public void entered(Handover.State state) {
+        switch (state) {
+            case PROBING -> released = Promise.promise();
+            case STOPPING_POPS -> {}
+            case CATCHING_UP -> {
+                drained = node.agent().drain(DRAIN_MS);
+                drained.onSuccess(_ -> handover.advance());
+            }
+            case SWITCHING -> released.complete();
+            case IDLE -> released.tryFail("its last writes were not committed in time; check its replicas and retry");
         }
-        String reason = "its last writes were not committed within " + DRAIN_MS + " ms; check its replicas and retry";
-        node.platform().warn("This master refuses the manual failover: " + reason);
-        return pauseWrites(0).compose(_ -> Future.failedFuture(reason));
     }
 
-    private Future<Void> pauseWrites(long durationMs) {
-        Store store = node.agent().store();
-        return node.betweenScripts(() -> {
-            store.replication().pauseWrites(durationMs);
-            return Future.succeededFuture();
-        });
+    @Override
+    public void aborted(String reason) {
+        node.platform().warn("Manual failover aborted: " + reason);
     }
 
     /** Ends the pause once the master has been replaced, so that its waiting clients are redirected. */
     void onMap() {
-        if (pausedEpoch != 0 && node.report().leadingEpoch() != pausedEpoch) {
-            pausedEpoch = 0;
-            var _ = pauseWrites(0);
+        if (handover.state() != Handover.State.IDLE && node.report().leadingEpoch() != pausedEpoch) {
+            handover.end();
         }
     }
 

@@ -87,7 +87,7 @@ public final class ShardedMode implements Mode {
         log.setAddress(node.address());
         Introduction.serve(node);
         transport.serve(Suspicions.TOPIC, (_, _) -> Future.succeededFuture(new Suspicions.View(detector.suspects())));
-        agent.onMap(_ -> process.after(0, failover::onMap));
+        agent.onMap(_ -> process.after(0, () -> agent.store().betweenScripts(failover::onMap)));
     }
 
     /** Notes a poll by a voter that has a leader. */

@@ -32,11 +32,11 @@ final class PlannedFailovers {
     /** Makes the calls that the store's FAILOVER makes. */
     private static void handOver(World world, Machine master) {
         SimulatedReplication replication = master.store().replication();
-        replication.pauseWrites(10_000);
+        replication.pauseWrites();
         world.run(0);
         world.require("the master commits its stream", master.agent()::isCommitted);
         replication.handOver();
         world.require("the promotion is committed", replication::isReplica);
-        replication.pauseWrites(0);
+        replication.resume();
     }
 }

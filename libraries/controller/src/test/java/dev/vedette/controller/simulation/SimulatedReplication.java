@@ -1,5 +1,6 @@
 package dev.vedette.controller.simulation;
 
+import dev.vedette.controller.Handover;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.controller.agent.Siblings;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** PSYNC between simulated stores. It calls the agent at the points at which the real store does. */
 @NullUnmarked
-final class SimulatedReplication implements Store.Replication {
+final class SimulatedReplication implements Store.Replication, Handover.Clients {
     /** A connection from a replica to its master. */
     private static final class Link {
         SimulatedReplication master;
@@ -45,7 +46,7 @@ final class SimulatedReplication implements Store.Replication {
     private long linkIds;
     private boolean fenced;
     private boolean frozen;
-    private long pausedUntilMs;
+    private boolean paused;
 
     SimulatedReplication(SimulatedStore store) {
         this.store = store;
@@ -53,7 +54,7 @@ final class SimulatedReplication implements Store.Replication {
     }
 
     boolean acceptsWrites() {
-        return master == null && !frozen && process.nowMs() >= pausedUntilMs;
+        return master == null && !frozen && !paused;
     }
 
     boolean isLinked() {
@@ -260,7 +261,22 @@ final class SimulatedReplication implements Store.Replication {
     public void closeClients() {}
 
     @Override
-    public void pauseWrites(long durationMs) {
-        pausedUntilMs = process.nowMs() + durationMs;
+    public Handover.Clients failoverPause() {
+        return this;
+    }
+
+    @Override
+    public boolean pausePops() {
+        return false;
+    }
+
+    @Override
+    public void pauseWrites() {
+        paused = true;
+    }
+
+    @Override
+    public void resume() {
+        paused = false;
     }
 }

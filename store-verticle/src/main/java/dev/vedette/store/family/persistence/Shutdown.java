@@ -5,10 +5,14 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
+import dev.vedette.controller.Handover;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.persistence.aof.AppendOnlyFile;
 import dev.vedette.store.persistence.snapshot.Saving;
+import dev.vedette.store.replication.role.HandoverPause;
+import dev.vedette.store.replication.role.PlannedFailover;
+import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
@@ -22,18 +26,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Graceful shutdown: waits for replicas and unsent replies, saves, then signals the process to exit.
- *
- * <pre>
- *   running --begin--> waiting for replicas (writes are paused) --all caught up, or shutdown-timeout--> saving -->
- * ended
- *      ^                     |                                                                             |
- *      +-------abort---------+-----------------------------a save failed-----------------------------------+
- * </pre>
- *
- * <p>Runs on the event loop.
+ * Graceful shutdown: a {@link Handover} waits for replicas, unsent replies and a failover in progress, for at most
+ * {@code shutdown-timeout}. The server then saves and signals the process to exit. Runs on the event loop.
  */
-public final class Shutdown {
+public final class Shutdown implements Handover.Successor {
 
     /** The options of SHUTDOWN. */
     public enum Option {
@@ -56,13 +52,15 @@ public final class Shutdown {
         }
     }
 
-    private static final long CHECK_MILLIS = 100;
     private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
 
     private final Instance instance;
     private final Dataset dataset;
     private final ClientState clients;
     private final Dispatcher dispatcher;
+    private final Roles roles;
+    private final PlannedFailover failover;
+    private final Handover handover;
     private final Saving saving;
     private final AppendOnlyFile appendOnly;
     private final ShutdownPort port;
@@ -90,6 +88,8 @@ public final class Shutdown {
             Dataset dataset,
             ClientState clients,
             Dispatcher dispatcher,
+            Roles roles,
+            PlannedFailover failover,
             Saving saving,
             AppendOnlyFile appendOnly,
             ShutdownPort port) {
@@ -100,6 +100,10 @@ public final class Shutdown {
         this.saving = saving;
         this.appendOnly = appendOnly;
         this.port = port;
+        this.roles = roles;
+        this.failover = failover;
+        handover = new Handover(
+                instance.clock::after, new HandoverPause(clients.pauses, Pauses.Purpose.SHUTDOWN, roles), this);
         replies = new UnsentReplies(clients.registry);
     }
 
@@ -152,20 +156,14 @@ public final class Shutdown {
         log(WARNING, "User requested shutdown...");
         long timeoutMillis = instance.config.getLong("shutdown-timeout") * 1000;
         replies.record();
-        if (wanted.contains(Option.NOW) || timeoutMillis == 0 || isDrained()) {
+        if (wanted.contains(Option.NOW)
+                || timeoutMillis == 0
+                || isCurrent() && (dispatcher.scripts().isBusy() || !roles.hasWorkers())) {
             finish();
             return;
         }
         deadlineMillis = instance.clock.nowMillis() + timeoutMillis;
-        if (!clients.pauses.isActive()) {
-            dataset.ackRequests.ask();
-        }
-        clients.pauses.begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, false);
-        log(
-                INFO,
-                "Waiting for " + (laggingReplicas().isEmpty() ? "unsent replies" : "replicas")
-                        + " before shutting down.");
-        instance.clock.after(CHECK_MILLIS, this::check);
+        handover.begin(new Handover.Limits(0, timeoutMillis, Long.MAX_VALUE, true));
     }
 
     /** Ends the server at once without saving, as DEBUG SEGFAULT does. Returns only if the server is embedded. */
@@ -183,20 +181,26 @@ public final class Shutdown {
         return deadlineMillis == 0 ? -1 : Math.max(0, deadlineMillis - instance.clock.nowMillis());
     }
 
-    private void check() {
-        if (deadlineMillis == 0 || completed) {
-            return;
-        }
-        if (instance.clock.tick() >= deadlineMillis || isDrained()) {
+    @Override
+    public void entered(Handover.State state) {
+        if (state == Handover.State.CATCHING_UP) {
+            replies.record();
+            if (clients.pauses.isOnlyFor(Pauses.Purpose.SHUTDOWN)) {
+                dataset.ackRequests.ask();
+            }
+            String awaited = laggingReplicas().isEmpty() ? "unsent replies" : "replicas";
+            log(INFO, "Waiting for " + awaited + " before shutting down.");
+        } else if (state == Handover.State.SWITCHING) {
+            instance.clock.tick();
             finish();
-        } else {
-            instance.clock.after(CHECK_MILLIS, this::check);
         }
     }
 
-    /** A busy script may keep replies from being released. */
-    private boolean isDrained() {
-        return laggingReplicas().isEmpty() && (dispatcher.scripts().isBusy() || replies.areSent());
+    /** A busy script may keep replies from being released, and a failover from ending. */
+    @Override
+    public boolean isCurrent() {
+        return laggingReplicas().isEmpty()
+                && (dispatcher.scripts().isBusy() || replies.areSent() && !failover.isInProgress());
     }
 
     private List<ReplicaProgress> laggingReplicas() {
@@ -276,7 +280,7 @@ public final class Shutdown {
     private void cancel() {
         deadlineMillis = 0;
         options = Set.of();
-        clients.pauses.end(Pauses.Purpose.SHUTDOWN);
+        handover.end();
         port.cancelled();
         for (Session session : new ArrayList<>(clients.registry.all())) {
             if (session.waiting() instanceof Waiting) {

@@ -5,17 +5,14 @@ import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.PendingReply;
-import dev.vedette.store.command.Scripts;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses and checks FAILOVER. The reply waits for the {@linkplain PlannedFailover#prepare preparation}, so that writes are paused
- * when the client receives OK, as in Redis.
- */
+/** Parses and checks FAILOVER. As in Redis, OK means that the failover has started, and INFO and the log show its outcome. */
 final class FailoverCommand {
 
     private record Request(@Nullable String host, int port, long timeoutMillis, boolean force) {}
@@ -31,13 +28,12 @@ final class FailoverCommand {
     }
 
     void run(Call call) {
-        failover.endPreparation(); // an earlier FAILOVER takes effect before this one
         if (call.argc() == 2 && call.args().is(1, "abort")) {
             if (!failover.isInProgress()) {
                 call.fail("ERR No failover in progress.");
                 return;
             }
-            failover.abort("Failover manually aborted");
+            failover.handover().abort("Failover manually aborted");
             call.out().ok();
             return;
         }
@@ -68,34 +64,23 @@ final class FailoverCommand {
     }
 
     private void start(Call call, Request request) {
-        String refusal = refusal(request);
+        List<ReplicaProgress> targets = dataset.replication.replicas().values().stream()
+                .filter(replica -> request.host == null
+                        || replica.port() == request.port && replica.host().equalsIgnoreCase(request.host))
+                .toList();
+        String refusal = refusal(request, targets);
         if (refusal != null) {
             call.fail(refusal);
         } else if (dataset.control.isManaged() || !call.mayBlock()) {
             call.out().ok();
-            begin(request);
+            failover.begin(targets, request.timeoutMillis, request.force, null);
         } else {
             PendingReply reply = new PendingReply(call, true);
-            Scripts scripts = call.dispatcher().scripts();
-            failover.prepare(
-                    request.host, request.port, () -> scripts.afterwards(() -> reply.complete(tryBegin(request))));
+            failover.begin(targets, request.timeoutMillis, request.force, () -> reply.complete(null));
         }
     }
 
-    /** Repeats the checks, because the role or the replicas may have changed. Returns the error, or null on success. */
-    private @Nullable String tryBegin(Request request) {
-        String refusal = refusal(request);
-        if (refusal == null) {
-            begin(request);
-        }
-        return refusal;
-    }
-
-    private void begin(Request request) {
-        failover.begin(request.host, request.port, request.timeoutMillis, request.force);
-    }
-
-    private @Nullable String refusal(Request request) {
+    private @Nullable String refusal(Request request, List<ReplicaProgress> targets) {
         String host = request.host;
         ReplicationState state = dataset.replication;
         if (config.getBool("cluster-enabled")) {
@@ -113,19 +98,16 @@ final class FailoverCommand {
         if (request.force && (request.timeoutMillis == 0 || host == null)) {
             return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
         }
+        boolean inSync = targets.stream().anyMatch(failover::mayPromote);
         if (host == null) {
-            return state.replicas().values().stream().anyMatch(failover::mayPromote)
-                    ? null
-                    : "ERR FAILOVER requires a replica in the in-sync set.";
+            return inSync ? null : "ERR FAILOVER requires a replica in the in-sync set.";
         }
-        for (ReplicaProgress replica : state.replicas().values()) {
-            if (PlannedFailover.isAt(replica, host, request.port)) {
-                if (replica.status() != ReplicaStatus.ONLINE) {
-                    return "ERR FAILOVER target replica is not online.";
-                }
-                return failover.mayPromote(replica) ? null : "ERR FAILOVER target replica is not in the in-sync set.";
-            }
+        if (targets.isEmpty()) {
+            return "ERR FAILOVER target HOST and PORT is not a replica.";
         }
-        return "ERR FAILOVER target HOST and PORT is not a replica.";
+        if (targets.getFirst().status() != ReplicaStatus.ONLINE) {
+            return "ERR FAILOVER target replica is not online.";
+        }
+        return inSync ? null : "ERR FAILOVER target replica is not in the in-sync set.";
     }
 }

@@ -35,6 +35,7 @@ import dev.vedette.store.replication.role.TailWait;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.ReplicaDetails;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
@@ -54,6 +55,7 @@ public final class ReplicationCommands {
     private final ServerConfig config;
     private final Dataset dataset;
     private final Roles roles;
+    private final ServerClock clock;
     private final PlannedFailover failover;
     private final ReplicationOutbox outbox;
     private final AccessControl access;
@@ -76,6 +78,7 @@ public final class ReplicationCommands {
         this.dataset = dataset;
         this.access = access;
         this.roles = roles;
+        this.clock = instance.clock;
         this.failover = failover;
         this.outbox = outbox;
     }
@@ -322,6 +325,15 @@ public final class ReplicationCommands {
         }
         if (!replid.equalsIgnoreCase(state.replid())) {
             call.fail("ERR PSYNC FAILOVER replid must match my replid.");
+            return false;
+        }
+        // After this age of the connection, the sender may have given up and be the master again.
+        long maxAgeMillis = call.argc() > 5 && call.args().is(4, "maxage") ? call.integerArg(5) : Long.MAX_VALUE;
+        if (call.failed()) {
+            return false;
+        }
+        if (clock.tick() - call.session().createdMillis > maxAgeMillis) {
+            call.fail("ERR PSYNC FAILOVER has arrived too late.");
             return false;
         }
         roles.lead();

@@ -1,11 +1,13 @@
 package dev.vedette.store.replication.control;
 
+import dev.vedette.controller.Handover;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.replication.role.Applications;
+import dev.vedette.store.replication.role.HandoverPause;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
@@ -72,20 +74,16 @@ record ControlledRole(
 
     @Override
     public void freeze(boolean frozen) {
-        pause(Pauses.Purpose.NO_ROLE, frozen, Long.MAX_VALUE);
+        if (frozen) {
+            clients.pauses.begin(Pauses.Purpose.NO_ROLE, Long.MAX_VALUE, false);
+        } else {
+            clients.pauses.end(Pauses.Purpose.NO_ROLE);
+        }
     }
 
     @Override
-    public void pauseWrites(long durationMs) {
-        pause(Pauses.Purpose.FAILOVER, durationMs > 0, instance.clock.nowMillis() + durationMs);
-    }
-
-    private void pause(Pauses.Purpose purpose, boolean paused, long untilMillis) {
-        if (paused) {
-            clients.pauses.begin(purpose, untilMillis, false);
-        } else {
-            clients.pauses.end(purpose);
-        }
+    public Handover.Clients failoverPause() {
+        return new HandoverPause(clients.pauses, Pauses.Purpose.FAILOVER, roles);
     }
 
     @Override

@@ -1,30 +1,29 @@
 package dev.vedette.store.replication.role;
 
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
+import dev.vedette.controller.Handover;
+import dev.vedette.controller.Handover.State;
+import dev.vedette.controller.HostPort;
+import dev.vedette.store.command.Scripts;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.instance.Timers;
-import dev.vedette.store.state.session.ClientOptions.Flag;
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements FAILOVER: this master swaps roles with one of its replicas without losing a write.
- *
- * <pre>
- *   NONE --begin--> WAIT_FOR_SYNC                 writes pause until a replica has caught up
- *   WAIT_FOR_SYNC --acknowledged--> IN_PROGRESS   sends PSYNC ... FAILOVER to that replica
- *   IN_PROGRESS --accepted--> NONE                this server is now a replica
- *   any --abort, timeout, refusal--> NONE         this server stays the master
- * </pre>
- *
- * <p>In quorum mode, IN_PROGRESS proposes the promotion instead, and the map changes the roles. Writes resume if that
- * takes longer than {@code write-quorum-timeout}. The proposal may still be committed later, which loses no write.
+ * Connects the {@link Handover} of FAILOVER to this master's replicas. The switch sends PSYNC FAILOVER, or in quorum mode proposes
+ * the promotion. A proposal may still be committed after an abort, which loses no write.
  */
-public final class PlannedFailover {
+public final class PlannedFailover implements Handover.Successor {
 
     /** Promotes a replica through the map. */
     public interface Promoter {
@@ -37,271 +36,199 @@ public final class PlannedFailover {
         void promote(ReplicaProgress replica, Consumer<@Nullable String> done);
     }
 
-    private enum State {
-        NONE("no-failover"),
-        WAIT_FOR_SYNC("waiting-for-sync"),
-        IN_PROGRESS("failover-in-progress");
-
-        /** The value of INFO master_failover_state. */
-        final String word;
-
-        State(String word) {
-            this.word = word;
-        }
-    }
-
-    /** How often to request acknowledgements while waiting for a replica to catch up. */
-    private static final long ASK_EVERY_MILLIS = 100;
-
-    /** The time for a worker to receive its last job, whose reply may be held, and to record it with another write. */
-    static final long WORKERS_MILLIS = 750;
-
-    /** A replica can announce any number as its port. */
-    private static final int PORT_MAX = 65535;
+    /** The longest delay of the command's reply that an unresponsive replica causes. */
+    private static final long PROBE_MILLIS = 200;
 
     private final Instance instance;
     private final Dataset dataset;
-    private final Pauses pauses;
     private final Roles roles;
-    private final FailoverPreparation preparation;
+    private final ReplicationOutbox outbox;
+    private final Handover handover;
+    private final Set<HostPort> candidates = new HashSet<>();
+    private final Set<HostPort> proven = new HashSet<>();
     private @Nullable Promoter promoter;
-    private State state = State.NONE;
-    private boolean proposed;
-    private boolean writesPaused;
+    private boolean throughMap;
     private long attempt;
-    private @Nullable String targetHost;
-    private int targetPort;
-    private boolean force;
-    private Timers.@Nullable Timer deadline;
-    private Timers.@Nullable Timer asking;
+    private String name = "";
+    private @Nullable Runnable reply;
 
     public PlannedFailover(
-            Instance instance, Dataset dataset, Pauses pauses, Roles roles, FailoverPreparation preparation) {
-        this.preparation = preparation;
+            Instance instance, Dataset dataset, Pauses pauses, Scripts scripts, Roles roles, ReplicationOutbox outbox) {
         this.instance = instance;
         this.dataset = dataset;
-        this.pauses = pauses;
         this.roles = roles;
+        this.outbox = outbox;
+        handover = new Handover(
+                (delayMillis, task) -> instance.clock.after(delayMillis, () -> scripts.afterwards(task)),
+                new HandoverPause(pauses, Pauses.Purpose.FAILOVER, roles),
+                this);
     }
 
     /** Sets the promoter to use while the server's role comes from a map. */
-    public void delegate(Promoter throughMap) {
-        promoter = throughMap;
+    public void delegate(Promoter mapPromoter) {
+        promoter = mapPromoter;
     }
 
-    /** Returns whether the replica can be the target. */
     public boolean mayPromote(ReplicaProgress replica) {
         return !dataset.control.isManaged() || promoter != null && promoter.mayPromote(replica);
     }
 
     /** Returns whether a promotion has been proposed. The stream must not grow, or this server would need a full sync. */
     boolean awaitsMap() {
-        return proposed;
+        return throughMap && handover.state() == State.SWITCHING;
     }
 
-    /** Ends a failover that a new map has made pointless. */
+    /** Ends a failover that a new map has completed or made pointless. */
     public void mapChanged() {
-        if (isInProgress() && (dataset.replication.isReplica() || state == State.IN_PROGRESS && !proposed)) {
-            end();
+        if (dataset.replication.isReplica() || throughMap != dataset.control.isManaged()) {
+            handover.end();
         }
     }
 
     public boolean isInProgress() {
-        return state != State.NONE;
+        return handover.state() != State.IDLE;
     }
 
-    private void enter(State next) {
-        state = next;
-        dataset.replication.failoverEntered(next.word);
-    }
-
-    /**
-     * Connects to the target, or to all online replicas if {@code host} is null, and then runs {@code then}. Writes continue
-     * meanwhile. Of no use while the role comes from a map, because the target then does not receive PSYNC FAILOVER.
-     */
-    public void prepare(@Nullable String host, int port, Runnable then) {
-        preparation.begin(
-                dataset.replication.replicas().values().stream()
-                        .filter(replica -> replica.status() == ReplicaStatus.ONLINE)
-                        .filter(replica -> replica.port() > 0 && replica.port() <= PORT_MAX)
-                        .filter(replica -> host == null || isAt(replica, host, port))
-                        .toList(),
-                then);
-    }
-
-    /** Ends the wait of {@link #prepare}, if there is one. */
-    public void endPreparation() {
-        preparation.end();
+    public Handover handover() {
+        return handover;
     }
 
     /**
-     * Starts the failover. The caller has checked that this server is a master and that the target is valid.
+     * Starts a failover to the first of the targets that qualifies. None may be in progress.
      *
-     * @param host the replica to promote, or null for the first one that catches up
-     * @param timeoutMillis how long to wait for it, or 0 for no limit
-     * @param forced whether to promote it at the timeout even if it has not caught up
+     * @param timeoutMillis how long to wait for a target, or 0 for {@code repl-timeout}
+     * @param afterProbe runs when the pause begins, or the failover is aborted; null to pause at once
      */
-    public void begin(@Nullable String host, int port, long timeoutMillis, boolean forced) {
-        targetHost = host;
-        targetPort = port;
-        force = forced;
-        instance.log.log(Level.INFO, "FAILOVER requested to " + target() + ".");
-        enter(State.WAIT_FOR_SYNC);
-        writesPaused = false;
-        if (timeoutMillis > 0) {
-            deadline = instance.clock.after(timeoutMillis, this::timedOut);
-        }
-        if ((timeoutMillis == 0 || timeoutMillis > 2 * WORKERS_MILLIS)
-                && roles.isMonitored()
-                && roles.applications().registry().all().stream().anyMatch(Pauses::pops)) {
-            stopWorkers();
-        } else {
-            pauseWrites();
-        }
+    public void begin(List<ReplicaProgress> targets, long timeoutMillis, boolean force, @Nullable Runnable afterProbe) {
+        targets.forEach(target -> candidates.add(address(target)));
+        throughMap = dataset.control.isManaged();
+        reply = afterProbe;
+        name = candidates.size() == 1 ? address(targets.getFirst()).toString() : "any replica";
+        instance.log.log(Level.INFO, "FAILOVER requested to " + name + ".");
+        long longestMillis = instance.config.getLong("repl-timeout") * 1000;
+        long psyncMillis = force ? longestMillis : Handover.SWITCH_MS;
+        handover.begin(new Handover.Limits(
+                afterProbe == null ? 0 : PROBE_MILLIS,
+                timeoutMillis == 0 ? longestMillis : timeoutMillis,
+                throughMap ? instance.config.getLong("write-quorum-timeout") : psyncMillis,
+                force));
     }
 
-    /** Stops handing out jobs before the pause, because Celery drops a popped job if its next write fails. */
-    private void stopWorkers() {
-        Applications applications = roles.applications();
-        pauses.pausePops(true);
-        applications.disconnect(
-                client -> client.isBlocked() && Pauses.pops(client) && !client.options.has(Flag.FOLLOWS_REDIRECTS));
-        asking = instance.clock.after(
-                WORKERS_MILLIS, () -> applications.dispatcher().scripts().afterwards(this::pauseWrites));
+    private static HostPort address(ReplicaProgress replica) {
+        return new HostPort(replica.host(), replica.port());
     }
 
-    private void pauseWrites() {
-        if (state == State.WAIT_FOR_SYNC) {
-            writesPaused = true;
-            pauses.begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, false);
-            ask();
-        }
-    }
-
-    private void ask() {
-        if (state == State.WAIT_FOR_SYNC) {
-            replicaMoved();
-        }
-        if (state == State.WAIT_FOR_SYNC) {
-            dataset.ackRequests.ask();
-            asking = instance.clock.after(ASK_EVERY_MILLIS, this::ask);
-        }
-    }
-
-    private void timedOut() {
-        deadline = null;
-        if (state == State.NONE) {
+    /** Handles the result of a probe. {@code refusal} is null if the target would accept PSYNC FAILOVER. */
+    void probed(HostPort target, @Nullable String refusal) {
+        if (handover.state() == State.SWITCHING || !candidates.contains(target)) {
             return;
         }
-        if (proposed) {
-            abort("The sentinels have not committed the promotion in time");
-        } else if (state == State.WAIT_FOR_SYNC && writesPaused && force && targetHost != null) {
-            instance.log.log(Level.INFO, "FAILOVER to " + target() + " time out exceeded, failing over.");
-            proceed(targetHost, targetPort);
-        } else if (state == State.WAIT_FOR_SYNC) {
-            abort("Replica never caught up before timeout");
-        }
-    }
-
-    /** Called when a replica acknowledges, connects or disconnects. */
-    void replicaMoved() {
-        if (state != State.WAIT_FOR_SYNC || !writesPaused) {
+        if (refusal == null) {
+            proven.add(target);
+            handover.advance();
             return;
         }
-        if (dataset.control.isManaged() && promoter != null && !promoter.isCommitted()) {
-            return;
-        }
-        long wanted = dataset.changes.offset();
-        for (ReplicaProgress replica : dataset.replication.replicas().values()) {
-            boolean isTarget = targetHost == null || isAt(replica, targetHost, targetPort);
-            if (isTarget
-                    && replica.status() == ReplicaStatus.ONLINE
-                    && replica.ackOffset() == wanted
-                    && mayPromote(replica)) {
-                instance.log.log(
-                        Level.INFO,
-                        "Failover target " + replica.host() + ":" + replica.port() + " is synced, failing over.");
-                proceed(replica.host(), replica.port());
-                return;
+        proven.remove(target);
+        candidates.remove(target);
+        if (candidates.isEmpty()) {
+            if (handover.state() == State.CATCHING_UP && refusal.startsWith("-NOPERM")) {
+                outbox.sendIdentity(
+                        true, true); // Redis's tests expect partial resyncs after a refusal during the pause
             }
+            rejected(refusal);
         }
     }
 
-    /** Returns whether the replica has the given address. */
-    public static boolean isAt(ReplicaProgress replica, String host, int port) {
-        return replica.port() == port && replica.host().equalsIgnoreCase(host);
-    }
-
-    private void proceed(String host, int port) {
-        cancelTimers();
-        enter(State.IN_PROGRESS);
-        if (dataset.control.isManaged() && promoter != null) {
-            propose(promoter, host, port);
-        } else {
-            roles.follow(host, port, true);
-        }
-    }
-
-    private void propose(Promoter throughMap, String host, int port) {
-        proposed = true;
-        long mine = ++attempt;
-        deadline = instance.clock.after(instance.config.getLong("write-quorum-timeout"), this::timedOut);
-        for (ReplicaProgress replica : dataset.replication.replicas().values()) {
-            if (isAt(replica, host, port) && throughMap.mayPromote(replica)) {
-                throughMap.promote(replica, refusal -> {
-                    if (refusal != null && proposed && attempt == mine) {
-                        abort(refusal);
-                    }
-                });
-                return;
-            }
-        }
-        abort("The target is not a connected in-sync replica");
-    }
-
-    /** Handles the replica's reply to PSYNC ... FAILOVER. */
+    /** Handles the outcome of PSYNC FAILOVER. */
     void answered(boolean accepted, String answer) {
-        if (state != State.IN_PROGRESS) {
-            return;
-        }
         if (accepted) {
-            end();
+            handover.end();
         } else {
-            abort("Failover target rejected psync request: " + answer);
+            rejected(answer);
         }
     }
 
-    /** Aborts the failover. This server stays, or becomes again, the master. */
-    public void abort(String reason) {
-        instance.log.log(Level.INFO, "FAILOVER to " + target() + " aborted: " + reason);
-        boolean followsAlready = state == State.IN_PROGRESS && !proposed;
-        end();
-        if (followsAlready) {
+    private void rejected(String cause) {
+        handover.abort(
+                "Failover target rejected psync request: " + cause
+                        + " (check masteruser, masterauth and tls-replication here, and the target's ACL and announced address)");
+    }
+
+    @Override
+    public boolean isReachable() {
+        return throughMap || !proven.isEmpty();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        boolean current = currentTarget().isPresent() && (!throughMap || promoter != null && promoter.isCommitted());
+        if (!current) {
+            dataset.ackRequests.ask();
+        }
+        return current;
+    }
+
+    private Stream<ReplicaProgress> targets() {
+        return dataset.replication.replicas().values().stream()
+                .filter(replica -> (throughMap ? candidates : proven).contains(address(replica)))
+                .filter(replica -> replica.status() == ReplicaStatus.ONLINE && mayPromote(replica));
+    }
+
+    private Optional<ReplicaProgress> currentTarget() {
+        long offset = dataset.changes.offset();
+        return targets().filter(replica -> replica.ackOffset() == offset).findFirst();
+    }
+
+    @Override
+    public void entered(State state) {
+        dataset.replication.failoverEntered(
+                switch (state) {
+                    case IDLE -> "no-failover";
+                    case PROBING, STOPPING_POPS, CATCHING_UP -> "waiting-for-sync";
+                    case SWITCHING -> "failover-in-progress";
+                });
+        if (state == State.IDLE) {
+            attempt++;
+            candidates.clear();
+            proven.clear();
+        }
+        if (state == State.SWITCHING) {
+            promote();
+        } else if (!throughMap && (state == State.PROBING || state == State.IDLE)) {
+            outbox.tell(new ToReplication.PrepareFailover(List.copyOf(candidates)));
+        }
+        Runnable waiting = reply;
+        if (waiting != null && state != State.PROBING) {
+            reply = null;
+            waiting.run();
+        }
+    }
+
+    private void promote() {
+        Optional<ReplicaProgress> current = currentTarget();
+        ReplicaProgress replica = current.or(() -> targets().findFirst()).orElse(null);
+        HostPort target = replica == null ? candidates.iterator().next() : address(replica);
+        String progress = current.isPresent() ? "Failover target %s is synced" : "FAILOVER to %s time out exceeded";
+        instance.log.log(Level.INFO, progress.formatted(target) + ", failing over.");
+        if (!throughMap) {
+            roles.follow(target.host(), target.port(), true);
+        } else if (replica == null || promoter == null) {
+            handover.abort("The target is not a connected in-sync replica");
+        } else {
+            long mine = attempt;
+            promoter.promote(replica, refusal -> {
+                if (refusal != null && attempt == mine) {
+                    handover.abort(refusal);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void aborted(String reason) {
+        instance.log.log(Level.WARNING, "FAILOVER to " + name + " aborted: " + reason);
+        if (!throughMap) {
             roles.lead();
-        }
-    }
-
-    private void end() {
-        cancelTimers();
-        proposed = false;
-        targetHost = null;
-        enter(State.NONE);
-        pauses.end(Pauses.Purpose.FAILOVER);
-        pauses.pausePops(false);
-    }
-
-    private String target() {
-        return targetHost == null ? "any replica" : targetHost + ":" + targetPort;
-    }
-
-    private void cancelTimers() {
-        if (deadline != null) {
-            deadline.cancel();
-            deadline = null;
-        }
-        if (asking != null) {
-            asking.cancel();
-            asking = null;
         }
     }
 }

@@ -83,7 +83,7 @@ public final class ReplicationReports {
                 }
                 lag.gone(gone.clientId());
                 listener.gone(gone.clientId());
-                failover.replicaMoved();
+                failover.handover().advance();
             }
             case ToStore.ReplicaSaid said -> replicaSaid(said);
             case ToStore.BacklogState backlog -> state.backlogReported(backlog);
@@ -92,7 +92,8 @@ public final class ReplicationReports {
                 stats.add(Counter.NET_REPLICATION_INPUT_BYTES, traffic.receivedBytes());
                 stats.add(Counter.NET_REPLICATION_OUTPUT_BYTES, traffic.sentBytes());
             }
-            case ToStore.FailoverPrepared prepared -> failover.endPreparation();
+            case ToStore.FailoverPrepared prepared ->
+                dispatcher.scripts().afterwards(() -> failover.probed(prepared.target(), prepared.refusal()));
             case ToStore.FailoverAnswered answer -> {
                 if (answer.term() == state.term()) {
                     failover.answered(answer.accepted(), answer.answer());
@@ -148,7 +149,7 @@ public final class ReplicationReports {
         }
         listener.progressed(progress);
         dataset.gate.acknowledged();
-        failover.replicaMoved();
+        failover.handover().advance();
         if (isNew) {
             pauseGuard.replicasLookedAt();
         }

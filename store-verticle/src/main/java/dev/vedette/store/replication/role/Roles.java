@@ -8,6 +8,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
@@ -88,13 +89,12 @@ public final class Roles {
         outbox.onHangUp(this::linkClosed);
     }
 
-    Applications applications() {
-        return applications;
-    }
-
-    /** Returns whether sentinels monitor this server. */
-    boolean isMonitored() {
-        return stranded.isMonitored();
+    /** Returns whether this is a master with clients that use blocking pops, and that can find its successor. */
+    public boolean hasWorkers() {
+        return !replication().isReplica()
+                && !replication().replicas().isEmpty()
+                && (dataset.control.isManaged() || stranded.isMonitored())
+                && clients.registry.all().stream().anyMatch(Pauses::pops);
     }
 
     private ReplicationState replication() {

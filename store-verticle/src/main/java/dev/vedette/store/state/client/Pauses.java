@@ -5,6 +5,7 @@ import dev.vedette.store.state.instance.Timers;
 import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +47,7 @@ public final class Pauses {
     private long untilMillis;
 
     private boolean all;
-    private boolean popsPaused;
+    private final Set<Purpose> popsPaused = EnumSet.noneOf(Purpose.class);
     private boolean promoting;
 
     Pauses(ServerClock clock, ClientRegistry clients) {
@@ -84,14 +85,14 @@ public final class Pauses {
     }
 
     public boolean postponesPop(Session client) {
-        return popsPaused && pops(client);
+        return !popsPaused.isEmpty() && pops(client);
     }
 
     /** Pauses or resumes only the blocking pops, independently of the other pauses. */
-    public void pausePops(boolean paused) {
-        boolean ends = popsPaused && !paused;
-        popsPaused = paused;
-        if (ends) {
+    public void pausePops(Purpose purpose, boolean paused) {
+        if (paused) {
+            popsPaused.add(purpose);
+        } else if (popsPaused.remove(purpose)) {
             resumeClients();
         }
     }

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.controller.Handover;
+import dev.vedette.controller.HostPort;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +56,7 @@ class StrandedClientsTest {
         client("SET unreplicated v");
         replicaAt(0);
         client("MULTI", "FAILOVER", "EXEC");
+        server.store.reports.take(new ToStore.FailoverPrepared(new HostPort("10.0.0.1", NEW), null));
     }
 
     private void endFailover() {
@@ -97,7 +101,7 @@ class StrandedClientsTest {
         MemoryClient blocked = client("XGROUP CREATE s g $ MKSTREAM", command);
         MemoryClient idle = client();
         beginFailover();
-        server.advance(PlannedFailover.WORKERS_MILLIS);
+        server.advance(Handover.WORKERS_MS);
         MemoryClient paused = client("SET k v");
         endFailover();
         assertNull(idle.command("SET", "k", "v"));
@@ -116,6 +120,68 @@ class StrandedClientsTest {
         assertEquals(1, worker.all().size());
         server.advance(HOUR);
         assertFalse(server.store.clients.pauses.isActive());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FAILOVER", "SHUTDOWN"})
+    void aBlockedWorkerGetsNoJobUntilTheAbort(String command) {
+        hello(1, OLD);
+        replicaAt(0);
+        MemoryClient worker = client("BRPOP other q 0");
+        client(command);
+        server.advance(Handover.WORKERS_MS / 2);
+        assertEquals(new Reply.Int(1), client().command("LPUSH", "q", "job"));
+        server.advance(200);
+        assertEquals(List.of(), worker.all());
+        client(command + " ABORT");
+        server.advance(200);
+        assertEquals(1, worker.all().size());
+        assertFalse(worker.isClosed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writesResumeIfTheSuccessorFreezes(boolean afterCatchingUp) {
+        beginFailover();
+        if (afterCatchingUp) {
+            endFailover();
+        }
+        server.advance(afterCatchingUp ? Handover.SWITCH_MS : 60_000);
+        assertEquals(new Reply.Int(1), client().command("INCR", "n"));
+    }
+
+    @Test
+    void aCurrentReplicaIsNotPromotedWithoutProof() {
+        replicaAt(server.store.dataset.changes.offset());
+        client("FAILOVER");
+        server.advance(1000);
+        replicaAt(server.store.dataset.changes.offset());
+        assertFalse(server.store.dataset.replication.isReplica());
+    }
+
+    @Test
+    void aShutdownWaitsForTheFailover() {
+        AtomicBoolean saved = new AtomicBoolean();
+        server.store.shutdown.onSaved(() -> saved.set(true));
+        beginFailover();
+        endFailover();
+        client("SHUTDOWN NOSAVE");
+        server.advance(1000);
+        assertFalse(saved.get());
+        server.store.reports.take(
+                new ToStore.FailoverAnswered(server.store.dataset.replication.term(), true, "+CONTINUE"));
+        server.advance(100);
+        assertTrue(saved.get());
+    }
+
+    @Test
+    void aSuccessorThatWasFrozenRefusesItsPromotion() {
+        MemoryClient master = client("REPLICAOF 10.0.0.1 " + OLD);
+        server.advance(4001);
+        assertEquals(
+                new Reply.Error("ERR PSYNC FAILOVER has arrived too late."),
+                master.command("PSYNC", server.store.dataset.replication.replid(), "1", "FAILOVER", "MAXAGE", "4000"));
+        assertTrue(server.store.dataset.replication.isReplica());
     }
 
     @Test
