@@ -8,8 +8,8 @@ import org.jetbrains.annotations.ApiStatus;
 public interface ClientWatch {
 
     /** Returns false after disconnecting the client. The command then neither runs nor gets a reply. */
-    boolean admits(Session client, Command command, boolean mayReplicate);
+    boolean admits(Session client, boolean mayReplicate);
 
-    /** Called after a command or script has replied with an error. May disconnect the client. */
-    void failed(Session client, String error);
+    /** Called after a command or script has replied with an error, from that position of the output. May disconnect the client. */
+    void failed(Session client, Command command, long replyStart);
 }

@@ -139,13 +139,15 @@ public final class Dispatcher {
     public boolean dispatch(
             Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
         long errors = session.replies().errors();
+        long replyStart = watch == null ? -1 : session.replies().position();
         boolean done = session.options.has(Flag.SKIP_NEXT_REPLY)
                 ? runMuted(session, found, args, encoded, from, length)
                 : checkAndRun(session, found, args, encoded, from, length);
         if (watch != null
                 && session.kind() == Session.Kind.NORMAL
+                && found != null
                 && session.replies().errors() != errors) {
-            watch.failed(session, session.replies().lastError());
+            watch.failed(session, found, replyStart);
         }
         if (session.options.isAsking() && done && !session.inTransaction()) {
             session.options.consumeAsking();
@@ -201,7 +203,7 @@ public final class Dispatcher {
         if (watch != null
                 && session.kind() == Session.Kind.NORMAL
                 && CommandChecks.dependsOnData(command, anyFlags)
-                && !watch.admits(session, command, CommandChecks.mayReplicate(anyFlags))) {
+                && !watch.admits(session, CommandChecks.mayReplicate(anyFlags))) {
             return true;
         }
         if (admission.awaitsHandover(session, command, args, anyFlags)) {

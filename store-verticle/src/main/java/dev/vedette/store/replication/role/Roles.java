@@ -49,7 +49,7 @@ public final class Roles {
     private final Dataset dataset;
     private final ClientState clients;
     private final Applications applications;
-    private final StrandedClients stranded;
+    private final FormerMaster formerMaster;
     private final ReplicationOutbox outbox;
     private final ReplicaLocalExpiry localExpiry;
     private final ProcessPauseGuard pauseGuard;
@@ -79,8 +79,8 @@ public final class Roles {
         this.dataset = dataset;
         this.clients = clients;
         applications = new Applications(clients.registry, dispatcher);
-        stranded = new StrandedClients(instance, dataset, applications);
-        clients.pubSub.onHello(stranded::hello);
+        formerMaster = new FormerMaster(instance, dataset, applications);
+        clients.pubSub.onHello(formerMaster::hello);
         this.outbox = outbox;
         this.localExpiry = localExpiry;
         this.pauseGuard = pauseGuard;
@@ -93,7 +93,7 @@ public final class Roles {
     public boolean hasWorkers() {
         return !replication().isReplica()
                 && !replication().replicas().isEmpty()
-                && (dataset.control.isManaged() || stranded.isMonitored())
+                && (dataset.control.isManaged() || formerMaster.isMonitored())
                 && clients.registry.all().stream().anyMatch(Pauses::pops);
     }
 
@@ -147,7 +147,7 @@ public final class Roles {
 
     /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
     public void follow(String host, int port, boolean byFailover) {
-        becomeReplica(host, port, dataset.control.isManaged() || byFailover && stranded.isMonitored());
+        becomeReplica(host, port, dataset.control.isManaged() || byFailover && formerMaster.isMonitored());
         outbox.tell(new ToReplication.Follow(
                 replication().term(), host, port, byFailover, false, true, dataset.control.isManaged()));
     }
@@ -185,7 +185,7 @@ public final class Roles {
     private void becomeReplica(String host, int port, boolean discoverable) {
         boolean wasMaster = !replication().isReplica();
         if (discoverable && wasMaster) {
-            stranded.demoting(host, port);
+            formerMaster.demoting();
         }
         applications.unblock(host, port, discoverable && (!wasMaster || dataset.keyspace.isBySlot()));
         turnTo(host, port);
@@ -232,7 +232,7 @@ public final class Roles {
         }
         outbox.sendPersistedChanges();
         replication().lead(instance.clock.nowMillis());
-        stranded.promoted();
+        formerMaster.promoted();
         dataset.gate.newEpoch();
         dataset.changes.setReplica(false);
         instance.config.setMaster(null);

@@ -7,7 +7,6 @@ public final class ClientTotals {
     private boolean hasWritten;
     private boolean postponedWrite;
     private boolean usedData;
-    private long firstReadOnlyMillis;
 
     public void received(int bytes) {
         receivedBytes += bytes;
@@ -30,14 +29,6 @@ public final class ClientTotals {
         boolean first = !usedData;
         usedData = true;
         return first;
-    }
-
-    /** Records a READONLY reply of a former master. Returns the milliseconds since the first one. */
-    public long refusedWrite(long nowMillis) {
-        if (firstReadOnlyMillis == 0) {
-            firstReadOnlyMillis = nowMillis;
-        }
-        return nowMillis - firstReadOnlyMillis;
     }
 
     public long receivedBytes() {

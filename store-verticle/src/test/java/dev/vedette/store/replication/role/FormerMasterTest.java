@@ -2,6 +2,7 @@ package dev.vedette.store.replication.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the clients of a master see during and after its demotion. */
-class StrandedClientsTest {
+class FormerMasterTest {
 
     private static final int OLD = 6379;
     private static final int NEW = 6380;
@@ -105,7 +106,7 @@ class StrandedClientsTest {
         MemoryClient paused = client("SET k v");
         endFailover();
         assertNull(idle.command("SET", "k", "v"));
-        List.of(blocked, paused, idle).forEach(StrandedClientsTest::assertClosedWithoutReply);
+        List.of(blocked, paused, idle).forEach(FormerMasterTest::assertClosedWithoutReply);
     }
 
     @Test
@@ -203,11 +204,28 @@ class StrandedClientsTest {
         assertFalse(blocked.isClosed());
     }
 
-    @Test
-    void aLibraryThatIsSentBackSeesNoError() {
+    @ParameterizedTest
+    @ValueSource(strings = {"GET k", "PFCOUNT k", "EVAL return(redis.call('get','k')) 0"})
+    void aDeadSentinelCostsAReaderTwoDisconnections(String read) {
+        demoteWhileSentinel2Lags();
+        int connections = 0;
+        for (int second = 0; second < 120; connections++) {
+            MemoryClient reader = client("CLIENT SETINFO LIB-NAME Lettuce");
+            for (; second < 120 && !reader.isClosed(); second++) {
+                assertNotNull(reader.command(read.split(" ")));
+                hello(1, NEW);
+                server.advance(1000);
+            }
+        }
+        assertEquals(3, connections);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET k v", "EVAL redis.call('del','k') 0"})
+    void aLibraryThatIsSentBackSeesNoError(String write) {
         demoteWhileSentinel2Lags();
         MemoryClient library = client("CLIENT SETINFO LIB-NAME Lettuce");
-        assertNull(library.command("SET", "k", "v"));
+        assertNull(library.command(write.split(" ")));
         assertClosedWithoutReply(library);
     }
 
@@ -224,7 +242,8 @@ class StrandedClientsTest {
         assertNull(worker.command("BRPOP", "q", "0"));
         assertClosedWithoutReply(worker);
         MemoryClient publisher = client("PUBLISH news x");
-        server.advance(StrandedClients.CONNECT_MILLIS);
+        hello(2, NEW);
+        server.advance(FormerMaster.CONNECT_MILLIS);
         assertTrue(publisher.isClosed());
     }
 
@@ -239,10 +258,9 @@ class StrandedClientsTest {
         server.advance(HOUR);
         assertTrue(stranded.stream().noneMatch(MemoryClient::isClosed));
         hello(2, NEW);
-        server.advance(StrandedClients.CONNECT_MILLIS + 1);
+        server.advance(FormerMaster.CONNECT_MILLIS + 1);
         assertTrue(stranded.stream().allMatch(MemoryClient::isClosed));
         MemoryClient later = client("GET k");
-        assertReadOnly(later);
         hello(2, NEW);
         server.advance(HOUR);
         assertFalse(later.isClosed());
@@ -252,9 +270,9 @@ class StrandedClientsTest {
     @Test
     void aSubscriberIsDisconnectedIfTheSentinelNeverCatchesUp() {
         demoteWhileSentinel2Lags();
-        server.advance(2 * StrandedClients.CONNECT_MILLIS);
+        server.advance(2 * FormerMaster.CONNECT_MILLIS);
         MemoryClient subscriber = client("SUBSCRIBE c");
-        server.advance(StrandedClients.SWITCH_MILLIS);
+        server.advance(FormerMaster.SWITCH_MILLIS);
         assertTrue(subscriber.isClosed());
     }
 
@@ -266,12 +284,11 @@ class StrandedClientsTest {
         hello(1, master);
         MemoryClient subscriber = client("SUBSCRIBE c");
         MemoryClient writer = client();
-        assertReadOnly(writer);
         server.advance(HOUR);
         assertReadOnly(writer);
         assertEquals(afterFailover, writer.isClosed());
         hello(2, master);
-        server.advance(StrandedClients.CONNECT_MILLIS);
+        server.advance(FormerMaster.CONNECT_MILLIS);
         assertEquals(afterFailover, subscriber.isClosed());
     }
 
@@ -290,12 +307,12 @@ class StrandedClientsTest {
         server.advance(HOUR);
         hello(1, OLD);
         server.store.dataset.control.refuse("NOREPLICAS test", false);
-        server.advance(StrandedClients.ISOLATION_CHECK_MILLIS);
+        server.advance(FormerMaster.ISOLATION_CHECK_MILLIS);
         assertFalse(blocked.isClosed());
-        server.advance(3 * StrandedClients.ISOLATION_CHECK_MILLIS);
+        server.advance(3 * FormerMaster.ISOLATION_CHECK_MILLIS);
         assertClosedWithoutReply(blocked);
         MemoryClient writer = client("SET k v");
-        server.advance(StrandedClients.ISOLATION_CHECK_MILLIS);
+        server.advance(FormerMaster.ISOLATION_CHECK_MILLIS);
         assertTrue(writer.isClosed());
     }
 }
