@@ -101,13 +101,11 @@ final class EffectRunner {
                 nodeCommands.catchUp(
                         order.link(), shown(order.source()), order.source().port());
             case Effect.RewriteConfig order -> nodeCommands.rewriteConfig(order.link());
+            case Effect.Unpause order -> nodeCommands.unpause(order.link());
+            case Effect.AbortHandOver order -> nodeCommands.abortHandOver(order.link());
             case Effect.HandOver order ->
                 nodeCommands.handOver(
-                        order.link(),
-                        shown(order.replica()),
-                        order.replica().port(),
-                        order.timeoutMs(),
-                        reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
+                        order, reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
             case Effect.Promote order -> quorum.promote(order);
             case Effect.ScriptKill kill -> nodeCommands.killScript(kill.link());
         }

@@ -32,6 +32,9 @@ import io.vertx.redis.client.RedisAPI;
 import io.vertx.redis.client.Response;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -277,6 +280,71 @@ class SentinelRedisIT {
             assertTrue(found >= 0, "no '" + event + "' in order in:\n" + log);
             at = found;
         }
+    }
+
+    private void requestFailover(int sentinel) {
+        int port = deployed.get(sentinel).port();
+        Eventually.holds(
+                "the sentinel has the replica's INFO",
+                () -> assertEquals(
+                        "ok",
+                        sentinel(port, "REPLICAS", MASTER)
+                                .get(0)
+                                .get("master-link-status")
+                                .toString()));
+        assertEquals("OK", sentinel(port, "FAILOVER", MASTER).toString());
+    }
+
+    @Test
+    void aPlannedFailoverUsesTheAnnouncedHostNameAndSendsWorkersNoError() throws Exception {
+        startServers(1);
+        Node old = servers.getFirst();
+        TestClient.text(servers.getLast().port(), "CONFIG", "SET", "replica-announce-ip", "localhost");
+        TestClient.text(old.port(), "CLIENT", "KILL", "TYPE", "replica");
+        Eventually.holds(
+                "the master lists the name",
+                () -> assertTrue(
+                        TestClient.text(old.port(), "INFO", "replication").contains("ip=localhost")));
+        startSentinels(Maker.VEDETTE, 1, 1, "sentinel resolve-hostnames yes");
+        awaitDiscovery();
+        try (Socket worker = new Socket(InetAddress.getLoopbackAddress(), old.port())) {
+            worker.setSoTimeout(30_000);
+            worker.getOutputStream().write("BLPOP jobs 0\r\n".getBytes(StandardCharsets.US_ASCII));
+            old.awaitInfo("clients", "blocked_clients", "1");
+
+            requestFailover(0);
+
+            assertEquals(-1, worker.getInputStream().read(), "closed without a reply");
+        }
+        awaitNewMaster().awaitLog("Failover request received");
+    }
+
+    @Test
+    void aMasterThatCannotLogInToItsSuccessorStaysTheMaster() throws Exception {
+        startServers(1);
+        Node master = servers.getFirst();
+        TestClient.text(master.port(), "CONFIG", "SET", "masterauth", "outdated");
+        startSentinels(Maker.VEDETTE, 1, 1);
+        awaitDiscovery();
+
+        requestFailover(0);
+
+        master.awaitLog("Failover manually aborted");
+        assertEquals("OK", TestClient.text(master.port(), "SET", "k", "v"));
+        assertEquals(master.port(), masterPortAt(deployed.getFirst().port()));
+    }
+
+    @Test
+    void aMasterWhoseWritePauseBlocksTheHellosIsNotTreatedAsFrozen() throws Exception {
+        startServers(1);
+        startSentinels(Maker.VEDETTE, 1, 1);
+        awaitDiscovery();
+        TestClient.text(servers.getFirst().port(), "CLIENT", "PAUSE", "60000", "WRITE");
+        servers.getFirst().awaitInfo("clients", "blocked_clients", "1");
+
+        requestFailover(0);
+
+        awaitNewMaster().awaitLog("Failover request received");
     }
 
     @Test

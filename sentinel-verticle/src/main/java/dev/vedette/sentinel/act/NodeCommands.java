@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.act;
 
+import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.wire.resp.Reply;
@@ -52,7 +53,13 @@ public final class NodeCommands {
      *
      * @param refused receives the error text if the master replies with an error
      */
-    public void handOver(LinkId.ToNode link, String host, int port, long timeoutMs, Consumer<String> refused) {
+    public void handOver(Effect.HandOver order, Consumer<String> refused) {
+        LinkId.ToNode link = order.link();
+        String timeoutMs = String.valueOf(order.timeoutMs());
+        if (order.holdClients()) {
+            send(link, "CLIENT", "PAUSE", timeoutMs, "WRITE");
+            send(link, "CLIENT", "KILL", "TYPE", "normal");
+        }
         links.send(
                 link,
                 reply -> {
@@ -62,10 +69,18 @@ public final class NodeCommands {
                 },
                 "FAILOVER",
                 "TO",
-                host,
-                String.valueOf(port),
+                order.replica().host(),
+                String.valueOf(order.replica().port()),
                 "TIMEOUT",
-                String.valueOf(timeoutMs));
+                timeoutMs);
+    }
+
+    public void abortHandOver(LinkId.ToNode link) {
+        send(link, "FAILOVER", "ABORT");
+    }
+
+    public void unpause(LinkId.ToNode link) {
+        send(link, "CLIENT", "UNPAUSE");
     }
 
     /** Sends SCRIPT KILL to a node that is blocked by a script. */

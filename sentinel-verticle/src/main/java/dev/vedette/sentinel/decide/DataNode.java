@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param helloMs when the node last accepted a hello from this sentinel
  * @param helloAskedMs when a hello was last sent to the node
  * @param scriptKillSent true if SCRIPT KILL was sent since the node last went down
- * @param contents the dataset summary from the last INFO reply
- * @param persistence the persistence status from the last INFO reply
+ * @param info the last INFO reply, or null
  * @param savedMs when INFO last showed a new successful snapshot, or NEVER
  */
 public record DataNode(
@@ -36,8 +35,7 @@ public record DataNode(
         long helloMs,
         long helloAskedMs,
         boolean scriptKillSent,
-        DatasetSummary contents,
-        Persistence persistence,
+        @Nullable Info info,
         long savedMs) {
 
     static DataNode created(Address address, Role role, long nowMs) {
@@ -53,9 +51,24 @@ public record DataNode(
                 NEVER,
                 NEVER,
                 false,
-                DatasetSummary.UNKNOWN,
-                Persistence.UNKNOWN,
+                null,
                 NEVER);
+    }
+
+    public DatasetSummary contents() {
+        return info == null ? DatasetSummary.UNKNOWN : info.contents();
+    }
+
+    public Persistence persistence() {
+        return info == null ? Persistence.UNKNOWN : info.persistence();
+    }
+
+    boolean isHandingOver() {
+        return info != null && info.handingOver();
+    }
+
+    boolean isVedette() {
+        return info != null && info.vedette();
     }
 
     DataNode at(Address elsewhere) {
@@ -74,10 +87,9 @@ public record DataNode(
     DataNode informed(Info info, long nowMs) {
         return with(d -> {
             boolean sameProcess = runId != null && runId.equals(info.runId());
-            d.savedMs = sameProcess && info.persistence().savedSince(persistence) ? nowMs : savedMs;
-            d.persistence = info.persistence();
+            d.savedMs = sameProcess && info.persistence().savedSince(persistence()) ? nowMs : savedMs;
             d.runId = info.runId() == null ? runId : info.runId();
-            d.contents = info.contents();
+            d.info = info;
             d.infoMs = nowMs;
         });
     }
@@ -127,8 +139,10 @@ public record DataNode(
         long helloMs = helloMs();
         long helloAskedMs = helloAskedMs();
         boolean scriptKillSent = scriptKillSent();
-        DatasetSummary contents = contents();
-        Persistence persistence = persistence();
+
+        @Nullable
+        Info info = info();
+
         long savedMs = savedMs();
 
         DataNode done() {
@@ -144,8 +158,7 @@ public record DataNode(
                     helloMs,
                     helloAskedMs,
                     scriptKillSent,
-                    contents,
-                    persistence,
+                    info,
                     savedMs);
         }
     }

@@ -22,7 +22,12 @@ public record DatasetSummary(
 
     /** Returns true if this replication ID is the current or the previous replication ID of the other dataset. */
     boolean isOfHistory(DatasetSummary those) {
-        return !replid.isEmpty() && (replid.equals(those.replid) || replid.equals(those.replid2));
+        return those.hasId(replid);
+    }
+
+    /** Returns true if the ID is this dataset's current or previous replication ID. */
+    boolean hasId(String id) {
+        return !id.isEmpty() && (id.equals(replid) || id.equals(replid2));
     }
 
     /** Returns the last offset that this node has of the given replication ID, or -1 if it does not know the ID. */

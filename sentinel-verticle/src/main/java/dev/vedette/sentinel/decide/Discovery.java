@@ -54,6 +54,7 @@ final class Discovery {
                 }
             }
         }
+        HandOverSteps.abortIfStuck(t, master);
         // Reconcile replicas whose mismatch was seen before the master was known to be healthy.
         return t.state.tilt() ? master : Reconciliation.everyone(t, master);
     }
@@ -70,6 +71,7 @@ final class Discovery {
             node = node.reporting(info.role(), t.now());
         }
         Replica replica = known.with(node).with(reported(t, known.reported(), info, roleChanged));
+        replica = ReplicaHistory.informed(t, master, known, replica);
         master = master.with(replica);
         if (roleChanged) {
             reportRole(t, master, t.name(master, replica), info.role() == Role.REPLICA, info.role());

@@ -47,9 +47,9 @@ public record Failover(
     public enum HandOver {
         /** FAILOVER was not sent: the master is down, or no replica has been selected yet. */
         NOT_ASKED,
-        /** FAILOVER was sent. */
+        /** FAILOVER was sent, or was already running. */
         ASKED,
-        /** The master refused FAILOVER, so the replica is promoted with SLAVEOF NO ONE, as in Redis. */
+        /** The master does not offer FAILOVER, so the replica is promoted with SLAVEOF NO ONE, as in Redis. */
         REFUSED
     }
 

@@ -17,12 +17,6 @@ final class FailoverSteps {
     /** The interval for resending SLAVEOF NO ONE while the selected replica still reports role:slave. */
     private static final long REPEAT_ORDER_MS = 1000;
 
-    /** The TIMEOUT argument of FAILOVER. It limits how long a planned failover pauses writes for a lagging replica. */
-    private static final long HAND_OVER_TIMEOUT_MS = 5000;
-
-    /** The extra time after that timeout before this sentinel aborts an unfinished planned failover. */
-    private static final long HAND_OVER_GRACE_MS = 1000;
-
     private FailoverSteps() {}
 
     /** Advances the failover through every state whose condition is met. */
@@ -68,9 +62,13 @@ final class FailoverSteps {
         if (t.state.simulatedFailures().contains(SimulatedFailure.CRASH_AFTER_ELECTION)) {
             t.act(new Effect.Crash());
         }
-        Master elected = master.with(failover.to(State.SELECT_SLAVE, t.now()));
-        t.warn("+failover-state-select-slave", elected);
-        return Probing.askReplicas(t, elected);
+        return startSelection(t, failover.forced() ? master.with(Probing.askInfo(t, master, master.node())) : master);
+    }
+
+    static Master startSelection(StepContext t, Master before) {
+        Master master = deselect(t, before).with(before.failover().to(State.SELECT_SLAVE, t.now()));
+        t.warn("+failover-state-select-slave", master);
+        return Probing.askReplicas(t, master);
     }
 
     private static Master selectSlave(StepContext t, Master master) {
@@ -121,20 +119,17 @@ final class FailoverSteps {
         if (!chosen.node().link().connected()) {
             return master;
         }
-        if (master.failover().coordinated() && !canHandOver(master)) {
-            t.warn("-failover-abort-no-handover", master);
-            return abort(t, master, 0, 0);
+        if (master.failover().forced() && !HandOverSteps.isImpossible(t, master, chosen)) {
+            return HandOverSteps.start(t, master, chosen);
         }
-        Master ordered = canHandOver(master) ? askToHandOver(t, master, chosen) : order(t, master, chosen);
-        t.note("+failover-state-wait-promotion", ordered, chosen);
-        return ordered.with(ordered.failover().to(State.WAIT_PROMOTION, t.now()));
+        return master.failover().coordinated()
+                ? HandOverSteps.abort(t, master)
+                : awaitPromotion(t, order(t, master, chosen), chosen);
     }
 
-    /** Returns true if this is a planned failover and the master is up, so that FAILOVER can avoid losing writes. */
-    private static boolean canHandOver(Master master) {
-        return master.failover().forced()
-                && master.failover().handOver() == Failover.HandOver.NOT_ASKED
-                && isAvailable(master);
+    static Master awaitPromotion(StepContext t, Master master, Replica chosen) {
+        t.note("+failover-state-wait-promotion", master, chosen);
+        return master.with(master.failover().to(State.WAIT_PROMOTION, t.now()));
     }
 
     /** Returns true if the master is connected, is up and still reports role:master. */
@@ -144,31 +139,6 @@ final class FailoverSteps {
                 && master.node().role() == Info.Role.MASTER;
     }
 
-    private static Master askToHandOver(StepContext t, Master master, Replica chosen) {
-        t.act(new Effect.HandOver(
-                master.linkTo(master.node().address()),
-                chosen.address(),
-                Math.min(HAND_OVER_TIMEOUT_MS, master.settings().failoverTimeoutMs())));
-        return master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
-                .with(master.failover().handingOver(Failover.HandOver.ASKED).ordered(t.now()));
-    }
-
-    /** Falls back to SLAVEOF NO ONE after the master refused FAILOVER. A coordinated failover then aborts instead. */
-    static void handOverRefused(StepContext t, Event.HandOverRefused event) {
-        Master master = t.master(event.link().master());
-        if (master == null
-                || !master.node().address().equals(event.link().address())
-                || master.failover().handOver() != Failover.HandOver.ASKED
-                || master.failover().state() != State.WAIT_PROMOTION) {
-            return;
-        }
-        String fallback = master.quorum() == null ? "SLAVEOF NO ONE" : "a promotion without it";
-        t.log("The master refused FAILOVER"
-                + (master.failover().coordinated() ? ": " : ", falling back to " + fallback + ": ") + event.reason());
-        t.put(master.with(
-                master.failover().handingOver(Failover.HandOver.REFUSED).to(State.SEND_SLAVEOF_NOONE, t.now())));
-    }
-
     private static Master order(StepContext t, Master master, Replica chosen) {
         if (master.quorum() != null) {
             return QuorumFailover.propose(t, master, chosen);
@@ -176,6 +146,7 @@ final class FailoverSteps {
         for (Address source : CatchUpSources.of(master, chosen)) {
             t.act(new Effect.CatchUp(master.linkTo(chosen.address()), source));
         }
+        HandOverSteps.abortIfStuck(t, master, chosen.node());
         t.slaveOf(master, chosen.address(), null);
         return master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
                 .with(master.failover().ordered(t.now()));
@@ -193,12 +164,7 @@ final class FailoverSteps {
             return abort(t, master, 0, t.at.random(Rules.MAX_DESYNC_MS));
         }
         if (failover.handOver() == Failover.HandOver.ASKED) {
-            if (master.quorum() != null && master.down().down()) {
-                // The map settles a race with the master's own proposal, so an automatic failover can start now.
-                t.warn("-failover-abort-no-handover", master);
-                return abort(t, master, 0, 0);
-            }
-            return master;
+            return HandOverSteps.await(t, master);
         }
         QuorumView view = master.quorum();
         if (view != null) {
@@ -218,7 +184,7 @@ final class FailoverSteps {
     private static long promotionMs(Master master) {
         long longestMs = master.settings().failoverTimeoutMs();
         return master.failover().handOver() == Failover.HandOver.ASKED
-                ? Math.min(longestMs, HAND_OVER_TIMEOUT_MS + HAND_OVER_GRACE_MS)
+                ? Math.min(longestMs, HandOverSteps.DEADLINE_MS)
                 : longestMs;
     }
 
@@ -248,21 +214,7 @@ final class FailoverSteps {
         t.runReconfigScript(master, "leader", master.node().address(), chosen.address());
         t.act(new Effect.AnnounceSwitch(master.name(), epoch, t.state.myId(), chosen.address()));
         master = Probing.sendHelloToAll(t, master);
-        return swapped ? persistSwappedRoles(t, master, chosen) : master;
-    }
-
-    /**
-     * Makes both nodes rewrite their config files after FAILOVER has swapped their roles. SLAVEOF does not change the old
-     * master's role again, but disconnects its clients, which then look up the new master.
-     */
-    private static Master persistSwappedRoles(StepContext t, Master before, Replica chosen) {
-        Master master = before;
-        t.slaveOf(master, master.node().address(), chosen.address());
-        if (StepContext.assignsRole(master, chosen.address())) {
-            t.act(new Effect.RewriteConfig(master.linkTo(chosen.address())));
-        }
-        master = master.with(Probing.askInfo(t, master, master.node()));
-        return master;
+        return swapped ? HandOverSteps.finish(t, master, chosen) : master;
     }
 
     private static Master reconfSlaves(StepContext t, Master before) {
@@ -345,11 +297,7 @@ final class FailoverSteps {
 
     /** Aborts a failover that has not promoted a replica. The next attempt may start after {@code delayMs}. */
     static Master abort(StepContext t, Master before, int lost, long delayMs) {
-        Master master = before;
-        Replica chosen = promoted(master);
-        if (chosen != null) {
-            master = master.with(chosen.with(Reconf.NONE, t.now()));
-        }
+        Master master = deselect(t, before);
         long waitMs = master.quorum() == null ? delayMs : QuorumFailover.RETRY_MS;
         return master.with(master.failover().aborted(t.now() + waitMs, lost, t.now()));
     }
@@ -391,6 +339,11 @@ final class FailoverSteps {
     private static Master masterIsBack(StepContext t, Master master) {
         t.warn("-failover-abort-master-is-back", master);
         return abort(t, master, 0, 0);
+    }
+
+    private static Master deselect(StepContext t, Master master) {
+        Replica chosen = promoted(master);
+        return chosen == null ? master : master.with(chosen.with(Reconf.NONE, t.now()));
     }
 
     private static @Nullable Replica promoted(Master master) {

@@ -45,8 +45,12 @@ final class FailoverViability {
         if (node.persistence().loading()) {
             return "is loading its data";
         }
-        if (!LostData.mayBePromoted(master, replica)) {
+        if (!LostData.mayBePromoted(t, master, replica)) {
             return "does not have the lost data";
+        }
+        String history = LostData.isCertain(master) ? null : ReplicaHistory.reasonAgainst(t, master, replica);
+        if (history != null) {
+            return history;
         }
         Pong pingError = master.node().health().down() ? master.node().link().pingError() : null;
         if (pingError == null || master.failover().forced()) {
@@ -91,6 +95,14 @@ final class FailoverViability {
     /** Reports why no failover is started, and records the reasons so that they are reported only once. */
     static Master report(StepContext t, Master master, String reasons) {
         t.report(Effect.Level.WARNING, "-failover-abort-no-good-slave", master, t.name(master) + " #" + reasons);
+        for (Replica replica : master.replicas()) {
+            if (ReplicaHistory.reasonAgainst(t, master, replica) != null) {
+                t.log("Not replacing the " + t.name(master) + ", because a failover would discard its data. Start"
+                        + " that server or restore its network. Only if it is stopped and its data is lost for good,"
+                        + " send REPLICAOF NO ONE to the one replica whose data you want to keep");
+                break;
+            }
+        }
         return master.with(master.failover().blockedReasons(reasons));
     }
 

@@ -81,7 +81,7 @@ final class LostData {
         if (answersMissing && restart.stage() == Stage.EMPTY && t.at.since(restart.sinceMs()) <= REPLICA_WAIT_MS) {
             return master;
         }
-        Replica holder = holder(master, restart);
+        Replica holder = holder(t, master, restart);
         if (holder != null) {
             return restart.stage() == Stage.LOST ? master : lost(t, master, restart, holder);
         }
@@ -120,22 +120,22 @@ final class LostData {
     }
 
     /** Returns false if the master lost data and this replica does not have that data. */
-    static boolean mayBePromoted(Master master, Replica replica) {
+    static boolean mayBePromoted(StepContext t, Master master, Replica replica) {
         MasterRestart restart = master.restart();
-        return restart == null || restart.stage() != Stage.LOST || holds(master, restart, replica);
+        return restart == null || restart.stage() != Stage.LOST || holds(t, master, restart, replica);
     }
 
     /**
      * Returns the promotable replica with the most of the lost data, or null if no data was lost or no replica has it.
      */
-    private static @Nullable Replica holder(Master master, MasterRestart restart) {
+    private static @Nullable Replica holder(StepContext t, Master master, MasterRestart restart) {
         if (wasEmptied(master, restart)) {
             return null;
         }
         Replica best = null;
         for (Replica replica : master.replicas()) {
             if (replica.reported().priority() != 0
-                    && holds(master, restart, replica)
+                    && holds(t, master, restart, replica)
                     && (best == null || isFurther(replica, best))) {
                 best = replica;
             }
@@ -143,12 +143,13 @@ final class LostData {
         return best;
     }
 
-    private static boolean holds(Master master, MasterRestart restart, Replica replica) {
+    private static boolean holds(StepContext t, Master master, MasterRestart restart, Replica replica) {
         DatasetSummary its = replica.node().contents();
         DatasetSummary before = restart.before();
         return hasReported(restart, replica)
                 && its.keys() > 0
                 && its.isOfHistory(before)
+                && (its.offset() >= before.offset() || !ReplicaHistory.isOutdated(t, master, replica))
                 && its.offset() > master.node().contents().sharedWith(its.replid())
                 && (before.keys() != 0 || its.offset() > before.offset());
     }

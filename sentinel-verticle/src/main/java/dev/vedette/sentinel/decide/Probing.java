@@ -52,7 +52,7 @@ final class Probing {
 
     /** Sends the probes that are due for a master, its replicas and its sentinels. */
     static Master group(StepContext t, Master before) {
-        Master master = before;
+        Master master = HandOverSteps.reconnectIfBlocked(t, before);
         DataNode node = node(t, master, master.node(), masterInfoPeriod(t, master));
         if (!StepContext.unchanged(node, master.node())) {
             master = master.with(node);
@@ -75,7 +75,9 @@ final class Probing {
     }
 
     private static long masterInfoPeriod(StepContext t, Master master) {
-        boolean odd = master.node().role() != Info.Role.MASTER || master.restart() != null;
+        boolean odd = master.node().role() != Info.Role.MASTER
+                || master.restart() != null
+                || HandOverSteps.mayBePaused(master);
         return odd ? Math.min(URGENT_INFO_MS, t.rules.ms(Timer.INFO_PERIOD)) : t.rules.ms(Timer.INFO_PERIOD);
     }
 
@@ -114,7 +116,10 @@ final class Probing {
             t.act(new Effect.SendInfo(id, awaited));
             node = node.infoAsked(t.now());
         }
-        if (t.at.since(node.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
+        boolean paused =
+                StepContext.unchanged(before, master.node()) ? HandOverSteps.mayBePaused(master) : node.isHandingOver();
+        if (!paused
+                && t.at.since(node.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
                 && t.at.since(node.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
             t.act(new Effect.PublishHello(id, hello(t, master)));
             node = node.helloAsked(t.now());
@@ -223,7 +228,11 @@ final class Probing {
     /** Sends a hello to the master, its replicas and its sentinels immediately, after a configuration change. */
     static Master sendHelloToAll(StepContext t, Master before) {
         Master master = before;
-        master = master.with(sendHello(t, master, master.node()));
+        boolean paused = master.failover().handOver() == Failover.HandOver.ASKED
+                && !master.node().isVedette();
+        if (!paused) {
+            master = master.with(sendHello(t, master, master.node()));
+        }
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
             master = master.with(replica.with(sendHello(t, master, replica.node())));

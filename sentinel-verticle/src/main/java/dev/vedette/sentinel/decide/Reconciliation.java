@@ -107,6 +107,7 @@ final class Reconciliation {
     }
 
     private static Master order(StepContext t, Master master, Replica replica, String type) {
+        HandOverSteps.abortIfStuck(t, master, replica.node());
         t.act(new Effect.SlaveOf(master.linkTo(replica.address()), master.node().address()));
         t.note(type, master, replica);
         return master.with(

@@ -7,11 +7,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the node's connection and health state
  * @param reported the replication fields from its last INFO reply
+ * @param lastSync when it last had the group's data
  * @param reconf its reconfiguration state in the current failover
  * @param reconfSinceMs when {@link #reconf} last changed
  * @param roleOrderMs when SLAVEOF was last sent to it outside a failover, or NEVER
  */
-public record Replica(DataNode node, Reported reported, Reconf reconf, long reconfSinceMs, long roleOrderMs) {
+public record Replica(
+        DataNode node, Reported reported, LastSync lastSync, Reconf reconf, long reconfSinceMs, long roleOrderMs) {
 
     /**
      * The replication fields from a replica's last INFO reply.
@@ -19,7 +21,7 @@ public record Replica(DataNode node, Reported reported, Reconf reconf, long reco
      * @param master the master that it follows; null before the first INFO reply
      * @param masterSinceMs when it first reported that master
      * @param linkUp true for master_link_status:up
-     * @param linkDownMs how long its link to the master has been down; 0 if the link is up
+     * @param linkDownMs how long its link to the master has been down; 0 if the link is up, negative if it was never up
      * @param priority slave_priority; a replica with priority 0 is never promoted
      * @param offset its replication offset
      * @param announced replica_announced; SENTINEL REPLICAS omits the replica if false
@@ -32,6 +34,16 @@ public record Replica(DataNode node, Reported reported, Reconf reconf, long reco
             int priority,
             long offset,
             boolean announced) {}
+
+    /**
+     * This sentinel's record of a replica's synchronization. Unlike INFO, it survives a restart of the replica or the master.
+     *
+     * @param replid the replica's last replication ID that belonged to the group; empty if unknown
+     * @param atMs when the replica last received the group's writes, or NEVER
+     */
+    public record LastSync(String replid, long atMs) {
+        static final LastSync UNKNOWN = new LastSync("", Moment.NEVER);
+    }
 
     /** A replica's reconfiguration states in a failover. SENTINEL REPLICAS shows them as flags. */
     public enum Reconf {
@@ -51,6 +63,7 @@ public record Replica(DataNode node, Reported reported, Reconf reconf, long reco
         return new Replica(
                 DataNode.created(address, Info.Role.REPLICA, nowMs),
                 new Reported(null, nowMs, false, 0, 100, 0, true),
+                LastSync.UNKNOWN,
                 Reconf.NONE,
                 Moment.NEVER,
                 Moment.NEVER);
@@ -62,18 +75,22 @@ public record Replica(DataNode node, Reported reported, Reconf reconf, long reco
     }
 
     Replica with(DataNode newNode) {
-        return new Replica(newNode, reported, reconf, reconfSinceMs, roleOrderMs);
+        return new Replica(newNode, reported, lastSync, reconf, reconfSinceMs, roleOrderMs);
     }
 
     Replica with(Reported newReported) {
-        return new Replica(node, newReported, reconf, reconfSinceMs, roleOrderMs);
+        return new Replica(node, newReported, lastSync, reconf, reconfSinceMs, roleOrderMs);
     }
 
     Replica with(Reconf step, long nowMs) {
-        return new Replica(node, reported, step, nowMs, roleOrderMs);
+        return new Replica(node, reported, lastSync, step, nowMs, roleOrderMs);
+    }
+
+    Replica with(LastSync sync) {
+        return new Replica(node, reported, sync, reconf, reconfSinceMs, roleOrderMs);
     }
 
     Replica ordered(long nowMs) {
-        return new Replica(node, reported, reconf, reconfSinceMs, nowMs);
+        return new Replica(node, reported, lastSync, reconf, reconfSinceMs, nowMs);
     }
 }

@@ -6,19 +6,11 @@ import org.jspecify.annotations.Nullable;
  * Selects the replica to promote. Candidates must be up and connected, have a recent INFO reply and pass {@link
  * FailoverViability}. They are ranked by lowest priority number, then highest offset, then working persistence, then smallest
  * run ID. Offset ranks above persistence because lost writes cannot be recovered, but a full disk can be fixed.
- *
- * <p>As in Redis, a replica that lost its master link long before the master went down is excluded. Unlike Redis, this
- * applies only if another candidate lost its link later and has a higher offset. An outage of all sentinels therefore
- * never disqualifies every replica. A restart resets a replica's link-down time, but never ranks it above a replica
- * with more data.
  */
 final class Selection {
 
     /** How long the master must report role:slave before the change is treated as a completed FAILOVER. */
     private static final long HAND_OVER_SETTLED_MS = 300;
-
-    /** A replica is outdated if it lost its master link this many down-after periods before another replica. */
-    private static final long OUTDATED_DOWN_AFTERS = 10;
 
     private Selection() {}
 
@@ -77,8 +69,7 @@ final class Selection {
         for (Replica replica : master.replicas()) {
             if (eligible(t, master, replica)
                     && isKnown(t, master, replica)
-                    && !isOutdated(t, master, replica)
-                    && (best == null || isBetter(replica, best))) {
+                    && (best == null || isBetter(master, replica, best))) {
                 best = replica;
             }
         }
@@ -91,29 +82,32 @@ final class Selection {
         return t.at.since(replica.node().infoMs()) <= infoAgeMs;
     }
 
-    /** Returns true if another candidate has a higher offset and lost its master link much later, or still has it. */
-    private static boolean isOutdated(StepContext t, Master master, Replica replica) {
-        DownState health = master.node().health();
-        long missedMs = health.down() ? t.at.since(health.downSinceMs()) : 0;
-        for (Replica other : master.replicas()) {
-            long bearableMs = Math.max(missedMs, other.reported().linkDownMs());
-            if (other.reported().offset() > replica.reported().offset()
-                    && eligible(t, master, other)
-                    && isKnown(t, master, other)
-                    && replica.reported().linkDownMs() - bearableMs
-                            > OUTDATED_DOWN_AFTERS * master.settings().downAfterMs()) {
-                return true;
-            }
+    /** Returns how much of the master's stream the node has. The writes that it accepted as a master do not count. */
+    private static long offset(Master master, Replica replica) {
+        if (replica.node().role() == Info.Role.REPLICA) {
+            return replica.reported().offset();
         }
-        return false;
+        DatasetSummary its = replica.node().contents();
+        return master.node().info() == null
+                ? its.sharedOffset()
+                : its.sharedWith(master.node().contents().replid());
     }
 
-    private static boolean isBetter(Replica a, Replica b) {
+    private static boolean isBetter(Master master, Replica a, Replica b) {
+        boolean planned = master.failover().forced()
+                && FailoverSteps.isAvailable(master)
+                && master.failover().promoted() == null;
+        if (planned && ReplicaHistory.isLinked(a) != ReplicaHistory.isLinked(b)) {
+            return ReplicaHistory.isLinked(a); // The master can hand over only to a connected replica.
+        }
         if (a.reported().priority() != b.reported().priority()) {
             return a.reported().priority() < b.reported().priority();
         }
-        if (a.reported().offset() != b.reported().offset()) {
-            return a.reported().offset() > b.reported().offset();
+        if (offset(master, a) != offset(master, b)) {
+            return offset(master, a) > offset(master, b);
+        }
+        if (a.node().role() != b.node().role()) {
+            return a.node().role() == Info.Role.MASTER; // An interrupted failover has already promoted it.
         }
         if (a.node().persistence().failing() != b.node().persistence().failing()) {
             return b.node().persistence().failing();

@@ -50,7 +50,7 @@ public final class Sentinel {
                 reevaluate(t, e.master());
             }
             case Event.HandOverRefused e -> {
-                FailoverSteps.handOverRefused(t, e);
+                HandOverSteps.refused(t, e);
                 reevaluate(t, e.link().master());
             }
             case Event.MasterDownAsked e -> FailureDetection.answer(t, e);

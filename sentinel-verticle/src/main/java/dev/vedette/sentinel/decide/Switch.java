@@ -50,13 +50,14 @@ final class Switch {
                 .deposing(old.equals(address) ? null : old);
         for (Replica replica : before.replicas()) {
             if (!replica.address().equals(address)) {
-                master = add(
-                        t, master, again(t, replica.address(), replica.node().link(), replica.reported()));
+                master = add(t, master, again(t, replica));
             }
         }
         if (!old.equals(address)) {
-            Replica blank = Replica.created(old, t.now());
-            master = add(t, master, again(t, old, before.node().link(), blank.reported()));
+            Replica former = Replica.created(old, t.now())
+                    .with(before.node())
+                    .with(new Replica.LastSync(before.node().contents().replid(), t.now()));
+            master = add(t, master, again(t, former));
         }
         t.save();
         master = master.with(Probing.askInfo(t, master, master.node()));
@@ -64,10 +65,12 @@ final class Switch {
         return Probing.askReplicas(t, master);
     }
 
-    /** Returns a replica with fresh state that keeps its connections, priority and offset. */
-    private static Replica again(StepContext t, Address address, Link link, Replica.Reported reported) {
-        Replica replica = Replica.created(address, t.now());
-        return replica.with(replica.node().with(link.resetFailureTimers(t.now())))
+    /** Returns a replica with fresh state that keeps its connections, priority, offset and last sync. */
+    private static Replica again(StepContext t, Replica before) {
+        Replica replica = Replica.created(before.address(), t.now());
+        Replica.Reported reported = before.reported();
+        return replica.with(replica.node().with(before.node().link().resetFailureTimers(t.now())))
+                .with(before.lastSync())
                 .with(new Replica.Reported(
                         null, t.now(), false, 0, reported.priority(), reported.offset(), reported.announced()));
     }

@@ -21,6 +21,8 @@
  *   <tr><td>{@code Election}</td><td>leader election</td></tr>
  *   <tr><td>{@code QuorumFailover}</td><td>replaces elections and the adoption of hellos in quorum mode</td></tr>
  *   <tr><td>{@code FailoverSteps}</td><td>the failover transitions in the table below</td></tr>
+ *   <tr><td>{@code HandOverSteps}</td><td>the master's part in a planned failover</td></tr>
+ *   <tr><td>{@code ReplicaHistory}</td><td>whether a replica's data may replace the master's</td></tr>
  *   <tr><td>{@code FailoverViability}</td><td>whether a failover would help</td></tr>
  *   <tr><td>{@code Selection}</td><td>selecting the replica to promote</td></tr>
  *   <tr><td>{@code Switch}</td><td>changing the master's address</td></tr>
@@ -55,7 +57,9 @@
  *       <td>SEND_SLAVEOF_NOONE</td><td>+selected-slave +failover-state-send-slaveof-noone</td></tr>
  *   <tr><td>SELECT_SLAVE</td><td>no suitable replica, or the mandate expired</td><td>NONE</td>
  *       <td>-failover-abort-no-good-slave</td></tr>
- *   <tr><td>SEND_SLAVEOF_NOONE</td><td>COORDINATED, and the master is down or refused FAILOVER</td><td>NONE</td>
+ *   <tr><td>WAIT_PROMOTION</td><td>the master became unreachable during FAILOVER</td><td>SELECT_SLAVE</td>
+ *       <td>+failover-state-select-slave</td></tr>
+ *   <tr><td>SEND_SLAVEOF_NOONE, WAIT_PROMOTION</td><td>the master refused FAILOVER, or COORDINATED cannot use it</td><td>NONE</td>
  *       <td>-failover-abort-no-handover</td></tr>
  *   <tr><td>SEND_SLAVEOF_NOONE</td><td>the replica is connected</td><td>WAIT_PROMOTION</td>
  *       <td>+failover-state-wait-promotion</td></tr>

@@ -138,7 +138,9 @@ public final class HostResolver {
                                 .flatMap(replica -> replica.result().stream())
                                 .toList(),
                         info.contents(),
-                        info.persistence()));
+                        info.persistence(),
+                        info.handingOver(),
+                        info.vedette()));
     }
 
     /** Resolves the hosts in a hello. The result is empty if either host does not resolve. */

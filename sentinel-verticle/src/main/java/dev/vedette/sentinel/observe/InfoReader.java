@@ -44,6 +44,8 @@ final class InfoReader implements InfoFields.Visitor {
     private boolean saveFailed;
     private boolean appendFailed;
     private long lastSave;
+    private boolean handingOver;
+    private boolean vedette;
     private final List<Address> replicas = new ArrayList<>();
 
     private InfoReader() {}
@@ -70,8 +72,9 @@ final class InfoReader implements InfoFields.Visitor {
                 info.announced,
                 info.replicas,
                 info.contents(),
-                new Persistence(
-                        info.loading || info.asyncLoading, info.saveFailed || info.appendFailed, info.lastSave));
+                new Persistence(info.loading || info.asyncLoading, info.saveFailed || info.appendFailed, info.lastSave),
+                info.handingOver,
+                info.vedette);
     }
 
     private DatasetSummary contents() {
@@ -105,6 +108,8 @@ final class InfoReader implements InfoFields.Visitor {
             case "slave_repl_offset" -> replicaOffset = number(value);
             case "master_repl_offset" -> masterOffset = number(value);
             case "replica_announced" -> announced = number(value) != 0;
+            case "master_failover_state" -> handingOver = !value.equals("no-failover");
+            case "vedette_version" -> vedette = true;
             case "master_replid" -> replid = value;
             case "master_replid2" -> replid2 = value;
             case "second_repl_offset" -> secondOffset = number(value);

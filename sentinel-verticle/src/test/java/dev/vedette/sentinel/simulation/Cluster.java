@@ -1,5 +1,9 @@
 package dev.vedette.sentinel.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.MasterSettings;
@@ -106,6 +110,20 @@ final class Cluster {
             throw new IllegalStateException("sentinel " + sentinel + " knows no replica at " + port);
         }
         return replica;
+    }
+
+    /** Checks that the node is a master, and that every running sentinel names it. */
+    void assertMaster(SimNode node) {
+        assertNull(node.master, world::transcript);
+        for (int i = 1; i <= world.sentinels.size(); i++) {
+            if (sentinel(i).up) {
+                assertEquals(node.address, master(i).currentAddress(), world::transcript);
+            }
+        }
+    }
+
+    void assertLogged(String text) {
+        assertTrue(world.transcript().contains(text), world::transcript);
     }
 
     /** Returns the transcript lines of one sentinel or node since {@code sinceMs}, without their time and name. */

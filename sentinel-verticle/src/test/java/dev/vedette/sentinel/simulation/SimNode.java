@@ -31,6 +31,15 @@ final class SimNode {
     /** Whether it supports FAILOVER. */
     boolean handsOver = true;
 
+    /** Whether its masterauth is wrong, so that it cannot open a replication link. */
+    boolean wrongPassword;
+
+    /** Whether the replication stream is delayed, although the link is up. */
+    boolean lags;
+
+    /** The target of the running FAILOVER. */
+    private @Nullable SimNode successor;
+
     /** Whether it refuses to follow a master that has lost its data. */
     boolean refusesEmptyMaster;
 
@@ -78,7 +87,7 @@ final class SimNode {
     private boolean loadedNothing;
     private long emptySinceMs;
     private int linkLife;
-    private long linkDownSinceMs;
+    private long linkDownSinceMs = -1;
     private long lastContactMs;
     private long syncDoneMs = -1;
     private int lives;
@@ -130,7 +139,7 @@ final class SimNode {
         }
         Address followed = master;
         if (followed == null) {
-            offset += 10;
+            offset += successor == null ? 10 : 0;
             if (data == 0 && world.now() - emptySinceMs >= quietMs) {
                 data = world.newData();
             }
@@ -144,7 +153,7 @@ final class SimNode {
         }
         if (linkUp) {
             if (contact && other != null && other.lives == linkLife) {
-                if (other.replid == replid || other.linkUp || other.master == null) {
+                if (!lags && (other.replid == replid || other.linkUp || other.master == null)) {
                     copy(other);
                 }
             } else if (contact) {
@@ -165,7 +174,9 @@ final class SimNode {
     }
 
     private boolean refuses(SimNode other) {
-        return refusesEmptyMaster && data != 0 && other.data == 0 && other.replid != replid;
+        return wrongPassword
+                || successor != null
+                || (refusesEmptyMaster && data != 0 && other.data == 0 && other.replid != replid);
     }
 
     private void copy(SimNode other) {
@@ -193,9 +204,9 @@ final class SimNode {
         }
     }
 
-    private void down() {
+    void down() {
+        linkDownSinceMs = linkUp ? world.now() : linkDownSinceMs;
         linkUp = false;
-        linkDownSinceMs = world.now();
         syncDoneMs = -1;
     }
 
@@ -229,7 +240,8 @@ final class SimNode {
                 }
             }
         }
-        long downMs = master == null || linkUp ? 0 : (world.now() - linkDownSinceMs) / 1000 * 1000;
+        long downSeconds = linkDownSinceMs < 0 ? -1 : (world.now() - linkDownSinceMs) / 1000;
+        long downMs = master == null || linkUp ? 0 : downSeconds * 1000;
         DatasetSummary contents = new DatasetSummary(
                 Long.toHexString(replid),
                 replid2 == 0 ? "" : Long.toHexString(replid2),
@@ -248,7 +260,9 @@ final class SimNode {
                 announced,
                 replicas,
                 contents,
-                new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000));
+                new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000),
+                successor != null,
+                true);
     }
 
     void flushAll() {
@@ -261,11 +275,12 @@ final class SimNode {
     /** Applies a sentinel's SLAVEOF and the commands that accompany it. */
     void slaveOf(@Nullable Address newMaster, SimSentinel orderedBy) {
         boolean changes = newMaster == null ? master != null : !newMaster.equals(master);
-        if (changes) {
+        if (changes && successor == null) {
             world.say(name(), newMaster == null ? "is now a master" : "now follows " + newMaster);
             if (newMaster == null) {
                 branchOff();
             }
+            linkDownSinceMs = master == null ? -1 : linkDownSinceMs;
             master = newMaster;
             down();
         }
@@ -297,6 +312,9 @@ final class SimNode {
         if (!handsOver) {
             return "ERR unknown command 'FAILOVER'";
         }
+        if (successor != null) {
+            return "ERR FAILOVER already in progress.";
+        }
         if (master != null) {
             return "ERR FAILOVER is not valid when server is a replica.";
         }
@@ -304,26 +322,45 @@ final class SimNode {
         if (other == null || !address.equals(other.master)) {
             return "ERR FAILOVER target HOST and PORT is not a replica.";
         }
+        successor = other;
         handOver(other, world.now() + timeoutMs);
         return null;
+    }
+
+    void abortHandOver() {
+        if (successor != null && master != null) {
+            master = null;
+            branchOff();
+        }
+        successor = null;
     }
 
     private void handOver(SimNode other, long deadlineMs) {
         int life = lives;
         world.in(20, () -> {
-            if (lives != life || !up || master != null || world.now() > deadlineMs) {
+            if (lives != life || !up || successor != other) {
+                return;
+            }
+            if (world.now() > deadlineMs) {
+                abortHandOver();
                 return;
             }
             boolean ready = !paused
                     && other.up
                     && !other.paused
                     && other.linkUp
+                    && !other.lags
                     && address.equals(other.master)
                     && world.reachBothWays(host, other.host);
             if (!ready) {
                 handOver(other, deadlineMs);
                 return;
             }
+            if (wrongPassword) {
+                master = other.address;
+                return;
+            }
+            successor = null;
             world.say(name(), "changes places with " + other.name());
             other.copy(this);
             notifySentinels();
@@ -346,6 +383,7 @@ final class SimNode {
         }
         world.say(name(), "crashes");
         up = false;
+        successor = null;
         paused = false;
         backlog.clear();
         for (SimSentinel sentinel : world.sentinels) {
@@ -374,6 +412,7 @@ final class SimNode {
         lastSaveMs = world.now();
         emptySinceMs = world.now();
         down();
+        linkDownSinceMs = -1;
         world.say(
                 name(),
                 "starts as " + (master == null ? "a master" : "a replica of " + master) + (empty ? ", empty" : ""));

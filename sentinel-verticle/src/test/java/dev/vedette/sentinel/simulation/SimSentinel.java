@@ -280,6 +280,8 @@ final class SimSentinel {
             case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
             case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
             case Effect.CatchUp e -> {} // the simulated nodes reject it, as Redis does
+            case Effect.Unpause e -> {} // the simulated nodes pause only for FAILOVER
+            case Effect.AbortHandOver e -> atNode(e.link(), SimNode::abortHandOver);
             case Effect.HandOver e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->

@@ -1,0 +1,183 @@
+package dev.vedette.sentinel.decide;
+
+import dev.vedette.sentinel.decide.Failover.HandOver;
+import dev.vedette.sentinel.decide.Failover.State;
+import dev.vedette.sentinel.decide.Info.Role;
+import dev.vedette.sentinel.decide.LinkId.Channel;
+
+/**
+ * The steps of a planned failover, in which the master's FAILOVER command swaps the roles without losing a write. The
+ * replica is promoted directly only if the master is unreachable or does not offer that command.
+ */
+final class HandOverSteps {
+
+    /** The TIMEOUT argument of FAILOVER. It limits how long writes pause for a lagging replica. */
+    private static final long TIMEOUT_MS = 5000;
+
+    /** How long this sentinel waits for the roles to change. */
+    static final long DEADLINE_MS = TIMEOUT_MS + 1000;
+
+    /** How long the master may take to reply on one connection. It is unreachable after twice this time. */
+    private static final long REPLY_MS = 1000;
+
+    /** How long a master that has stepped down may take to log in to its successor. */
+    private static final long STUCK_MS = 3000;
+
+    private HandOverSteps() {}
+
+    /** Returns true if the master cannot take part in the failover, so that only a direct promotion remains. */
+    static boolean isImpossible(StepContext t, Master master, Replica chosen) {
+        if (master.failover().handOver() == HandOver.REFUSED || isUnreachable(t, master)) {
+            return true;
+        }
+        DataNode node = master.node();
+        boolean steppedDown = node.role() == Role.REPLICA && !node.isHandingOver();
+        // A node that has just stepped down may have a successor that this sentinel has not seen yet.
+        boolean noSuccessor = !hasSuccessor(master) && t.at.since(node.roleSinceMs()) > REPLY_MS;
+        return steppedDown && (chosen.node().role() == Role.MASTER || noSuccessor);
+    }
+
+    private static boolean isUnreachable(StepContext t, Master master) {
+        Link link = master.node().link();
+        boolean exited = !link.connected() && link.goneMs() != Moment.NEVER;
+        boolean frozen = (link.pingError() == null || link.pingError() == Event.Pong.BUSY)
+                && link.silentMs(t.now()) > 2 * REPLY_MS
+                && t.at.since(master.failover().startedMs()) > REPLY_MS;
+        return exited || frozen || master.node().health().down();
+    }
+
+    private static boolean hasSuccessor(Master master) {
+        for (Replica replica : master.replicas()) {
+            if (replica.node().role() == Role.MASTER && replica.node().link().connected()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Waits for current INFO from the master, then sends FAILOVER or joins the one that is running. */
+    static Master start(StepContext t, Master master, Replica chosen) {
+        DataNode node = master.node();
+        Info info = node.info();
+        if (info == null
+                || node.infoMs() < master.failover().startedMs()
+                || !node.link().connected()) {
+            return master;
+        }
+        if (!info.handingOver()) {
+            int listed = info.replicas().indexOf(chosen.address());
+            if (listed < 0 || info.role() == Role.REPLICA) {
+                return refused(t, master, chosen.address() + " is not its connected replica");
+            }
+            t.act(new Effect.HandOver(
+                    master.linkTo(node.address()),
+                    info.replicas().get(listed),
+                    Math.min(TIMEOUT_MS, master.settings().failoverTimeoutMs()),
+                    !info.vedette()));
+        }
+        Master asked = master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
+                .with(master.failover().handingOver(HandOver.ASKED).ordered(t.now()));
+        return FailoverSteps.awaitPromotion(t, asked, chosen);
+    }
+
+    /** Monitors the master until the selected replica reports its promotion. */
+    static Master await(StepContext t, Master master) {
+        Failover failover = master.failover();
+        // The map settles a race with the master's own proposal, so an automatic failover can start now.
+        if (master.quorum() != null && master.down().down()) {
+            return abort(t, master);
+        }
+        if (failover.coordinated() || !(isUnreachable(t, master) || Selection.handedOverTo(t, master) != null)) {
+            return master;
+        }
+        // Select again with current INFO, because the master may have promoted a replica already.
+        return FailoverSteps.startSelection(t, master.with(failover.handingOver(HandOver.NOT_ASKED)));
+    }
+
+    /** Handles an error reply to FAILOVER. */
+    static void refused(StepContext t, Event.HandOverRefused event) {
+        Master master = t.master(event.link().master());
+        if (master != null
+                && master.node().address().equals(event.link().address())
+                && master.failover().handOver() == HandOver.ASKED
+                && master.failover().state() == State.WAIT_PROMOTION
+                && !event.reason().startsWith("ERR FAILOVER already in progress")) {
+            unpause(t, master);
+            t.put(refused(t, master, event.reason()));
+        }
+    }
+
+    private static Master refused(StepContext t, Master master, String reason) {
+        boolean notOffered = reason.startsWith("ERR unknown command") || reason.startsWith("NOPERM");
+        // In quorum mode, the map promotes only a replica that has every confirmed write.
+        if (master.failover().coordinated() || !(notOffered || master.quorum() != null)) {
+            t.log("The master refused FAILOVER: " + reason);
+            return abort(t, master);
+        }
+        String fallback = master.quorum() == null ? "SLAVEOF NO ONE" : "a promotion without it";
+        t.log("The master refused FAILOVER, falling back to " + fallback + ": " + reason);
+        return master.with(master.failover().handingOver(HandOver.REFUSED).to(State.SEND_SLAVEOF_NOONE, t.now()));
+    }
+
+    static Master abort(StepContext t, Master master) {
+        t.warn("-failover-abort-no-handover", master);
+        return FailoverSteps.abort(t, master, 0, 0);
+    }
+
+    /**
+     * Makes both nodes rewrite their config files after FAILOVER has swapped their roles. SLAVEOF does not change the old
+     * master's role again, but disconnects its clients, which then look up the new master.
+     */
+    static Master finish(StepContext t, Master master, Replica chosen) {
+        t.slaveOf(master, master.node().address(), chosen.address());
+        unpause(t, master);
+        if (StepContext.assignsRole(master, chosen.address())) {
+            t.act(new Effect.RewriteConfig(master.linkTo(chosen.address())));
+        }
+        return master.with(Probing.askInfo(t, master, master.node()));
+    }
+
+    private static void unpause(StepContext t, Master master) {
+        if (!master.node().isVedette()) {
+            t.act(new Effect.Unpause(master.linkTo(master.node().address())));
+        }
+    }
+
+    // ------------------------------------------------------------------ paused and stuck masters
+
+    /** Returns true if a hello must not be published on the master: a write pause would block all commands behind it. */
+    static boolean mayBePaused(Master master) {
+        Failover failover = master.failover();
+        boolean planned = failover.forced() && failover.state().compareTo(State.RECONF_SLAVES) < 0;
+        return planned || master.node().isHandingOver();
+    }
+
+    /** Closes a connection that an earlier hello may have blocked, so that a paused master does not appear frozen. */
+    static Master reconnectIfBlocked(StepContext t, Master master) {
+        DataNode node = master.node();
+        Failover failover = master.failover();
+        boolean blocked = failover.forced()
+                && node.infoMs() < failover.startedMs()
+                && node.link().commandSinceMs() < failover.startedMs()
+                && node.link().silentMs(t.now()) > REPLY_MS;
+        return blocked
+                ? master.with(node.with(Probing.close(t, node.link(), master.linkTo(node.address()), Channel.COMMAND)))
+                : master;
+    }
+
+    /** Restores a master that has stepped down but cannot promote its successor. Redis would retry forever. */
+    static void abortIfStuck(StepContext t, Master master) {
+        if (!t.state.tilt() && !hasSuccessor(master)) {
+            abortIfStuck(t, master, master.node());
+        }
+    }
+
+    /** Ends the node's FAILOVER if it is stuck. Until then, the node refuses SLAVEOF. */
+    static void abortIfStuck(StepContext t, Master master, DataNode node) {
+        if (node.isHandingOver() && node.role() == Role.REPLICA && node.infoMs() - node.roleSinceMs() > STUCK_MS) {
+            t.log("Aborting the FAILOVER of " + node.address() + ", which cannot log in to its successor. Check its"
+                    + " masteruser and masterauth, and the network between them");
+            t.act(new Effect.AbortHandOver(master.linkTo(node.address())));
+        }
+    }
+}

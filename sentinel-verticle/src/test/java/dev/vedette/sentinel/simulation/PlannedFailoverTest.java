@@ -1,0 +1,111 @@
+package dev.vedette.sentinel.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.vedette.sentinel.decide.Event;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** SENTINEL FAILOVER promotes a replica directly only if the master is unreachable or does not offer FAILOVER. */
+class PlannedFailoverTest {
+
+    private final Cluster cluster = Cluster.of(3, 2).start();
+    private final SimNode master = cluster.node(6379);
+    private final SimNode replica = cluster.node(6380);
+
+    private Cluster request(int sentinel) {
+        cluster.sentinel(sentinel).feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP));
+        return cluster;
+    }
+
+    private void startSlowHandOver() {
+        cluster.world.nodes.forEach(node -> node.lags = true);
+        cluster.run(500);
+        request(1).run(500);
+    }
+
+    private void refuse(String error) {
+        startSlowHandOver();
+        master.abortHandOver();
+        cluster.sentinel(1)
+                .feed(at -> new Event.HandOverRefused(at, cluster.master(1).linkTo(master.address), error));
+        cluster.run(1000);
+    }
+
+    @Test
+    void aSecondRequestJoinsTheRunningHandOver() {
+        startSlowHandOver();
+        long written = master.offset;
+        request(2).run(2500).assertMaster(master);
+        replica.lags = false;
+        cluster.run(1000).assertMaster(replica);
+        assertEquals(written, replica.sharedOffset);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ERR FAILOVER target replica is not online.", "ERR FAILOVER already in progress.", "LOADING"})
+    void aRefusalChangesNothing(String error) {
+        refuse(error);
+        cluster.run(6000).assertMaster(master);
+        assertFalse(cluster.master(1).failover().inProgress());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ERR unknown command 'FAILOVER'", "NOPERM User s has no permissions"})
+    void aMasterThatDoesNotOfferFailoverIsReplaced(String error) {
+        refuse(error);
+        cluster.assertMaster(replica);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 5000})
+    void aFrozenMasterIsReplaced(long frozenMs) {
+        master.pause();
+        cluster.run(frozenMs);
+        request(1).run(frozenMs == 0 ? 3500 : 1500).assertMaster(replica);
+    }
+
+    @Test
+    void aMasterThatExitsDuringTheHandOverIsReplaced() {
+        startSlowHandOver();
+        master.crash();
+        cluster.run(500).assertMaster(replica);
+    }
+
+    @Test
+    void aMasterThatFreezesDuringTheHandOverIsReplaced() {
+        startSlowHandOver();
+        master.pause();
+        cluster.run(3500).assertMaster(replica);
+    }
+
+    @Test
+    void aConnectedReplicaIsPreferred() {
+        replica.priority = 1;
+        replica.wrongPassword = true;
+        replica.down();
+        request(1).run(1000).assertMaster(cluster.node(6381));
+    }
+
+    @Test
+    void aClosedConnectionDoesNotMakeTheMasterUnreachable() {
+        master.disconnectClients(cluster.sentinel(2));
+        request(1).run(1000).assertLogged("changes places with node2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMasterThatCannotLogInToItsSuccessorIsRestored(boolean leaderCrashes) {
+        master.wrongPassword = true;
+        request(1).run(500);
+        assertEquals(replica.address, master.master);
+        if (leaderCrashes) {
+            cluster.sentinel(1).crash();
+        }
+        cluster.run(leaderCrashes ? 15_000 : 5000).assertMaster(master);
+        cluster.assertLogged("Check its masteruser and masterauth");
+    }
+}
