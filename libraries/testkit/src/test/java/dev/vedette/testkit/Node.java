@@ -67,6 +67,11 @@ public final class Node implements AutoCloseable {
         return node;
     }
 
+    /** Makes later starts run another program, such as a {@link Peer}'s. */
+    public void setProgram(String newProgram) {
+        program = newProgram;
+    }
+
     /** Replaces the configuration file with the port, address and directory, followed by these lines. */
     public void configure(List<String> lines) throws IOException {
         Files.createDirectories(home);

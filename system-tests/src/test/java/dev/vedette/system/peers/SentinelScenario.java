@@ -1,0 +1,171 @@
+package dev.vedette.system.peers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Plays a seeded series of faults on a group, with writes in between. The random choices do not depend on the group's reactions. */
+final class SentinelScenario {
+
+    enum Fault {
+        ALL_LINKS_BROKEN,
+        FROZEN_MASTER,
+        WRONG_MASTERAUTH,
+        RESTARTS,
+        REPEATED_FAILOVER,
+        CRASH
+    }
+
+    /** The writes that a master accepted in time, and those that the group has at the end. */
+    record Outcome(Set<String> accepted, Set<String> kept) {}
+
+    private static final Duration OUTAGE_MAX = Duration.ofSeconds(40);
+
+    private final SentinelGroup group;
+    private final Random random;
+    private final Set<String> accepted = new TreeSet<>();
+    private String step = "";
+
+    SentinelScenario(SentinelGroup group, long seed) {
+        this.group = group;
+        this.random = new Random(seed);
+    }
+
+    Outcome play(List<Fault> faults) throws IOException {
+        for (int i = 0; i < faults.size(); i++) {
+            step = i + " " + faults.get(i);
+            group.awaitSettled();
+            write("before", null);
+            inject(faults.get(i), group.awaitSettled());
+            for (Node server : group.servers) {
+                if (!server.isAlive()) {
+                    server.start();
+                }
+                server.awaitServing();
+                setPassword(server, SentinelGroup.PASSWORD);
+            }
+        }
+        return new Outcome(
+                accepted, new TreeSet<>(TestClient.list(group.awaitSettled().port(), "KEYS", "*")));
+    }
+
+    private void inject(Fault fault, Node master) throws IOException {
+        switch (fault) {
+            case ALL_LINKS_BROKEN -> stopWithStaleReplicas(master);
+            case RESTARTS -> restartAll();
+            case FROZEN_MASTER -> {
+                master.signal("STOP");
+                if (random.nextBoolean()) {
+                    requestFailover(anySentinel());
+                }
+                write("during", master);
+                master.signal("CONT");
+            }
+            case WRONG_MASTERAUTH -> {
+                setPassword(master, "outdated");
+                Node sentinel = anySentinel();
+                requestFailover(sentinel);
+                Eventually.match(
+                        "the failover has ended",
+                        () -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", SentinelGroup.NAME),
+                        view -> !view.containsKey("failover-state"));
+                write("during", null);
+            }
+            case REPEATED_FAILOVER -> {
+                // A paused replica does not apply its master's stream.
+                group.without(master)
+                        .forEach(replica -> TestClient.text(replica.port(), "CLIENT", "PAUSE", "1500", "WRITE"));
+                write("lagging", null);
+                for (int i = 0; i < 3; i++) {
+                    requestFailover(anySentinel());
+                }
+            }
+            case CRASH -> {
+                stop(master);
+                write("during", master);
+            }
+        }
+    }
+
+    private void stopWithStaleReplicas(Node master) throws IOException {
+        group.without(master).forEach(replica -> setPassword(replica, "outdated"));
+        TestClient.text(master.port(), "CLIENT", "KILL", "TYPE", "replica");
+        for (Node replica : group.without(master)) {
+            Eventually.match(
+                    "the link has long been down",
+                    () -> replica.info("replication", "master_link_down_since_seconds"),
+                    seconds -> Integer.parseInt(seconds) > 11 * SentinelGroup.DOWN_AFTER_SECONDS);
+        }
+        write("unreplicated", null);
+        long refusals = group.refusals();
+        stop(master);
+        Eventually.holds(
+                "the sentinels have decided",
+                () -> assertTrue(group.refusals() > refusals || !group.master().equals(master)));
+    }
+
+    private void restartAll() throws IOException {
+        List<Node> order = new ArrayList<>(group.servers);
+        Collections.shuffle(order, random);
+        for (Node server : order) {
+            stop(server);
+        }
+        Collections.shuffle(order, random);
+        for (Node server : order) {
+            server.start();
+            server.awaitServing();
+        }
+    }
+
+    /** Records the write if a master other than {@code failed} accepts it in time. */
+    private void write(String moment, @Nullable Node failed) {
+        String key = step + " " + moment;
+        try {
+            Eventually.holds(OUTAGE_MAX, "a master accepts " + key, () -> {
+                Node master = group.master();
+                assertNotEquals(failed, master);
+                assertEquals("master", master.info("replication", "role"));
+                assertEquals("OK", TestClient.text(master.port(), "SET", key, "v"));
+            });
+            accepted.add(key);
+        } catch (AssertionError outage) {
+            System.out.println(group.servers.getFirst().maker() + ": " + outage.getMessage());
+        }
+    }
+
+    private void stop(Node server) throws IOException {
+        server.signal(random.nextBoolean() ? "KILL" : "TERM");
+        server.awaitExit();
+    }
+
+    private Node anySentinel() {
+        return group.sentinels.get(random.nextInt(group.sentinels.size()));
+    }
+
+    private static void requestFailover(Node sentinel) throws IOException {
+        try (TestClient client = sentinel.connect()) {
+            client.call("SENTINEL", "FAILOVER", SentinelGroup.NAME); // a refusal is a valid outcome
+        }
+    }
+
+    /** Also rewrites the file, in which a sentinel may have saved the previous password. */
+    private static void setPassword(Node server, String password) {
+        Eventually.holds(server + " has saved its password", () -> {
+            TestClient.text(server.port(), "CONFIG", "SET", "masterauth", password);
+            TestClient.text(server.port(), "CONFIG", "REWRITE");
+        });
+    }
+}
