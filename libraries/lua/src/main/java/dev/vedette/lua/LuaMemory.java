@@ -1,5 +1,6 @@
 package dev.vedette.lua;
 
+import org.jspecify.annotations.Nullable;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,6 +27,7 @@ public final class LuaMemory {
 
     private long uncheckedBytes;
     private long lastLimitBytes;
+    private @Nullable String lastRefusal;
 
     LuaMemory(long main, long maxBytes) {
         this.main = main;
@@ -87,10 +89,18 @@ public final class LuaMemory {
 
     /** Returns the text of {@link #exhausted}, which names the limit that applied last. */
     public String refusal() {
-        return lastLimitBytes < maxBytes
+        lastRefusal = lastLimitBytes < maxBytes
                 ? "not enough memory: process_memory_limit and jvm_heap_max leave " + (lastLimitBytes >> 20)
                         + " MB for this script"
                 : "not enough memory: the Lua memory limit is " + (maxBytes >> 20) + " MB";
+        return lastRefusal;
+    }
+
+    /** Returns the last {@link #refusal} since the previous call, or null. */
+    public @Nullable String takeRefusal() {
+        String taken = lastRefusal;
+        lastRefusal = null;
+        return taken;
     }
 
     /** Returns whether the state has grown enough that {@link #shrink} is due. Does not collect. */

@@ -479,6 +479,14 @@ public final class Scripting implements Scripts {
         } finally {
             current = null;
             sandbox.afterRun();
+            logMemoryRefusal(script, sandbox);
+        }
+    }
+
+    private void logMemoryRefusal(Script script, Sandbox sandbox) {
+        String refusal = sandbox.state().memory().takeRefusal();
+        if (refusal != null) {
+            instance.log.log(Level.WARNING, "Script " + script.name() + ": " + refusal);
         }
     }
 
