@@ -79,7 +79,7 @@ test-chart: ## Test the rendered Helm chart and the image's scripts, after a bui
 test-cluster: ## Run only the cluster-mode tests: redis-cli --cluster, Redis's replies, four client libraries, failovers; 5 min.
 	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT
 
-test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
+test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 5 min. SEED=42 varies the writes.
 	@rm -f target/not-run
 	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' $(ROUND) \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))

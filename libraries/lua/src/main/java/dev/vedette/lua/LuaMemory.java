@@ -1,7 +1,7 @@
 package dev.vedette.lua;
 
-import org.jspecify.annotations.Nullable;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a Lua state within its own memory limit and within the memory that the host has left.
