@@ -10,6 +10,7 @@ import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.observe.FailoverRisks;
 import dev.vedette.sentinel.observe.HelloText;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.quorum.QuorumGroups;
@@ -28,6 +29,7 @@ final class EffectRunner {
     private final RuntimeState runtime;
     private final Decider decider;
     private final Links links;
+    private final FailoverRisks risks;
     private final NodeCommands nodeCommands;
     private final NotificationScripts scripts;
     private final Reports reports;
@@ -41,6 +43,7 @@ final class EffectRunner {
             RuntimeState runtime,
             Decider decider,
             Links links,
+            FailoverRisks risks,
             NotificationScripts scripts,
             Reports reports,
             ClusterParticipant participant,
@@ -50,6 +53,7 @@ final class EffectRunner {
         this.runtime = runtime;
         this.decider = decider;
         this.links = links;
+        this.risks = risks;
         this.nodeCommands = new NodeCommands(links);
         this.scripts = scripts;
         this.reports = reports;
@@ -119,6 +123,7 @@ final class EffectRunner {
         vertx.cancelTimer(tickTimer);
         tickTimer = vertx.setTimer(Math.max(1, afterMs), timer -> {
             scripts.tick();
+            risks.tick(runtime.state(), runtime.rules(), runtime.nowMs());
             links.keepInfoOf(this::isWatched);
             decider.submit(Event.Tick::new);
         });

@@ -7,6 +7,8 @@ import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Timer;
+import dev.vedette.sentinel.observe.AccessProbe;
+import dev.vedette.sentinel.observe.FailoverRisks;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.quorum.Environment;
@@ -81,9 +83,10 @@ final class RunningSentinel {
                         known.rules().ms(Timer.SCRIPT_MAX_RUNTIME),
                         known.rules().ms(Timer.SCRIPT_RETRY_DELAY)),
                 reports::script);
+        FailoverRisks risks = new FailoverRisks(new AccessProbe(links, credentials), log);
         SentinelServer clients = new SentinelServer(
                 vertx,
-                new ServerView(known, decider, links, hosts, scripts, quorum, options.exit()),
+                new ServerView(known, decider, links, risks, hosts, scripts, quorum, options.exit()),
                 options.executable(),
                 options.configFile().toString(),
                 options.version(),
@@ -94,7 +97,8 @@ final class RunningSentinel {
         participant = new ClusterParticipant(vertx, known, decider, clients, quorum, log);
         reports.to((level, type, text) -> clients.publish(type, text));
         reports.to(participant);
-        effects = new EffectRunner(vertx, known, decider, links, scripts, reports, participant, quorum, options.exit());
+        effects = new EffectRunner(
+                vertx, known, decider, links, risks, scripts, reports, participant, quorum, options.exit());
         effectQueue = new EffectQueue(file::save, effects::run);
     }
 

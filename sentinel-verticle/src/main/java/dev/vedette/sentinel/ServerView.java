@@ -10,6 +10,7 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
+import dev.vedette.sentinel.observe.FailoverRisks;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.quorum.QuorumGroups;
@@ -28,6 +29,7 @@ record ServerView(
         RuntimeState runtime,
         Decider decider,
         Links links,
+        FailoverRisks risks,
         HostResolver hosts,
         NotificationScripts runningScripts,
         QuorumGroups quorum,

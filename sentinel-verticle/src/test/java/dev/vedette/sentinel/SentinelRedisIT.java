@@ -335,6 +335,35 @@ class SentinelRedisIT {
     }
 
     @Test
+    void aWrongMasterauthAndMissingPermissionsAreReportedUntilTheyAreFixed() throws Exception {
+        startServers(1);
+        int master = servers.getFirst().port();
+        int replica = servers.getLast().port();
+        TestClient.text(master, "CONFIG", "SET", "masterauth", "outdated");
+        TestClient.text(replica, "ACL", "SETUSER", "default", "-exec", "-slaveof", "-failover", "-config");
+        startSentinels(Maker.VEDETTE, 1, 1);
+        int port = deployed.getFirst().port();
+
+        Eventually.holds("INFO has the findings", () -> {
+            String info = TestClient.text(port, "INFO", "sentinel");
+            assertTrue(info.contains("kind=masterauth,node=127.0.0.1:" + master), info);
+            assertTrue(
+                    info.contains("kind=permission,node=127.0.0.1:" + replica + ",subject=EXEC SLAVEOF FAILOVER"),
+                    info);
+            assertTrue(info.contains("kind=unchecked,node=127.0.0.1:" + replica), info);
+        });
+        assertTrue(deployed.getFirst().log().drain().contains("Correct its masteruser and masterauth"));
+
+        TestClient.text(master, "CONFIG", "SET", "masterauth", "");
+        TestClient.text(replica, "ACL", "SETUSER", "default", "+@all");
+        Eventually.equal(
+                "a finding remains",
+                false,
+                () -> TestClient.text(port, "INFO", "sentinel").contains("failover_risk"));
+        awaitReplicasOf(servers.getFirst());
+    }
+
+    @Test
     void aMasterWhoseWritePauseBlocksTheHellosIsNotTreatedAsFrozen() throws Exception {
         startServers(1);
         startSentinels(Maker.VEDETTE, 1, 1);

@@ -40,9 +40,10 @@ public record Replica(
      *
      * @param replid the replica's last replication ID that belonged to the group; empty if unknown
      * @param atMs when the replica last received the group's writes, or NEVER
+     * @param warned true once it has been logged that the replica could not be promoted
      */
-    public record LastSync(String replid, long atMs) {
-        static final LastSync UNKNOWN = new LastSync("", Moment.NEVER);
+    public record LastSync(String replid, long atMs, boolean warned) {
+        static final LastSync UNKNOWN = new LastSync("", Moment.NEVER, false);
     }
 
     /** A replica's reconfiguration states in a failover. SENTINEL REPLICAS shows them as flags. */

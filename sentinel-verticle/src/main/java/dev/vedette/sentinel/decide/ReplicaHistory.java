@@ -29,7 +29,7 @@ final class ReplicaHistory {
                 && Objects.equals(before.node().runId(), replica.node().runId());
         if (promoted && master.node().health().down()) {
             // An operator or another sentinel has chosen this node's data.
-            return replica.with(new LastSync(replid, t.now()));
+            return replica.with(new LastSync(replid, t.now(), false));
         }
         boolean related = isRelated(master, replica) || hasSyncedWithMaster(t, master, replica);
         long atMs = before.lastSync().atMs();
@@ -39,7 +39,25 @@ final class ReplicaHistory {
             long downSinceMs = before.node().health().downSinceMs();
             atMs = downSinceMs > before.node().infoMs() ? downSinceMs : t.now();
         }
-        return replica.with(new LastSync(related ? replid : before.lastSync().replid(), atMs));
+        LastSync last = before.lastSync();
+        return warn(t, master, replica.with(new LastSync(related ? replid : last.replid(), atMs, last.warned())));
+    }
+
+    /** Logs once, while the master is healthy, that the replica could not replace it. A new replica first gets time to sync. */
+    private static Replica warn(StepContext t, Master master, Replica replica) {
+        boolean isNew = !reportsLink(replica)
+                && t.at.since(replica.node().roleSinceMs())
+                        < OUTDATED_DOWN_AFTERS * master.settings().downAfterMs();
+        if (isNew || !FailureDetection.looksSane(t, master)) {
+            return replica;
+        }
+        String reason = reasonAgainst(t, master, replica);
+        LastSync sync = replica.lastSync();
+        if (reason != null && !sync.warned()) {
+            t.log("Failover check of " + master.name() + ": " + replica.address() + " " + reason
+                    + ", so it would not be promoted. Check its log, its masterauth and the network");
+        }
+        return replica.with(new LastSync(sync.replid(), sync.atMs(), reason != null));
     }
 
     /** Returns why the replica's data must not replace the master's, or null. In quorum mode, the in-sync set decides. */

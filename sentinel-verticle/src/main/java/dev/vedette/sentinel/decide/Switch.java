@@ -56,7 +56,7 @@ final class Switch {
         if (!old.equals(address)) {
             Replica former = Replica.created(old, t.now())
                     .with(before.node())
-                    .with(new Replica.LastSync(before.node().contents().replid(), t.now()));
+                    .with(new Replica.LastSync(before.node().contents().replid(), t.now(), false));
             master = add(t, master, again(t, former));
         }
         t.save();

@@ -14,6 +14,7 @@ import dev.vedette.sentinel.decide.LinkId.Channel;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.EOFException;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public final class Links {
                     if (link instanceof LinkId.ToNode node && !found.equals(address) && !attempt.abandoned) {
                         events.accept(at -> new Event.HostMoved(at, node, found));
                     }
-                    return client.connect(new Endpoint.Tcp(found.ip(), address.port(), address.host()));
+                    return open(found);
                 })
                 .onSuccess(connection -> {
                     if (attempt.abandoned) {
@@ -112,6 +113,11 @@ public final class Links {
                     }
                 })
                 .onFailure(failure -> lost(link, channel, attempt, failure));
+    }
+
+    /** Opens a connection that the caller owns. */
+    Future<Connection> open(Address address) {
+        return client.connect(new Endpoint.Tcp(address.ip(), address.port(), address.host()));
     }
 
     /** Returns true for "connection refused", and false for a timeout or an unreachable host. */

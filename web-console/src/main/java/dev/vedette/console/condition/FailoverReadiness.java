@@ -53,9 +53,26 @@ final class FailoverReadiness {
                         obstacle.cause(),
                         "advice",
                         obstacle.advice()))
+                .or(this::risk)
                 .or(() -> members == null
                         ? Optional.of(Condition.of(Severity.UNKNOWN, "failover-unknown", nodes, "name", group.name()))
                         : Optional.empty());
+    }
+
+    /** Returns the first wrong masterauth or missing permission that a sentinel's checks have found. */
+    private Optional<Condition> risk() {
+        return Stream.of("masterauth", "permission")
+                .flatMap(kind -> sentinelLines("failover_risk").filter(risk -> kind.equals(risk.get("kind"))))
+                .findFirst()
+                .map(risk -> Condition.worded(
+                        Severity.WARN,
+                        "failover-risk",
+                        "failover-risk." + risk.get("kind"),
+                        List.of(group.master()),
+                        "server",
+                        risk.getOrDefault("node", ""),
+                        "subject",
+                        risk.getOrDefault("subject", "")));
     }
 
     Optional<Obstacle> obstacle() {
@@ -109,7 +126,7 @@ final class FailoverReadiness {
 
     /** In quorum mode, a promotion must be committed by a majority of the voters, which may be fewer than the sentinels. */
     private Optional<Obstacle> lackOfMajority() {
-        boolean committing = voterLines().anyMatch(voter -> "1".equals(voter.get("majority")));
+        boolean committing = sentinelLines("quorum").anyMatch(voter -> "1".equals(voter.get("majority")));
         return committing || !isQuorumMode()
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
@@ -120,7 +137,7 @@ final class FailoverReadiness {
 
     /** Returns a condition if a voter reports that the group cannot commit, which the master may not know. */
     Optional<Condition> blockedByVoters() {
-        return voterLines()
+        return sentinelLines("quorum")
                 .filter(voter -> "blocked".equals(voter.get("state")))
                 .findFirst()
                 .map(voter -> Condition.worded(
@@ -132,14 +149,14 @@ final class FailoverReadiness {
                         group.name()));
     }
 
-    /** Returns this group's {@code quorumN} line from the INFO of each reachable sentinel. */
-    private Stream<Map<String, String>> voterLines() {
+    /** Returns this group's numbered lines with this prefix from the INFO of each reachable sentinel. */
+    private Stream<Map<String, String>> sentinelLines(String prefix) {
         return group.sentinels().stream()
                 .filter(NodeView::isReporting)
                 .flatMap(node -> node.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream())
-                .filter(field -> field.getKey().matches("quorum\\d+"))
+                .filter(field -> field.getKey().matches(prefix + "\\d+"))
                 .map(field -> InfoFields.parts(field.getValue()))
-                .filter(voter -> group.name().equals(voter.get("name")));
+                .filter(line -> group.name().equals(line.get("name")));
     }
 
     private boolean isQuorumMode() {

@@ -101,6 +101,19 @@ class ConditionsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "m, masterauth, Wrong replication password",
+        "m, permission, Sentinels lack a permission",
+        "m, unchecked, Healthy",
+        "other, masterauth, Healthy"
+    })
+    void aSentinelsFailoverCheckIsShown(String name, String kind, String title) {
+        family("", "", "failover_risk0:name=" + name + ",kind=" + kind + ",node=" + MASTER + ",subject=x");
+
+        assertEquals(title, headline().title().text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "rdb_last_bgsave_status:err, WARN, save-failed",
         "aof_last_bgrewrite_status:err, WARN, save-failed",
         "aof_last_write_status:err, ALERT, writes-refused",
