@@ -62,6 +62,9 @@ final class FailoverViability {
         if (pingError == Pong.MISCONF && node.persistence().failing()) {
             return "cannot save either";
         }
+        if (pingError == Pong.MISCONF && view == null && replica.reported().linkDownMs() != 0) {
+            return "is disconnected from the master"; // It must not win over a current replica that cannot save.
+        }
         return failedBefore(t, master, pingError, node)
                 ? "may have the same problem (the last failover did not fix it)"
                 : null;
@@ -97,13 +100,21 @@ final class FailoverViability {
         t.report(Effect.Level.WARNING, "-failover-abort-no-good-slave", master, t.name(master) + " #" + reasons);
         for (Replica replica : master.replicas()) {
             if (ReplicaHistory.reasonAgainst(t, master, replica) != null) {
-                t.log("Not replacing the " + t.name(master) + ", because a failover would discard its data. Start"
-                        + " that server or restore its network. Only if it is stopped and its data is lost for good,"
-                        + " send REPLICAOF NO ONE to the one replica whose data you want to keep");
+                t.log("Not replacing the " + t.name(master) + ", because a failover would discard its data. "
+                        + remedy(master));
                 break;
             }
         }
         return master.with(master.failover().blockedReasons(reasons));
+    }
+
+    private static String remedy(Master master) {
+        if (master.node().link().connected() && master.node().role() == Info.Role.REPLICA) {
+            return "It runs as a replica. Check every server of the group, and only if none is a master, send"
+                    + " REPLICAOF NO ONE to this one";
+        }
+        return "Start that server or restore its network. Only if it is stopped and its data is lost for good, send"
+                + " REPLICAOF NO ONE to the one replica whose data you want to keep";
     }
 
     /** Describes an invalid PING reply for the log. */

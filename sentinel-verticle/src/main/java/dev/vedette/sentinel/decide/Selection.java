@@ -73,7 +73,11 @@ final class Selection {
                 best = replica;
             }
         }
-        return best;
+        // An interrupted handover may still promote its target, so no other replica is promoted beside it.
+        Address target = master.failover().promoted();
+        Replica earlier = target == null ? null : master.replicas().get(target);
+        boolean promoted = best != null && best.node().role() == Info.Role.MASTER;
+        return earlier != null && !promoted && eligible(t, master, earlier) ? earlier : best;
     }
 
     private static boolean isKnown(StepContext t, Master master, Replica replica) {

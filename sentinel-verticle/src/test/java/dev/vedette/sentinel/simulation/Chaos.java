@@ -55,6 +55,7 @@ final class Chaos {
         boolean refusing = random.nextInt(3) != 0;
         for (SimNode node : world.nodes) {
             node.handsOver = random.nextInt(4) != 0;
+            node.vedette = random.nextBoolean();
             node.refusesEmptyMaster = refusing;
             node.quietMs = random.nextLong(4000);
         }
@@ -70,7 +71,7 @@ final class Chaos {
             world.say(
                     node.name(),
                     "of " + node.group + " is " + node.address + (node.master == null ? ", master" : ", replica")
-                            + (node.handsOver ? "" : ", knows no FAILOVER")
+                            + (node.vedette ? "" : ", Redis") + (node.handsOver ? "" : ", knows no FAILOVER")
                             + (node.refusesEmptyMaster ? ", refuses an empty master" : ""));
         }
     }
@@ -160,6 +161,7 @@ final class Chaos {
                 restSinceMs = restSinceMs < 0 ? world.now() : restSinceMs;
             } else {
                 restSinceMs = -1;
+                groups.forEach(this::followAdvice);
                 if (world.now() - healedMs > HEAL_LIMIT_MS) {
                     throw new AssertionError("no rest " + HEAL_LIMIT_MS + " ms after healing: " + unrest);
                 }
@@ -193,6 +195,15 @@ final class Chaos {
             }
         }
         master.quietMs = random.nextLong(4000);
+    }
+
+    /** Restores a master that runs as a replica, if every sentinel has logged that its replacement would lose data. */
+    private void followAdvice(String group) {
+        if (world.nodes.stream().noneMatch(node -> node.group.equals(group) && node.master == null)
+                && world.sentinels.stream().allMatch(sentinel -> sentinel.redisRules.asksForOperator(group))) {
+            SimSentinel first = world.sentinels.getFirst();
+            first.redisRules.namedMaster(group).slaveOf(null, first);
+        }
     }
 
     private void notDuelling() {
@@ -281,7 +292,7 @@ final class Chaos {
     }
 
     private void strike() {
-        switch (random.nextInt(24)) {
+        switch (random.nextInt(27)) {
             case 0, 1, 2 -> node().crash();
             case 3 -> {
                 SimNode node = node();
@@ -349,11 +360,7 @@ final class Chaos {
                     sentinel.jumpWallClock(random.nextLong(-10_000_000, 10_000_000));
                 }
             }
-            case 16 -> {
-                SimSentinel sentinel = sentinel();
-                world.say("operator", "SENTINEL FAILOVER at " + sentinel.name());
-                sentinel.feed(m -> new Event.FailoverRequested(m, 1, groups.getFirst()));
-            }
+            case 16 -> requestFailover();
             case 17 -> {
                 SimNode master = node();
                 SimNode replica = world.nodes.get(random.nextInt(world.nodes.size()));
@@ -408,8 +415,45 @@ final class Chaos {
                     world.in(random.nextLong(100, 8000), () -> sentinel.diskFull = false);
                 }
             }
+            case 24 -> breakReplication();
+            case 25 -> repeatFailover();
+            case 26 -> {
+                SimNode node = node();
+                world.say(node.name(), "has a wrong masterauth");
+                node.wrongPassword = true;
+                requestFailover();
+            }
             default -> throw new AssertionError();
         }
+    }
+
+    private void requestFailover() {
+        SimSentinel sentinel = sentinel();
+        world.say("operator", "SENTINEL FAILOVER at " + sentinel.name());
+        sentinel.feed(m -> new Event.FailoverRequested(m, 1, groups.getFirst()));
+    }
+
+    private void repeatFailover() {
+        world.say("network", "delays replication");
+        world.nodes.forEach(node -> node.lags = true);
+        world.in(random.nextLong(500, 7000), () -> world.nodes.forEach(node -> node.lags = false));
+        world.run(200);
+        requestFailover();
+        world.run(random.nextLong(1500));
+        requestFailover();
+    }
+
+    /** Breaks links for about as long as a replica may be disconnected, then crashes a node. */
+    private void breakReplication() {
+        for (SimNode node : world.nodes) {
+            if (node.master != null && random.nextInt(4) != 0) {
+                world.say(node.name(), "loses its link, and has a wrong masterauth");
+                node.wrongPassword = true;
+                node.down();
+            }
+        }
+        world.run(random.nextLong(6000, 15_000));
+        node().crash();
     }
 
     private void mendDisks() {
@@ -439,16 +483,35 @@ final class Chaos {
         world.delayMaxMs = 3;
         world.healNetwork();
         world.mergeBus();
-        for (SimNode node : world.nodes) {
-            node.resume();
-            node.restart(random.nextInt(8) == 0);
-        }
+        world.nodes.forEach(SimNode::resume);
         mendDisks();
         for (SimSentinel sentinel : world.sentinels) {
             sentinel.diskFull = false;
             sentinel.resume();
             startAgain(sentinel);
             sentinel.crashSoon(-1);
+        }
+        if (random.nextBoolean()) {
+            awaitMasters();
+        }
+        for (SimNode node : world.nodes) {
+            node.wrongPassword = false;
+            node.restart(random.nextInt(8) == 0);
+        }
+    }
+
+    /** Checks that each group gets a master as under Redis's rules, while the crashed servers stay down. */
+    private void awaitMasters() {
+        long deadlineMs = world.now() + HEAL_LIMIT_MS;
+        for (String group : groups) {
+            for (SimSentinel sentinel : world.sentinels) {
+                while (sentinel.redisRules.missingMaster(group) != null) {
+                    if (world.now() > deadlineMs) {
+                        throw new AssertionError(sentinel.redisRules.missingMaster(group));
+                    }
+                    world.run(250);
+                }
+            }
         }
     }
 }

@@ -67,6 +67,17 @@ class FailoverViabilityTest {
     }
 
     @Test
+    void aWorkingDiskDoesNotMakeUpForMissingWrites() {
+        Cluster cluster = started();
+        cluster.world.block(cluster.node(6379).host, cluster.node(6381).host);
+        cluster.run(15_000);
+        cluster.node(6379).diskFull = true;
+        cluster.node(6380).diskFull = true;
+        cluster.run(20_000).assertLogged("6381 is disconnected from the master");
+        assertEquals(0, cluster.world.invariants.promotions);
+    }
+
+    @Test
     void aFailoverThatDidNotHelpIsNotRepeated() {
         Cluster cluster = started();
         cluster.node(6379).diskFull = true;

@@ -51,6 +51,7 @@ final class Invariants {
             return;
         }
         savedFirst(sentinel, before, decision);
+        sentinel.redisRules.observe(event, decision.effects());
         for (Effect effect : decision.effects()) {
             check(sentinel, before, after, event, effect);
         }
@@ -287,7 +288,7 @@ final class Invariants {
         }
     }
 
-    private void require(boolean holds, SimSentinel sentinel, String otherwise) {
+    void require(boolean holds, SimSentinel sentinel, String otherwise) {
         if (!holds) {
             throw new AssertionError(sentinel.name() + " at " + world.now() + " ms: " + otherwise);
         }

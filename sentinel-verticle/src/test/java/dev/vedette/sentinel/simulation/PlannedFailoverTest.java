@@ -26,9 +26,10 @@ class PlannedFailoverTest {
         request(1).run(500);
     }
 
-    private void refuse(String error) {
+    private void refuse(String error, boolean offered) {
         startSlowHandOver();
         master.abortHandOver();
+        master.handsOver = offered;
         cluster.sentinel(1)
                 .feed(at -> new Event.HandOverRefused(at, cluster.master(1).linkTo(master.address), error));
         cluster.run(1000);
@@ -48,7 +49,7 @@ class PlannedFailoverTest {
     @ValueSource(
             strings = {"ERR FAILOVER target replica is not online.", "ERR FAILOVER already in progress.", "LOADING"})
     void aRefusalChangesNothing(String error) {
-        refuse(error);
+        refuse(error, true);
         cluster.run(6000).assertMaster(master);
         assertFalse(cluster.master(1).failover().inProgress());
     }
@@ -56,7 +57,7 @@ class PlannedFailoverTest {
     @ParameterizedTest
     @ValueSource(strings = {"ERR unknown command 'FAILOVER'", "NOPERM User s has no permissions"})
     void aMasterThatDoesNotOfferFailoverIsReplaced(String error) {
-        refuse(error);
+        refuse(error, false);
         cluster.assertMaster(replica);
     }
 
@@ -91,6 +92,14 @@ class PlannedFailoverTest {
     }
 
     @Test
+    void anInterruptedHandOverKeepsItsTarget() {
+        startSlowHandOver();
+        cluster.node(6381).offset = master.offset;
+        master.crash();
+        cluster.run(500).assertMaster(replica);
+    }
+
+    @Test
     void aClosedConnectionDoesNotMakeTheMasterUnreachable() {
         master.disconnectClients(cluster.sentinel(2));
         request(1).run(1000).assertLogged("changes places with node2");
@@ -99,6 +108,7 @@ class PlannedFailoverTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMasterThatCannotLogInToItsSuccessorIsRestored(boolean leaderCrashes) {
+        master.vedette = false;
         master.wrongPassword = true;
         request(1).run(500);
         assertEquals(replica.address, master.master);

@@ -61,6 +61,15 @@ class ReplicaHistoryTest {
     }
 
     @Test
+    void aLongBrokenLinkIsLoggedOnceBeforeTheMasterFails() {
+        long sinceMs = cluster.world.now();
+        breakLink(9000);
+        assertEquals(0, cluster.said("sentinel1", sinceMs).size());
+        cluster.run(60_000).assertLogged(OUTDATED + ", so it would not be promoted");
+        assertEquals(1, cluster.said("sentinel1", sinceMs).size());
+    }
+
+    @Test
     void aReplicaThatWasStoppedForLongIsRefused() {
         replica.crash();
         cluster.run(30_000);
@@ -138,6 +147,16 @@ class ReplicaHistoryTest {
         replica.data = 0;
         replica.offset = 1;
         assertRefused("is empty and has not completed a sync");
+    }
+
+    @Test
+    void aMasterThatRunsAsAReplicaIsNotReplacedByAnEmptyOne() {
+        spare.crash();
+        master.slaveOf(replica.address, cluster.sentinel(1));
+        restart(replica, true);
+        cluster.run(30_000).assertLogged("It runs as a replica");
+        master.slaveOf(null, cluster.sentinel(1));
+        cluster.run(3000).assertMaster(master);
     }
 
     @Test

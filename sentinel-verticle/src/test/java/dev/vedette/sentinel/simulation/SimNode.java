@@ -8,6 +8,7 @@ import dev.vedette.sentinel.decide.Info.Role;
 import dev.vedette.sentinel.decide.Persistence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +38,11 @@ final class SimNode {
     /** Whether the replication stream is delayed, although the link is up. */
     boolean lags;
 
-    /** The target of the running FAILOVER. */
-    private @Nullable SimNode successor;
+    /** False for a Redis server. */
+    boolean vedette = true;
+
+    /** The last FAILOVER; initially an idle one. */
+    private SimHandover handover = new SimHandover(this, this);
 
     /** Whether it refuses to follow a master that has lost its data. */
     boolean refusesEmptyMaster;
@@ -139,8 +143,8 @@ final class SimNode {
         }
         Address followed = master;
         if (followed == null) {
-            offset += successor == null ? 10 : 0;
-            if (data == 0 && world.now() - emptySinceMs >= quietMs) {
+            offset += handover.writesPaused ? 0 : 10;
+            if (!handover.writesPaused && data == 0 && world.now() - emptySinceMs >= quietMs) {
                 data = world.newData();
             }
             return;
@@ -175,7 +179,7 @@ final class SimNode {
 
     private boolean refuses(SimNode other) {
         return wrongPassword
-                || successor != null
+                || handover.isRunning()
                 || (refusesEmptyMaster && data != 0 && other.data == 0 && other.replid != replid);
     }
 
@@ -188,6 +192,11 @@ final class SimNode {
             emptySinceMs = world.now();
         }
         data = other.data;
+    }
+
+    boolean hasWritesOf(SimNode other) {
+        long shared = replid == other.replid ? offset : replid2 == other.replid ? sharedOffset : -1;
+        return data == other.data && shared >= other.offset;
     }
 
     /** Starts a new replication history at the current offset. */
@@ -261,11 +270,14 @@ final class SimNode {
                 replicas,
                 contents,
                 new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000),
-                successor != null,
-                true);
+                handover.isRunning(),
+                vedette);
     }
 
     void flushAll() {
+        if (handover.writesPaused) {
+            return;
+        }
         world.say(name(), "deletes all keys");
         data = 0;
         offset += 10;
@@ -274,19 +286,23 @@ final class SimNode {
 
     /** Applies a sentinel's SLAVEOF and the commands that accompany it. */
     void slaveOf(@Nullable Address newMaster, SimSentinel orderedBy) {
-        boolean changes = newMaster == null ? master != null : !newMaster.equals(master);
-        if (changes && successor == null) {
+        if (!Objects.equals(newMaster, master) && !handover.isRunning()) {
             world.say(name(), newMaster == null ? "is now a master" : "now follows " + newMaster);
-            if (newMaster == null) {
-                branchOff();
-            }
-            linkDownSinceMs = master == null ? -1 : linkDownSinceMs;
-            master = newMaster;
-            down();
+            follow(newMaster);
         }
         rewriteConfig();
         notifySentinels();
         disconnectClients(orderedBy);
+    }
+
+    void follow(@Nullable Address newMaster) {
+        if (master == null) {
+            linkDownSinceMs = -1;
+        } else if (newMaster == null) {
+            branchOff();
+        }
+        master = newMaster;
+        down();
     }
 
     void rewriteConfig() {
@@ -312,7 +328,7 @@ final class SimNode {
         if (!handsOver) {
             return "ERR unknown command 'FAILOVER'";
         }
-        if (successor != null) {
+        if (handover.isRunning()) {
             return "ERR FAILOVER already in progress.";
         }
         if (master != null) {
@@ -322,57 +338,25 @@ final class SimNode {
         if (other == null || !address.equals(other.master)) {
             return "ERR FAILOVER target HOST and PORT is not a replica.";
         }
-        successor = other;
-        handOver(other, world.now() + timeoutMs);
+        handover = new SimHandover(this, other);
+        handover.begin(timeoutMs);
         return null;
     }
 
     void abortHandOver() {
-        if (successor != null && master != null) {
-            master = null;
-            branchOff();
-        }
-        successor = null;
+        handover.machine.abort("Failover manually aborted");
     }
 
-    private void handOver(SimNode other, long deadlineMs) {
-        int life = lives;
-        world.in(20, () -> {
-            if (lives != life || !up || successor != other) {
-                return;
-            }
-            if (world.now() > deadlineMs) {
-                abortHandOver();
-                return;
-            }
-            boolean ready = !paused
-                    && other.up
-                    && !other.paused
-                    && other.linkUp
-                    && !other.lags
-                    && address.equals(other.master)
-                    && world.reachBothWays(host, other.host);
-            if (!ready) {
-                handOver(other, deadlineMs);
-                return;
-            }
-            if (wrongPassword) {
-                master = other.address;
-                return;
-            }
-            successor = null;
-            world.say(name(), "changes places with " + other.name());
-            other.copy(this);
-            notifySentinels();
-            other.notifySentinels();
-            other.master = null;
-            other.branchOff();
-            master = other.address;
-            copy(other);
-            linkUp = true;
-            linkLife = other.lives;
-            lastContactMs = world.now();
-        });
+    /** Completes FAILOVER: the other node accepts PSYNC FAILOVER from this one. */
+    void swapWith(SimNode other) {
+        world.say(name(), "changes places with " + other.name());
+        notifySentinels();
+        other.notifySentinels();
+        other.follow(null);
+        copy(other);
+        linkUp = true;
+        linkLife = other.lives;
+        lastContactMs = world.now();
     }
 
     // ------------------------------------------------------------------ faults
@@ -383,7 +367,7 @@ final class SimNode {
         }
         world.say(name(), "crashes");
         up = false;
-        successor = null;
+        handover.machine.end();
         paused = false;
         backlog.clear();
         for (SimSentinel sentinel : world.sentinels) {

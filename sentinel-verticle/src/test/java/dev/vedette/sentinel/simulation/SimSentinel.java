@@ -46,6 +46,7 @@ final class SimSentinel {
     final int host;
     final String id;
     final Address address;
+    final RedisRules redisRules = new RedisRules(this);
     Rules rules;
     State state;
     boolean up;

@@ -262,6 +262,18 @@ class TrapsTest {
     }
 
     @Test
+    void aNewMasterThatRestartsBeforeConfigRewriteIsReplaced() {
+        Cluster cluster = Cluster.of(3, 2, 1, 5000).start();
+        SimNode promoted = cluster.node(6380);
+        promoted.rewritesConfig = false;
+        cluster.node(6379).crash();
+        cluster.run(8000).assertMaster(promoted);
+        promoted.crash();
+        promoted.restart(false);
+        cluster.run(30_000).assertMaster(cluster.node(6381));
+    }
+
+    @Test
     void aSecondFailoverFollowsRightUponTheFirst() {
         Cluster cluster = Cluster.of(3, 2, 1, 5000).start();
         cluster.node(6379).crash();

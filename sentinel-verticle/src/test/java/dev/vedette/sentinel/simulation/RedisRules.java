@@ -1,0 +1,156 @@
+package dev.vedette.sentinel.simulation;
+
+import dev.vedette.sentinel.decide.Address;
+import dev.vedette.sentinel.decide.DataNode;
+import dev.vedette.sentinel.decide.DownState;
+import dev.vedette.sentinel.decide.Effect;
+import dev.vedette.sentinel.decide.Event;
+import dev.vedette.sentinel.decide.Failover;
+import dev.vedette.sentinel.decide.Info;
+import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MasterRestart;
+import dev.vedette.sentinel.decide.Moment;
+import dev.vedette.sentinel.decide.Replica;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares one sentinel's decisions with Redis's rules. No promotion may lose writes that those rules would keep. A group may
+ * stay without a master only if Redis's would too, or if that saves data and the log says so.
+ */
+final class RedisRules {
+
+    private final SimSentinel sentinel;
+    private final Map<String, String> loggedReasons = new HashMap<>();
+    private final Set<String> selections = new HashSet<>();
+    private long nowMs;
+
+    RedisRules(SimSentinel sentinel) {
+        this.sentinel = sentinel;
+    }
+
+    void observe(Event event, Iterable<Effect> effects) {
+        nowMs = event.at().monotonicMs();
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Report report && report.type().equals("-failover-abort-no-good-slave")) {
+                loggedReasons.put(report.text().split(" ")[1], report.text());
+            } else if (effect instanceof Effect.Report report && report.type().equals("+selected-slave")) {
+                checkSelection(master(report.text().split(" ")[5]));
+            } else if (effect instanceof Effect.Report report
+                    && report.type().equals("+failover-state-wait-promotion")) {
+                checkPlanned(master(report.text().split(" ")[5]));
+            }
+        }
+    }
+
+    private Master master(String group) {
+        return Objects.requireNonNull(sentinel.state.masters().get(group));
+    }
+
+    private SimNode node(Address address) {
+        return Objects.requireNonNull(sentinel.world.nodeAt(address));
+    }
+
+    private boolean redisAccepts(Master master, Info info) {
+        DownState health = master.node().health();
+        long downMs = health.down() ? nowMs - health.downSinceMs() : 0;
+        return info.priority() != 0
+                && info.masterLinkDownMs() <= downMs + 10 * master.settings().downAfterMs();
+    }
+
+    private void checkSelection(Master master) {
+        Address promoted = master.failover().promoted();
+        DataNode selected = promoted == null ? null : master.nodeAt(promoted);
+        Info chosen = selected == null ? null : selected.info();
+        MasterRestart restart = master.restart();
+        // After an empty restart of the master, Redis keeps none of the earlier writes.
+        if (chosen == null
+                || master.quorum() != null
+                || (restart != null && restart.stage() == MasterRestart.Stage.LOST)) {
+            return;
+        }
+        require(redisAccepts(master, chosen), "it selected a replica that Redis would refuse");
+        if (!selections.add(master.name() + " " + master.failover().epoch())) {
+            return; // Redis would have promoted the first selection at once.
+        }
+        for (Replica replica : master.replicas()) {
+            Info other = replica.node().info();
+            boolean rival = other != null
+                    && replica.node().infoMs() >= master.failover().startedMs()
+                    && replica.node().link().connected()
+                    && replica.node().link().unansweredPingMs() == Moment.NEVER
+                    && other.masterLinkDownMs() >= 0
+                    && other.role() == Info.Role.REPLICA
+                    && redisAccepts(master, other);
+            // A linked replica still receives the writes that it lacks.
+            if (other != null
+                    && rival
+                    && chosen.role() == Info.Role.REPLICA
+                    && !chosen.masterLinkUp()
+                    && other.priority() <= chosen.priority()
+                    && other.contents().replid().equals(chosen.contents().replid())) {
+                require(
+                        other.offset() <= chosen.offset(),
+                        "Redis would select " + replica.address() + ", which has more writes");
+            }
+        }
+    }
+
+    /** A master that replies and offers FAILOVER must hand its writes over. */
+    private void checkPlanned(Master master) {
+        DataNode old = master.node();
+        boolean replies = old.link().connected()
+                && nowMs - old.link().availableMs() < 1000
+                && !old.health().down();
+        if (master.failover().forced()
+                && master.quorum() == null
+                && replies
+                && old.role() == Info.Role.MASTER
+                && node(old.address()).handsOver) {
+            require(
+                    master.failover().handOver() == Failover.HandOver.ASKED,
+                    "it bypassed a master that offers FAILOVER");
+        }
+    }
+
+    SimNode namedMaster(String group) {
+        return node(master(group).currentAddress());
+    }
+
+    /** Returns true if the group rightly has no master, for a reason that waiting does not remove. */
+    boolean asksForOperator(String group) {
+        String reasons = master(group).failover().blockedReasons();
+        return reasons != null && reasons.matches(".*(too long|is empty|unrelated).*") && missingMaster(group) == null;
+    }
+
+    /** Returns why the group should have a master by now, or null if it has one or rightly has none. */
+    @Nullable
+    String missingMaster(String group) {
+        Master master = master(group);
+        SimNode named = namedMaster(group);
+        if (named.up && named.master == null) {
+            return null;
+        }
+        if (master.failover().blockedReasons() == null) {
+            return sentinel.name() + " has neither a master of " + group + " nor a reason";
+        }
+        for (Replica replica : master.replicas()) {
+            SimNode node = node(replica.address());
+            boolean savesData = !node.hasWritesOf(named)
+                    && loggedReasons.getOrDefault(group, "").contains(node.address + " ");
+            if (node.up && redisAccepts(master, node.info()) && !savesData) {
+                return "Redis would promote " + node.name() + ", but " + sentinel.name() + " does not: "
+                        + loggedReasons.get(group);
+            }
+        }
+        return null;
+    }
+
+    private void require(boolean holds, String otherwise) {
+        sentinel.world.invariants.require(holds, sentinel, otherwise);
+    }
+}
