@@ -42,6 +42,11 @@ record ServerView(
     }
 
     @Override
+    public List<String> failoverRisks() {
+        return risks.infoLines();
+    }
+
+    @Override
     public Rules rules() {
         return runtime.rules();
     }

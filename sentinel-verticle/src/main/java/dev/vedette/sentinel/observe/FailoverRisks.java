@@ -11,15 +11,15 @@ import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /** Periodically runs the {@link AccessProbe} on every group, and logs each new finding. No decision depends on the results. */
 public final class FailoverRisks {
 
-    public enum Kind {
+    private enum Kind {
         PERMISSION(
                 "%s denies this sentinel %s, so a failover would fail or lose writes. Check the ACL of auth-user, and rename-command"),
         MASTERAUTH(
@@ -34,7 +34,12 @@ public final class FailoverRisks {
     }
 
     /** A finding about a node. The subject names the denied commands, or the node that refuses the login. */
-    public record Risk(String master, Kind kind, String node, String subject) {}
+    private record Risk(String master, Kind kind, String node, String subject) {
+        String infoLine() {
+            return "name=" + master + ",kind=" + kind.name().toLowerCase(Locale.ROOT) + ",node=" + node + ",subject="
+                    + subject;
+        }
+    }
 
     private static final int INFO_PERIODS_PER_CHECK = 3;
 
@@ -50,8 +55,8 @@ public final class FailoverRisks {
         this.log = log;
     }
 
-    public List<Risk> current() {
-        return current;
+    public List<String> infoLines() {
+        return current.stream().map(Risk::infoLine).sorted().toList();
     }
 
     /** Starts a check if one is due. The first one leaves an INFO period for discovering the replicas. */
@@ -107,9 +112,7 @@ public final class FailoverRisks {
                                 + risk.kind.format.formatted(risk.node, risk.subject));
             }
         }
-        current = found.stream()
-                .sorted(Comparator.comparing(Risk::node).thenComparing(Risk::subject))
-                .toList();
+        current = List.copyOf(found);
         running = false;
     }
 

@@ -9,7 +9,6 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
-import dev.vedette.sentinel.observe.FailoverRisks;
 import dev.vedette.sentinel.quorum.QuorumGroups;
 import io.vertx.core.Future;
 import java.util.List;
@@ -23,8 +22,8 @@ public interface SentinelAccess {
     /** Returns the current state of the state machine. */
     State state();
 
-    /** Returns the checks of permissions and logins. */
-    FailoverRisks risks();
+    /** Returns the findings about permissions and logins, as values of INFO fields. */
+    List<String> failoverRisks();
 
     /** Returns the current timers and announce options. */
     Rules rules();

@@ -17,7 +17,6 @@ import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.State;
-import dev.vedette.sentinel.observe.FailoverRisks;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -286,12 +285,8 @@ final class ServerFamily {
             }
         }
         number = 0;
-        for (FailoverRisks.Risk risk : access.risks().current()) {
-            line(
-                    text,
-                    "failover_risk" + number++,
-                    "name=" + risk.master() + ",kind=" + risk.kind().name().toLowerCase(Locale.ROOT) + ",node="
-                            + risk.node() + ",subject=" + risk.subject());
+        for (String risk : access.failoverRisks()) {
+            line(text, "failover_risk" + number++, risk);
         }
     }
 
