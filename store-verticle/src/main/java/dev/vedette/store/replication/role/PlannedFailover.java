@@ -131,10 +131,6 @@ public final class PlannedFailover implements Handover.Successor {
         proven.remove(target);
         candidates.remove(target);
         if (candidates.isEmpty()) {
-            if (handover.state() == State.CATCHING_UP && refusal.startsWith("-NOPERM")) {
-                outbox.sendIdentity(
-                        true, true); // Redis's tests expect partial resyncs after a refusal during the pause
-            }
             rejected(refusal);
         }
     }
