@@ -94,21 +94,9 @@ public sealed interface ToReplication {
      *     ToStore.FailoverAnswered}
      * @param fenced true in quorum mode: the master must accept this node's {@code CopyIdentity} before PSYNC
      * @param savesLostWrites false if the master is known to have every write that was confirmed to a client
-     * @param managed true if a map has chosen the master; a full sync then needs {@link ToStore.KeepData} first
      */
-    record Follow(
-            long term,
-            String host,
-            int port,
-            boolean failover,
-            boolean fenced,
-            boolean savesLostWrites,
-            boolean managed)
+    record Follow(long term, String host, int port, boolean failover, boolean fenced, boolean savesLostWrites)
             implements ToReplication {
-        public Follow(long term, String host, int port, boolean failover, boolean fenced, boolean savesLostWrites) {
-            this(term, host, port, failover, fenced, savesLostWrites, false);
-        }
-
         /** Follows a master by plain replication. */
         public Follow(long term, String host, int port, boolean failover) {
             this(term, host, port, failover, false, true);

@@ -148,8 +148,7 @@ public final class Roles {
     /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
     public void follow(String host, int port, boolean byFailover) {
         becomeReplica(host, port, dataset.control.isManaged() || byFailover && formerMaster.isMonitored());
-        outbox.tell(new ToReplication.Follow(
-                replication().term(), host, port, byFailover, false, true, dataset.control.isManaged()));
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, byFailover));
     }
 
     /** Becomes a replica of the given master, as a client has requested with REPLICAOF. */
@@ -169,7 +168,7 @@ public final class Roles {
             abandonHistory(); // this data is not a copy of the master's
         }
         outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.syncedOffset()));
-        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true, mayLoseWrites, true));
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true, mayLoseWrites));
     }
 
     /** Closes a replica's link to its master, and opens no other. */
