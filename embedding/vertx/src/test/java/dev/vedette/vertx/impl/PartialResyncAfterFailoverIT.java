@@ -110,6 +110,8 @@ class PartialResyncAfterFailoverIT {
             assertTrue(counter.matches("[1-9]\\d*"), counter);
             assertEquals(List.of(counter, counter), List.of(send(first, "GET counter"), send(second, "GET counter")));
         });
+        String inherited = info(second, "master_replid2").substring(0, 8);
+        assertTrue(info(second, "master_replid").startsWith(inherited), "a promotion keeps the ID's prefix");
     }
 
     private static String failoverTo(DeployedNode target) {

@@ -126,8 +126,20 @@ final class CopyRanking {
         if (epoch(copy) > 0) {
             return Evidence.HISTORY;
         }
-        boolean plausible = predatesEpochs(copy) || rules.hasClaim(copy) || (wasInSync(copy) && copy.offset() == 0);
+        boolean plausible = predatesEpochs(copy)
+                || rules.hasClaim(copy)
+                || (wasInSync(copy) && (copy.offset() == 0 || continuesLastEpoch(copy)));
         return plausible && (keys(copy) > 0 || copy.offset() > 0) ? Evidence.ASSUMED : Evidence.NONE;
+    }
+
+    /** Returns true for data from a promotion that followed the last recorded epoch. */
+    private boolean continuesLastEpoch(NodeReport copy) {
+        Lineage lineage = copy.lineage();
+        return epochs.stream()
+                .max(Comparator.comparingLong(Epoch::number).thenComparingLong(Epoch::startOffset))
+                .filter(last -> last.number() < rules.shard().epoch() && last.startOffset() <= copy.offset())
+                .filter(last -> lineage != null && lineage.isRelatedTo(last))
+                .isPresent();
     }
 
     private boolean predatesEpochs(NodeReport copy) {

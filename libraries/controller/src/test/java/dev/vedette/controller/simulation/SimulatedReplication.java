@@ -6,6 +6,7 @@ import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,7 +230,9 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
 
     @Override
     public void lead() {
+        String previous = store.replid;
         store.renewReplid();
+        store.replid = Lineage.successorId(previous, store.replid);
         detach();
         master = null;
     }

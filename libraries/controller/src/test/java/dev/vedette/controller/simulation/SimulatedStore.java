@@ -92,7 +92,8 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     void renewReplid() {
-        replid = machine.host + "-" + process.nowMs() + "-" + data.length;
+        String unique = machine.host + "-" + process.nowMs() + "-" + data.length;
+        replid = "%08x-%s".formatted(unique.hashCode(), unique);
     }
 
     @Override

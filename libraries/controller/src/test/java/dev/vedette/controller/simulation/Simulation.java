@@ -21,12 +21,12 @@ public final class Simulation {
 
     private final Deployment deployment;
 
-    /** True in a quarter of the seeds. New servers in every run would make a shortage of copies rare. */
+    /** True in every fourth block of 200 seeds. New servers in every run would make a shortage of copies rare. */
     private final boolean growing;
 
     Simulation(long seed) {
         world = new World(seed);
-        growing = seed % 4 == 0;
+        growing = seed / 200 % 4 == 1;
         Setup setup = Setup.of(world);
         world.log(setup.toString());
         deployment = setup.sharded() ? new ClusterDeployment(world, setup) : new GroupDeployment(world, setup);

@@ -58,6 +58,19 @@ class CopyRankingTest {
     }
 
     @Test
+    void aCrashBeforeAPromotionIsRecordedDoesNotMakeTheDataForeign() {
+        Epoch recorded = new Epoch(1, "a".repeat(40), 0);
+        holds(p, "", 900, 9);
+        holds(q, "", 400, 4);
+        m.lineage = new Lineage("empty", List.of());
+        q.lineage = new Lineage(recorded.replid(), List.of(recorded));
+        p.lineage = new Lineage(Lineage.successorId(recorded.replid(), "b".repeat(40)), List.of(recorded));
+        assertEquals("pqm", order());
+        p.lineage = new Lineage("b".repeat(40), List.of(recorded));
+        assertEquals("qpm", order());
+    }
+
+    @Test
     void aDeposedMasterCountsOnlyUpToTheNextEpoch() {
         holds(q, "first", 9000, 90);
         holds(p, "second", 501, 5);

@@ -13,6 +13,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.RandomId;
+import dev.vedette.topology.Lineage;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -264,7 +265,10 @@ public final class Roles {
                             + " New replication ID is " + state.replid());
             return;
         }
-        state.shift(dataset.changes.offset(), RandomId.next());
+        String fresh = RandomId.next();
+        state.shift(
+                dataset.changes.offset(),
+                dataset.control.isManaged() ? Lineage.successorId(state.replid(), fresh) : fresh);
         instance.log.log(
                 Level.WARNING,
                 "Setting secondary replication ID to " + state.replid2() + ", valid up to offset: "
