@@ -58,6 +58,9 @@ public final class Handover {
 
     private static final long POLL_MS = 100;
 
+    /** The switch only awaits its deadline. On a busy event loop, each late timer would extend the pause. */
+    private static final long SWITCH_POLL_MS = 500;
+
     private final BiConsumer<Long, Runnable> timer;
     private final Clients clients;
     private final Successor successor;
@@ -135,7 +138,7 @@ public final class Handover {
     }
 
     private void poll(long transition) {
-        long delayMs = Math.min(POLL_MS, remainingMs);
+        long delayMs = Math.min(state == State.SWITCHING ? SWITCH_POLL_MS : POLL_MS, remainingMs);
         if (delayMs > 0) {
             timer.accept(delayMs, () -> {
                 if (transition == transitions) {
