@@ -87,7 +87,9 @@ final class HandOverSteps {
         if (master.quorum() != null && master.down().down()) {
             return abort(t, master);
         }
-        if (failover.coordinated() || !(isUnreachable(t, master) || Selection.handedOverTo(t, master) != null)) {
+        // While the master still reports its FAILOVER, a new selection would only join that again, without end.
+        boolean swapped = !master.node().isHandingOver() && Selection.handedOverTo(t, master) != null;
+        if (failover.coordinated() || !(isUnreachable(t, master) || swapped)) {
             return master;
         }
         // Select again with current INFO, because the master may have promoted a replica already.

@@ -100,6 +100,21 @@ class PlannedFailoverTest {
     }
 
     @Test
+    void aStuckHandOverBesideAnotherMasterSelectsOnlyOnce() {
+        master.vedette = false;
+        master.wrongPassword = true;
+        request(1).run(2000);
+        cluster.node(6381).slaveOf(null, cluster.sentinel(1));
+        cluster.run(2000);
+        assertEquals(
+                1,
+                cluster.said("sentinel1", 0).stream()
+                        .filter(line -> line.startsWith("+selected-slave"))
+                        .count());
+        cluster.run(10_000).assertMaster(cluster.node(6381));
+    }
+
+    @Test
     void aClosedConnectionDoesNotMakeTheMasterUnreachable() {
         master.disconnectClients(cluster.sentinel(2));
         request(1).run(1000).assertLogged("changes places with node2");
