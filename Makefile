@@ -189,8 +189,8 @@ test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rou
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
 	@$(MAKE) test-one T=ThreeHosts
 
-test-upgrade: jars ## Upgrade a deployment under writes, in each mode, from 44afb3a and ece5beb (or FROM=commit) to this checkout.
-	for commit in $(or $(FROM),44afb3a ece5beb); do $(MAVEN_ENV) scripts/test-upgrade.sh $$commit || exit; done
+test-upgrade: jars ## Upgrade a deployment under writes, in each mode, from 44afb3a, ece5beb and d3358ee (or FROM=commit) to this checkout.
+	for commit in $(or $(FROM),44afb3a ece5beb d3358ee); do $(MAVEN_ENV) scripts/test-upgrade.sh $$commit || exit; done
 
 PACKAGING_TEST = $(TOOLS) cd packaging/tests && python3 -m unittest -v $(ARGS)
 
