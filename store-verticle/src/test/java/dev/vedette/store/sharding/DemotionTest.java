@@ -74,12 +74,12 @@ class DemotionTest {
     void blockedAndPausedClientsAreRedirected(String command) {
         MemoryClient blocked = waiting(command);
         MemoryClient acknowledged = waiting("WAIT 5 0");
-        agent.store().replication().pauseWrites(10_000);
+        agent.store().replication().failoverPause().pauseWrites();
         MemoryClient paused = waiting("SET k v");
         MemoryClient keyless = waiting("FLUSHALL");
         node.commit(new MapChange.Promote(
                 shard().id(), shard().version(), new Leader("b", "start", "copy"), 0, List.of(), false));
-        agent.store().replication().pauseWrites(0);
+        agent.store().replication().failoverPause().resume();
         assertEquals(MOVED, ClusterNode.show(blocked.next()));
         assertEquals(MOVED, ClusterNode.show(paused.next()));
         assertEquals("0", ClusterNode.show(acknowledged.next()));
@@ -107,9 +107,10 @@ class DemotionTest {
         enforceQuorum();
         MemoryClient blocked = waiting("BRPOP k 0.05");
         node.server.store.replicasFirst.endIteration();
-        agent.store().replication().pauseWrites(200);
+        agent.store().replication().failoverPause().pauseWrites();
         node.server.advance(100);
         assertFalse(node.server.store.clients.commits.isCloseDue());
+        agent.store().replication().failoverPause().resume();
         node.server.advance(200);
         assertEquals("nil", ClusterNode.show(blocked.next()));
     }
