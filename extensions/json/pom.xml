@@ -17,7 +17,7 @@
     <unit.test.jit/>
     <!-- The store's test fixtures need it. -->
     <indirectly.used>:vedette-testkit</indirectly.used>
-    <transitive.in.tests>:vedette-resp</transitive.in.tests>
+    <transitive.in.tests>:vedette-resp,:netty-buffer</transitive.in.tests>
   </properties>
 
   <dependencies>
