@@ -9,6 +9,7 @@ import com.redis.om.spring.search.stream.EntityStream;
 import com.redis.om.spring.tuple.Tuples;
 import dev.vedette.junit5.ResetMode;
 import dev.vedette.junit5.VedetteTest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,8 +17,10 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.FilterType;
 import org.springframework.data.domain.PageRequest;
@@ -25,9 +28,12 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.geo.Distance;
 import org.springframework.data.geo.Metrics;
 import org.springframework.data.geo.Point;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 
 /** Redis OM creates its indexes when the context starts, so the deployment is not reset between tests. */
-@SpringBootTest(properties = "spring.data.redis.timeout=30s")
+@SpringBootTest
 @VedetteTest(reset = ResetMode.BEFORE_CLASS)
 class RedisOmTest {
     private static final Point PARIS = new Point(2.35, 48.86);
@@ -40,7 +46,19 @@ class RedisOmTest {
     @EnableRedisEnhancedRepositories(
             basePackages = "com.example",
             includeFilters = @Filter(type = FilterType.ASSIGNABLE_TYPE, classes = Customers.class))
-    static class Shop {}
+    static class Shop {
+        /** Redis OM's own factory ignores spring.data.redis.timeout, and a first search on a busy machine needs over 2 s. */
+        @Bean
+        JedisConnectionFactory jedisConnectionFactory(
+                @Value("${spring.data.redis.host}") String host, @Value("${spring.data.redis.port}") int port) {
+            return new JedisConnectionFactory(
+                    new RedisStandaloneConfiguration(host, port),
+                    JedisClientConfiguration.builder()
+                            .readTimeout(Duration.ofSeconds(30))
+                            .usePooling()
+                            .build());
+        }
+    }
 
     @Autowired
     Products products;
