@@ -125,6 +125,7 @@ class IoThreadsIT {
         void aDeletedValueIsFreedAfterItsLastSlowReader() throws IOException {
             String value = MEGABYTE.repeat(3);
             int pieces = 10;
+            long before = largeValueBytes();
             for (int i = 0; i < pieces; i++) {
                 admin.text("APPEND", "pinned", value);
             }
@@ -138,9 +139,10 @@ class IoThreadsIT {
             admin.text("SETRANGE", "pinned", Integer.toString(value.length() * (pieces - 1)), "changed");
             admin.text("DEL", "pinned");
             assertTrue(value.repeat(pieces).equals(reading.read().text()), "the value as it was");
-            long held = largeValueBytes();
+            long unsentAtLeast = (long) pieces * value.length() / 2;
+            assertTrue(largeValueBytes() >= unsentAtLeast, "the unsent pages are kept");
             leaving.close();
-            Eventually.match("freed", this::largeValueBytes, left -> held - left >= (long) pieces * value.length());
+            Eventually.match("freed", this::largeValueBytes, left -> left <= before);
         }
 
         private long largeValueBytes() throws IOException {
