@@ -1,7 +1,6 @@
 package dev.vedette.system.interop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -167,18 +167,28 @@ class HistoriesPartIT {
             awaitKeys("1", replica, cache);
             restartEmpty(master);
             awaitKeys("0", replica, cache);
-            copies.add(Path.of(replica.info("replication", "replaced_data_file")));
+            copies.add(Eventually.match(
+                            "the copy is logged", () -> loggedCopies(replica), all -> all.size() > copies.size())
+                    .getLast());
         }
         Eventually.equal(
                 "the copies that exist",
                 List.of(true, false, true),
                 () -> copies.stream().map(Files::exists).toList());
-        assertFalse(TestClient.info(cache.port(), "replication").containsKey("replaced_data_file"));
+        assertEquals(List.of(), loggedCopies(cache));
         master.signal("KILL");
         Files.copy(copies.getLast(), master.file("dump.rdb"));
         master.start();
         master.awaitServing();
         assertEquals("c", TestClient.text(master.port(), "GET", "k"));
+    }
+
+    private static List<Path> loggedCopies(Node node) throws IOException {
+        return Pattern.compile("keys were saved to (.+\\.rdb) before")
+                .matcher(node.log())
+                .results()
+                .map(line -> Path.of(line.group(1)))
+                .toList();
     }
 
     private static void awaitKeys(String count, Node... nodes) {

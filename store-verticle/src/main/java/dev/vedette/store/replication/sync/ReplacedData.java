@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves data that the master may lack, before a full sync replaces it. The RDB file is written from memory, so it is complete whatever the server's
@@ -32,6 +33,7 @@ final class ReplacedData {
     private final Saving saving;
     private final LineageKeeper lineage;
     private final Context context;
+    private @Nullable Path lastFile;
     private Future<Void> lastSave = Future.succeededFuture();
 
     ReplacedData(Instance instance, Dataset dataset, Saving saving, LineageKeeper lineage, Context context) {
@@ -52,7 +54,7 @@ final class ReplacedData {
                         && dataset.persistence.definitions.current().isEmpty())
                 || !instance.config.getBool("replica-keep-replaced-data")
                 || !(managed ? lineage.mustKeepData(tailSaved) : !tailSaved && persists())
-                || file.toString().equals(replication.replacedDataFile())) {
+                || file.equals(lastFile)) {
             return Future.succeededFuture();
         }
         if (!lastSave.isComplete()) {
@@ -117,7 +119,11 @@ final class ReplacedData {
                 saved.fail(error);
                 return;
             }
-            dataset.replication.replacedDataSaved(file.toString());
+            lastFile = file;
+            // After a plain REPLICAOF, INFO has exactly the fields of Redis.
+            if (dataset.control.isManaged()) {
+                dataset.replication.replacedDataSaved(file.toString());
+            }
             instance.log.log(
                     Level.WARNING,
                     "The master may lack writes that this server has, so its " + keys + " keys were saved to " + file
