@@ -11,6 +11,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.QuickRound;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.Servers;
 import dev.vedette.wire.bus.NodeAddresses;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deploys a replication verticle alone. The tests take the place of its store on the event bus. */
 @ExtendWith(VertxExtension.class)
 @Timeout(value = 2, timeUnit = TimeUnit.MINUTES)
+@QuickRound
 class ReplicationVerticleIT {
 
     private static final NodeAddresses NODE = new NodeAddresses("test");

@@ -14,6 +14,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.QuickRound;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.wire.bus.NodeAddresses;
 import io.vertx.core.Future;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Deploys a store alone. The tests are its clients, and take the replication verticle's place on the event bus. */
 @ExtendWith(VertxExtension.class)
 @Timeout(value = 2, timeUnit = TimeUnit.MINUTES)
+@QuickRound
 class StoreVerticleIT {
 
     private static final NodeAddresses NODE = new NodeAddresses("test");

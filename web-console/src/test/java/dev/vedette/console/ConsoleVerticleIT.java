@@ -9,6 +9,7 @@ import dev.vedette.console.api.Role;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.QuickRound;
 import dev.vedette.testkit.Servers;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deploys a console. The tests take the place of nodes on the event bus, or observe real servers as their clients. */
 @ExtendWith(VertxExtension.class)
 @Timeout(value = 2, timeUnit = TimeUnit.MINUTES)
+@QuickRound
 class ConsoleVerticleIT {
 
     private static final ConsoleOptions ANY_PORT = new ConsoleOptions().withPort(0);

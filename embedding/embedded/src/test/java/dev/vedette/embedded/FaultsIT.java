@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.ProcessChurn;
+import dev.vedette.testkit.QuickRound;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -24,6 +25,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Checks what clients and other nodes observe. Some tests use plain sockets, because they are about TCP behavior. */
+@QuickRound
 class FaultsIT {
 
     private static VedetteDeployment startGroup() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.testkit.QuickRound;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
 @VedetteTest(shards = 3, replicas = 1, downAfterMillis = 2000, timeoutMillis = 120_000)
+@QuickRound
 class ShardsIT {
 
     /** These are in the first, second and third shard. */

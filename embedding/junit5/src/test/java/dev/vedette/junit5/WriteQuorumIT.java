@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
+import dev.vedette.testkit.QuickRound;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 @VedetteTest(replicas = 2, sentinels = 3, writeQuorum = true, password = "secret", timeoutMillis = 120_000)
+@QuickRound
 class WriteQuorumIT {
 
     private static final int TIMEOUT_MILLIS = 10_000;

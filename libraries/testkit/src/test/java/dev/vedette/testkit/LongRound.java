@@ -6,12 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Marks a slow test that {@code make test} leaves to {@code make test-full}. */
+/** Marks a slow test that only {@code make test-long} runs. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Tag("long-round")
 public @interface LongRound {
 
-    /** Names the tests that cover the same feature in {@code make test}. */
+    /** Names the tests that cover the same feature in {@code .ci/run}. */
     String value();
 }

@@ -1,6 +1,8 @@
 package dev.vedette.testkit;
 
-/** Sizes a slow test for its round. The Makefile's {@code ROUND} selects the short one; the default is the long one. */
+import java.util.List;
+
+/** Sizes a slow test for its round. {@code make test} and {@code .ci/run} are short; the default is long. */
 public final class Round {
 
     private static final boolean SHORT = Boolean.getBoolean("vedette.short");
@@ -14,5 +16,10 @@ public final class Round {
     /** Returns the cases, the seeds or the size for this round. */
     public static <T> T choose(T inShortRound, T inLongRound) {
         return SHORT ? inShortRound : inLongRound;
+    }
+
+    /** Returns all cases, or in a short round the one that the property {@code vedette.sample} selects. */
+    public static <T> List<T> sample(List<T> cases) {
+        return choose(List.of(cases.get(Math.floorMod(Long.getLong("vedette.sample", 0), cases.size()))), cases);
     }
 }

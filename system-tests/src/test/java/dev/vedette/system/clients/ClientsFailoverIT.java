@@ -9,7 +9,6 @@ import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Round;
 import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** All client libraries write through a failover at once, and must resume automatically. */
 @CpuHeavy
@@ -75,12 +74,8 @@ class ClientsFailoverIT {
         family.close();
     }
 
-    static List<Boolean> encryption() {
-        return Round.choose(List.of(false), List.of(false, true));
-    }
-
     @ParameterizedTest(name = "TLS: {0}")
-    @MethodSource("encryption")
+    @ValueSource(booleans = {false, true})
     void theMasterIsKilled(boolean encrypted) throws Exception {
         start(encrypted);
         startWriting();

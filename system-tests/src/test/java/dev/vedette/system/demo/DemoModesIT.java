@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.family.FamilyPlan;
-import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
@@ -41,7 +40,6 @@ class DemoModesIT {
     }
 
     @Test
-    @LongRound("ManualCommandsIT, QuorumFailoverIT")
     void quorumModeIsOnWhenTheDemoIsReady() throws Exception {
         FamilyPlan ports = FamilyPlan.onFreePorts(directory, 2, 3);
         try (RunningProgram demo = demo(ports, "--quorum")) {

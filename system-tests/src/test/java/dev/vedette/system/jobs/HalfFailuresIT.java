@@ -7,26 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
-import dev.vedette.testkit.Round;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Servers that reply to PING, but cannot write or are slow. */
 // The master ranks its replicas by measured latency, and the test asserts which one is slow.
 @Isolated("another test's load could make the healthy replica slow too")
 class HalfFailuresIT {
-    static List<Deployment.Mode> modes() {
-        return Round.choose(List.of(Deployment.Mode.QUORUM), List.of(Deployment.Mode.values()));
-    }
-
     @ParameterizedTest
-    @MethodSource("modes")
+    @EnumSource
     void writesContinueWithoutTheAffectedServer(Deployment.Mode mode, @TempDir Path home) throws IOException {
         try (Deployment deployment = new Deployment(mode, home)) {
             deployment.start();

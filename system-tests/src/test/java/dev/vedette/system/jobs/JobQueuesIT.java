@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Round;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,8 +37,7 @@ class JobQueuesIT {
 
     static Stream<Deployment.Mode> modes() {
         String names = System.getProperty(
-                "vedette.jobs.modes",
-                Round.choose("QUORUM", "CLASSIC,QUORUM,CLUSTER") + (LONG ? ",CLUSTER_WITHOUT_QUORUM" : ""));
+                "vedette.jobs.modes", "CLASSIC,QUORUM,CLUSTER" + (LONG ? ",CLUSTER_WITHOUT_QUORUM" : ""));
         return Stream.of(names.split(",")).map(Deployment.Mode::valueOf);
     }
 

@@ -11,6 +11,7 @@ import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
+import dev.vedette.testkit.QuickRound;
 import dev.vedette.testkit.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>A command that ends in {@code &}, and the demo, keep running until {@code wait} or the end of the page.
  * </ul>
  */
+@QuickRound
 class ManualCommandsIT {
 
     private static final Pattern QUERY =

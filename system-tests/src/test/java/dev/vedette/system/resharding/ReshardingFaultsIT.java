@@ -1,20 +1,38 @@
 package dev.vedette.system.resharding;
 
 import dev.vedette.testkit.CpuHeavy;
-import dev.vedette.testkit.LongRound;
+import dev.vedette.testkit.Round;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The short round of {@link ReshardingFaults}: both masters crash before a migration's commit, and again after it. */
+/** The short round of {@link ReshardingFaults}: masters crash during a migration's copy, before its commit and after it. */
 @CpuHeavy
-@LongRound("ClusterToolIT, MigrationSimulationTest")
 class ReshardingFaultsIT {
 
-    @Test
-    void everySlotStaysWhole(@TempDir Path directory) throws Exception {
-        ReshardingFaults faults = new ReshardingFaults();
+    private final ReshardingFaults faults = new ReshardingFaults();
+
+    @BeforeEach
+    void useDirectory(@TempDir Path directory) {
         faults.directory = directory;
+    }
+
+    @Test
+    void everySlotStaysWhole() throws Exception {
         faults.mastersThatRestartFromTheirAofDuringAMigrationKeepEverySlotWhole();
+    }
+
+    static List<String> victims() {
+        return Round.sample(List.of("source", "target"));
+    }
+
+    @ParameterizedTest(name = "the {0} is killed")
+    @MethodSource("victims")
+    void theMigrationContinuesAfterAFailover(String victim) throws Exception {
+        faults.aCrashLeavesNoHalfMovedSlotAndTheToolContinues(victim);
     }
 }

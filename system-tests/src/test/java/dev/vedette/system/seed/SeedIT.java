@@ -5,6 +5,7 @@ import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.QuickRound;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Plays every tutorial transcript with Vedette, with Redis, and with both in one deployment. */
 @Execution(ExecutionMode.CONCURRENT)
+@QuickRound
 class SeedIT {
 
     @TempDir

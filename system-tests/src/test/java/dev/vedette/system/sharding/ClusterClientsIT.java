@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.vedette.testkit.CpuHeavy;
-import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Four libraries write and verify through every change of a cluster's shape. No acknowledged write may be lost. */
 @CpuHeavy
 @Needs({Need.REDIS, Need.NODE})
-@LongRound("ClusterRepliesIT, ClusterFailoverIT, ShardsIT")
 class ClusterClientsIT {
 
     private final List<VerifyingWriter> writers = new ArrayList<>();

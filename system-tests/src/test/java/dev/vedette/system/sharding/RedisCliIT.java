@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -26,7 +25,6 @@ import redis.clients.jedis.RedisClusterClient;
 
 /** Takes one cluster through every change that {@code redis-cli --cluster} offers. */
 @CpuHeavy
-@LongRound("ClusterRepliesIT, ClusterToolIT")
 class RedisCliIT {
 
     private static final int KEYS = 1000;

@@ -12,22 +12,23 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the simulation finds bugs: compiles a production class without one safeguard, and requires a seed that then fails. */
-@Tag("long-round") // The same as @LongRound of the test kit. ControllerSimulationTest guards the controller itself.
 class MutationTest {
     private static final int SEEDS = Integer.getInteger("vedette.mutation.seeds", 10_000);
+    private static final int SAMPLE_SIZE = Boolean.getBoolean("vedette.short") ? 6 : Integer.MAX_VALUE;
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     record Mutation(
@@ -39,14 +40,17 @@ class MutationTest {
     }
 
     static Stream<Mutation> mutations() throws IOException {
-        return Stream.of(Files.readString(Path.of("src/test/resources/mutations.txt"))
+        List<Mutation> all = Stream.of(Files.readString(Path.of("src/test/resources/mutations.txt"))
                         .split("\n\n"))
                 .skip(1)
                 .map(entry -> {
                     String[] lines = entry.split("\n");
                     String[] head = lines[0].split(" ", 3);
                     return new Mutation(head[0], Long.parseLong(head[1]), head[2], lines[1], lines[2], lines[3]);
-                });
+                })
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(all, new Random(Long.getLong("vedette.sample", 0)));
+        return all.stream().limit(SAMPLE_SIZE);
     }
 
     @ParameterizedTest
