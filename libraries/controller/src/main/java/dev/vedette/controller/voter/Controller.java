@@ -76,19 +76,27 @@ public final class Controller {
         disk.check();
         events.statusSeen(log.status());
         ClusterMap map = mode.map();
-        if (map != null && events.mapSeen(map, isLeading())) {
+        if (map == null) {
+            return;
+        }
+        if (events.mapSeen(map, isLeading())) {
             ages.keySet().retainAll(map.shards().keySet());
             map.shards().values().forEach(this::ageMs);
         }
-        if (map != null && hasMajority()) {
-            decide(map);
+        List<NodeReport> reports = nodes.reports();
+        List<PromotionRules> shards = PromotionRules.ofShards(map, reports);
+        for (PromotionRules rules : shards) {
+            if (rules.isEnforced() && !rules.replicasCouldCommit()) {
+                ages.remove(rules.shard().id());
+            }
+        }
+        if (hasMajority()) {
+            decide(map, reports, shards);
         }
     }
 
-    private void decide(ClusterMap map) {
+    private void decide(ClusterMap map, List<NodeReport> reports, List<PromotionRules> shards) {
         List<MapChange> wanted = new ArrayList<>();
-        List<NodeReport> reports = nodes.reports();
-        List<PromotionRules> shards = PromotionRules.ofShards(map, reports);
         if (isLeading()) {
             shards.forEach(shard -> repair(shard).ifPresent(wanted::add));
             voters.review(map);
@@ -122,7 +130,7 @@ public final class Controller {
         return Optional.ofNullable(confirmation);
     }
 
-    /** Returns for how long this voter has known the shard's current version. */
+    /** Returns the time since the shard's last change or the return of its replicas. Either may unblock its master. */
     public long ageMs(Shard shard) {
         ShardAge fresh = new ShardAge(shard.version(), platform.nowMs());
         return fresh.sinceMs

@@ -26,19 +26,11 @@ record FitnessRules(PromotionRules rules, NodeReport master) {
         if (fitness != null && impairment != null) {
             return fitness.impairedMs() > Math.max(downAfterMs, MIN_IMPAIRED_MS) ? impairment.symptom : null;
         }
-        // Each change of the shard may have unblocked the master, and so restarts the timer.
         long blockedMs =
                 master.leadingEpoch() >= rules.shard().epoch() ? Math.min(master.blockedMs(), shardAgeMs) : shardAgeMs;
-        return rules.isEnforced() && blockedMs > downAfterMs && othersCouldCommit() ? "cannot commit writes" : null;
-    }
-
-    /** Without enough other nodes, a new master would be blocked too, and failovers would never end. */
-    private boolean othersCouldCommit() {
-        long others = rules.reports().stream()
-                .filter(report -> !rules.shard().ledBy(report.nodeId()) && rules.isRegistered(report))
-                .filter(report -> report.isQuorumMember() && !report.risks(Impairment.DISK))
-                .count();
-        return others >= rules.shard().minInSync();
+        return rules.isEnforced() && blockedMs > downAfterMs && rules.replicasCouldCommit()
+                ? "cannot commit writes"
+                : null;
     }
 
     /** Without a write quorum, the replica must also have the writes that the master acknowledged before its impairment. */

@@ -2,6 +2,7 @@ package dev.vedette.controller.voter;
 
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
+import dev.vedette.topology.Impairment;
 import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
@@ -123,6 +124,15 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         return report.priority() == 0 ? "has priority 0" : null;
     }
 
+    /** Without enough other nodes, a new master would be blocked too, and failovers would never end. */
+    boolean replicasCouldCommit() {
+        long replicas = reports.stream()
+                .filter(report -> !shard.ledBy(report.nodeId()) && isRegistered(report))
+                .filter(report -> report.isQuorumMember() && !report.risks(Impairment.DISK))
+                .count();
+        return replicas >= shard.minInSync();
+    }
+
     /** Lists the responsive nodes that cannot be promoted, each with the reason. */
     String objections() {
         return reports.stream()
@@ -205,7 +215,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
      * Returns why the master counts as down although it replies, or null.
      *
      * @param master the report from the master's address
-     * @param shardAgeMs for how long this voter has known the shard's current version
+     * @param shardAgeMs see {@link Controller#ageMs}
      */
     public @Nullable String fault(NodeReport master, long shardAgeMs, long downAfterMs) {
         if (!shard.ledBy(master.nodeId())) {

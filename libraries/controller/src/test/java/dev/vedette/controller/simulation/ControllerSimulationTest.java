@@ -118,6 +118,13 @@ class ControllerSimulationTest {
         assertNull(run(seed, false).failure);
     }
 
+    /** A failover at that moment would promote a replica that has just started a full sync. */
+    @ParameterizedTest
+    @ValueSource(longs = {83_000_022, 83_006_448, 83_010_822})
+    void aBlockedMasterIsNotReplacedWhenItsReplicasReturn(long seed) {
+        Scenario.of(seed).run(new World(seed));
+    }
+
     @Test
     void everyScenarioHasItsOutcomeWhileItsFaultsLast() {
         assertAllPass(SEEDS, seed -> Scenario.of(seed).name(), seed -> Scenario.of(seed)::run);
