@@ -73,6 +73,8 @@
     <vedette.io.threads>0</vedette.io.threads>
     <!-- More options for `vedette caches`, which builds the AOT caches. `make test` selects the quick training. -->
     <vedette.caches.options/>
+    <!-- A JUnit tag expression that selects integration tests. Empty selects all. -->
+    <it.groups/>
     <!-- The option that loads JaCoCo into the test JVMs. `make coverage` sets it. -->
     <coverage.agent/>
     <!-- JVM flags for running Vedette on JDK 25 without warnings on stderr. The scripts in bin/ use the same list. -->
@@ -208,6 +210,7 @@
           <configuration>
             <argLine>${coverage.agent} ${jvm.flags} ${quick.jit} -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*IT.java</include></includes>
+            <groups>${it.groups}</groups>
             <environmentVariables><VEDETTE_FORCE_IO_THREADS>${vedette.io.threads}</VEDETTE_FORCE_IO_THREADS></environmentVariables>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>

@@ -2,6 +2,7 @@
 # Installs as many of the missing linters and test tools as it can: Debian packages as root, and the rest into the user's
 # cache directory. With --dry-run, it only lists them. It installs no server package, and starts or stops no service.
 # A tool that cannot be installed is not an error, because scripts/needs.sh reports the checks that needed it.
+# An argument adds a tool of the long round: celery, gradle or tclsh.
 set -u
 cd "$(dirname "$0")/.." || exit
 . scripts/tools-env.sh
@@ -25,6 +26,8 @@ if [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
     command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
   done
   ! lacks jdk17 || missing="$missing openjdk-17-jdk-headless"
+  [ "${1:-}" != celery ] || ! lacks celery || missing="$missing python3-celery python3-redis"
+  [ "${1:-}" != tclsh ] || ! lacks tclsh || missing="$missing tcl"
   if [ -n "$missing" ]; then
     echo "Installing with apt-get, system-wide:$missing"
     # An upgraded package, or needrestart, would restart the user's services.
@@ -68,6 +71,7 @@ from_conda node nodejs=20 node npm
 from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
 from_conda helm kubernetes-helm helm
+[ "${1:-}" != gradle ] || from_conda gradle gradle=9 gradle
 for linter in flake8 mypy shellcheck actionlint; do
   from_conda $linter $linter $linter
 done

@@ -58,6 +58,21 @@ probe() {
     flake8 | mypy | shellcheck)
       remedy="$1. $tools"
       "$1" --version ;;
+    celery)
+      remedy="Celery. Install Debian's python3-celery and python3-redis."
+      /usr/bin/python3 -c 'import celery, redis' ;;
+    gradle)
+      remedy="Gradle 9.1 or later. Install it, or put micromamba on PATH."
+      on_path gradle ;;
+    tclsh)
+      remedy="Tcl 8.6. Install the package tcl."
+      on_path tclsh ;;
+    redis_source)
+      remedy="Redis's test suite. Set REDIS_SOURCE to a directory with the source of Redis 8.8."
+      [ -f "${REDIS_SOURCE:-/none}/runtest" ] ;;
+    large_machine)
+      remedy="20 GB of memory and 60 GB of free space in /tmp. Use a larger machine."
+      awk '/^MemTotal/ { exit $2 < 20e6 }' /proc/meminfo && df -Pk /tmp | awk 'NR == 2 { exit $4 < 60e6 }' ;;
     actionlint | helm)
       remedy="$1. Install it, or run 'make tools' with micromamba on PATH."
       on_path "$1" ;;

@@ -4,18 +4,26 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test:
+    # Each change runs .ci/run. The nightly and manual runs share the long round among eight jobs.
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(contains('push pull_request', github.event_name) && '["ci"]' || '["1","2","3","4","5","6","7","8"]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 180
     # The tests compare against Debian 12's Redis 7.0, mount small file systems and create network namespaces.
     container:
       image: debian:12
@@ -24,6 +32,9 @@ jobs:
       - name: Install the build tools
         run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git make maven procps
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # The upgrade tests build released commits.
+      - run: git config --global --add safe.directory "$PWD"
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -36,12 +47,17 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
-      - name: Keep the reports of a failed run
-        if: failure()
+        if: matrix.shard == 'ci'
+      # Hosted runners have too little memory for large-quorum, and no Redis source for redis-suite.
+      - run: make test-long SHARD=${{ matrix.shard }}/8 SKIP='large-quorum redis-suite' VEDETTE_RUN_ALL=1
+        if: matrix.shard != 'ci'
+      - name: Keep the reports
+        if: failure() || matrix.shard != 'ci'
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.shard }}
           path: |
+            target/test-long/
             **/target/*-reports/
             **/target/operator-actions/
 

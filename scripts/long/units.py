@@ -1,0 +1,94 @@
+"""The units of `make test-long`. Each should take at most 15 minutes on two cores.
+
+A unit's name is GROUP or GROUP/PART, and its group is also a target of make. Its command runs in a shell, with a new seed in $FIRST_SEED.
+The variables SEED, ARGS, CASES and FROM reach it only through the group's target.
+"""
+import os
+import re
+from pathlib import Path
+from typing import Iterator, NamedTuple
+
+ROOT = Path(__file__).resolve().parents[2]
+SEED = "${SEED:-$FIRST_SEED}"
+SIMULATED = "-Dvedette.sim.first=$FIRST_SEED ${SEED:+-Dvedette.sim.seed=$SEED}"
+PEERS = "scripts/with-peers.sh "
+PACKAGING = "cd packaging/tests && python3 -m unittest -v $ARGS "
+
+
+class Unit(NamedTuple):
+    name: str
+    command: str
+    builds: str = ""  # targets of make; consecutive units share them
+    needs: str = ""  # needs of scripts/needs.sh
+
+
+def java(selector: str, *properties: str) -> str:
+    return " ".join([f"scripts/test-one.sh '{selector}'", *(f"-Dvedette.{each}" for each in properties), SIMULATED])
+
+
+def full_size() -> Iterator[Unit]:
+    """Yields a unit for each Java package in which the short rounds omit or sample a test."""
+    sources = [*ROOT.glob("*/src/test/java/**/*.java"), *ROOT.glob("*/*/src/test/java/**/*.java")]
+    for directory in sorted({file.parent for file in sources if re.search(r"@LongRound|\bRound\.", file.read_text())}):
+        module, package = str(directory.relative_to(ROOT)).split("/src/test/java/")
+        yield Unit("full/" + package.removeprefix("dev/vedette/").replace("/", "."),
+                   f"{PEERS}mvn -B -ntp -T 2 -Dquick -pl {module} -am verify -Dtest='{package}/*Test'"
+                   f" -Dit.test='{package}/*IT,{package}/*Live' -Dvedette.peers.seed={SEED}"
+                   " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false")
+    yield Unit("full/mutations", java("MutationTest"))
+
+
+def simulations() -> Iterator[Unit]:
+    yield Unit("sim", java("SimulationTest", "sim.seeds=10000"))
+    yield Unit("sim-controller", java("ControllerSimulationTest", "controller.seeds=10000"))
+    yield Unit("sim-migration", java("MigrationSimulationTest", "sim.seeds=10000"))
+    yield Unit("power-cuts", java("PowerCutTest") + " ${SEED:+-Dvedette.cut=$SEED}")
+    yield Unit("model", java("OperatorActionsIT", f"model.seed={SEED}", f"model.sequences={1 if os.environ.get('SEED') else 1000}"))
+
+
+def deployments() -> Iterator[Unit]:
+    yield Unit("control-plane/log", java("ConsensusMemberIT", "raft.changes=100000"))
+    yield Unit("control-plane/traffic", java("ControlTrafficIT", "cluster.nodes=1000"))
+    yield Unit("resharding", java("ReshardingFaults"))
+    for mode, method in ("quorum", "quorumGroup"), ("cluster", "cluster"):
+        yield Unit(f"drill/{mode}", java(f"RunbookDrillIT#{method}", "drill.rounds=3", "drill.shards=2", f"drill.seed={SEED}"))
+        yield Unit(f"load/{mode}", java(f"HeavyLoad#{method}"))
+    yield Unit("drill/zones", java("ZonesAndShrinkingIT", "zones.shards=3"))
+    yield Unit("interruptions", java("InterruptedTransfersIT", f"transfer.seed={SEED}", 'transfer.cases="${CASES:-.}"'))
+    yield Unit("transfers/cut-over", PEERS + java("CutOverLive", "transfer.seconds=120"))
+    yield Unit("transfers/memory", java("FlatMemory"))
+    yield Unit("search", java("SearchOracleIT", "search.rounds=200", f"sim.seed={SEED}"))
+    yield Unit("large-quorum", java("LargeQuorumIT", "quorum.megabytes=3072"), needs="large_machine")
+    yield Unit("jobs", java("JobQueuesIT", "jobs.long=true"), needs="celery")
+    yield Unit("embedded-soak/leaks", java("LeakSoakIT", "soak.starts=500"))
+    yield Unit("embedded-soak/failovers", java("FailoverSoakIT", "soak.rounds=100"))
+    yield Unit("gradle", java("GradleExample"), needs="gradle")
+    yield Unit("hosts", java("ThreeHosts"), needs="namespaces")
+
+
+def programs() -> Iterator[Unit]:
+    if os.environ.get("ARGS"):
+        yield Unit("history", "bench/check_history.py $ARGS", "build", "namespaces")
+    else:
+        for kind in "redis", "quorum", "hazelcast", "five", "shards":
+            for part, rounds in enumerate((2, 2, 1), 1):
+                yield Unit(f"history/{kind}-{part}", f"bench/check_history.py --kinds {kind} --rounds {rounds}", "build", "namespaces")
+    for files in "types", "replication", "sentinel":
+        yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
+    for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee").split():
+        yield Unit(f"upgrade/{commit}", f"scripts/test-upgrade.sh {commit}", "build")
+
+
+def packages() -> Iterator[Unit]:
+    yield Unit("packages", PACKAGING + "test_package test_takeover", "packaging-tools packages", "namespaces")
+    yield Unit("image", PACKAGING + "test_image test_compose", "packaging-tools image", "namespaces")
+    tests = re.findall(r"def test_(\w+)", (ROOT / "packaging/tests/test_chart.py").read_text())
+    selections = {"selected": ""} if os.environ.get("ARGS") else {test: f"-k '*.test_{test}'" for test in tests}
+    for part, selection in selections.items():
+        # check.sh fetches the schemas first, because the tests move into a network namespace of their own.
+        yield Unit(f"kubernetes/{part}", f"packaging/kubernetes/check.sh && {PACKAGING}{selection} test_chart",
+                   "packaging-tools image", "namespaces")
+
+
+def all_units() -> list[Unit]:
+    return [*simulations(), *full_size(), *deployments(), *programs(), *packages()]
