@@ -23,7 +23,7 @@ class ResumeTest(unittest.TestCase):
         """Returns the name and seed of each unit that ran."""
         Path("target/ran").write_text("")
         runner.resume({name: Unit(name, f"echo {name}$FIRST_SEED >> target/ran; {command}") for name, command in commands.items()},
-                   self.journal, seed)
+                      self.journal, seed)
         return Path("target/ran").read_text().split()
 
     def test_continues_with_new_units_and_repeats_a_failure_with_its_seed(self):
