@@ -266,6 +266,14 @@ class PageTest(unittest.TestCase):
         self.assertRegex(page.headline(run), r"Large values.* 200 \| +behind, 0.50")
         json.dumps(page.chart_specs(run), allow_nan=False)
 
+    def test_the_headline_shows_the_worst_large_dataset_of_each_metric(self) -> None:
+        run = tied_run()
+        for metric in (RATE, P99):
+            change(run, "large/blobs", metric, OURS, 50)
+            change(run, "large/mixed", metric, OURS, 300)
+        self.assertRegex(page.headline(run), r"large/blobs\), requests/s.*behind, 0.50")
+        self.assertRegex(page.headline(run), r"large/mixed\), another client's p99.*behind, 3.00")
+
     def test_the_headline_has_only_published_cases(self) -> None:
         self.assertLessEqual({case for _, case, _ in page.HEADLINE}, set(session.PUBLISHED_CASES))
 
@@ -274,10 +282,10 @@ class PageTest(unittest.TestCase):
         compared = [row for row in run.rows if not row.belongs_to("history") and not row.belongs_to("eviction")]
         self.assertEqual(len(compared), page.full_tables(run).count("tie |\n"))
 
-    def test_the_worst_eviction_phase_is_reported_against_the_aim(self) -> None:
+    def test_the_worst_eviction_phase_is_reported(self) -> None:
         run = tied_run()
         change(run, "eviction/hashes", large.PEAK, OURS, 300)
-        self.assertEqual(["no, by 35 MiB"], re.findall(r"no, by.*MiB", eviction.phase_table(run)))
+        self.assertRegex(eviction.phase_table(run), r"hashes.* 100 \| +300 \| +3.00 \|\n")
         self.assertRegex(page.sizing(run), r"Shifting.* 100 \| +300 \(3.00\) \| +100 \(1.00\)")
 
     def test_a_page_needs_its_markers(self) -> None:

@@ -19,7 +19,6 @@ from .tables import number, table
 from .traffic import Batch, Sizes
 
 CASES = ["eviction"]
-AIM_FACTOR, AIM_OVERHEAD_MIB = 1.15, 150
 MAXMEMORY = "maxmemory, MiB"
 EVICTED = "evicted keys"
 SETTLE_SECONDS = 10
@@ -66,7 +65,7 @@ def method(plan: Plan) -> str:
             f" of {phase_seconds(plan):.3g} s. In the first third of a phase, {traffic.WRITERS} clients write half of `maxmemory`, so that"
             " old and new sizes coexist. Then they write at full speed. Collections grow by elements of 20 B to 2 KB. A peak is the"
             f" kernel's high-water mark for the whole process. Memory after deletes is read {settle_seconds(plan):.3g} s later, without"
-            f" MEMORY PURGE. The aim is {AIM_FACTOR} × `maxmemory` + {AIM_OVERHEAD_MIB} MiB.")
+            " MEMORY PURGE.")
 
 
 def collections(phase: Phase, seed: int) -> Iterator[Batch]:
@@ -149,11 +148,9 @@ def phase_table(results: Results) -> str:
     def line(case: str, title: str, server: str) -> list[str]:
         found = {row.metric: row.median(server) for row in results.rows if row.case == case}
         if PEAK not in found:
-            return [title, number(found[USED]), number(found[RESIDENT]), "", ""]
-        excess = found[PEAK] - (AIM_FACTOR * found[MAXMEMORY] + AIM_OVERHEAD_MIB)
-        return [title, number(found[USED]), number(found[PEAK]), f"{found[PEAK] / found[MAXMEMORY]:.2f}",
-                "yes" if excess <= 0 else f"no, by {number(excess)} MiB"]
+            return [title, number(found[USED]), number(found[RESIDENT]), ""]
+        return [title, number(found[USED]), number(found[PEAK]), f"{found[PEAK] / found[MAXMEMORY]:.2f}"]
 
     rows = [row for row in results.section("eviction") if row.metric == USED]
-    return "\n\n".join(table([server, "`used_memory`, MiB", "Resident MiB", "Peak / `maxmemory`", "Within the aim"],
+    return "\n\n".join(table([server, "`used_memory`, MiB", "Resident MiB", "Peak / `maxmemory`"],
                              [line(row.case, row.title, server) for row in rows]) for server in rows[0].samples)

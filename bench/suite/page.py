@@ -24,11 +24,9 @@ HEADLINE = [
     ("The same, cold: a new process", cold.CASE, RATE),
     ("A job-queue script, requests/s", "workloads/scripts/job-queue/p1", RATE),
     ("SET in quorum mode (peers: `WAIT 2`), requests/s", quorums.WRITES, RATE),
-    ("Large values ({title}), requests/s", large.PAGES, RATE),
-    ("The same, another client's p99, ms", large.PAGES, P99),
-    ("The same, peak resident MiB", large.PAGES, large.PEAK),
     ("An empty server, resident MiB", footprint.EMPTY, RESIDENT),
     (f"Master killed, ms to the next write (down after {failovers.DOWN_AFTER_MS:,} ms)", failovers.KILL, failovers.FIRST_WRITE)]
+WORST_LARGE = {RATE: RATE, P99: "another client's p99, ms", large.PEAK: large.PEAK}  # the headline's label for each metric
 
 
 def paragraph(text: str) -> str:
@@ -92,9 +90,20 @@ def full_tables(results: Results) -> str:
     return "\n\n".join(parts) + "\n"
 
 
+def worst_large(results: Results, metric: str) -> Row | None:
+    """Returns the large dataset in which Vedette's median compares worst with the best peer's."""
+    def shortfall(row: Row) -> float:
+        ours, theirs = row.median(OURS), row.median(row.best_peer())
+        return theirs / ours if row.higher_is_better else ours / theirs
+
+    return max((row for row in results.section("large") if row.metric == metric), key=shortfall, default=None)
+
+
 def headline(results: Results) -> str:
-    lines = [[label.format(title=row.title), *(cell(row, name) for name in results.versions), verdict(row, row.best_peer())]
-             for label, case, metric in HEADLINE if (row := results.find(case, metric))]
+    rows = [(label, row) for label, case, metric in HEADLINE if (row := results.find(case, metric))]
+    rows += [(f"Large values, worst case ({row.title}), {label}", row)
+             for metric, label in WORST_LARGE.items() if (row := worst_large(results, metric))]
+    lines = [[label, *(cell(row, name) for name in results.versions), verdict(row, row.best_peer())] for label, row in rows]
     return (paragraph(f"{provenance(results)} {LEGEND} The [results page](docs/benchmarks/latest.md) has more cases.")
             + "\n\n" + table(["", *results.versions, "Against the best peer"], lines))
 
