@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Plans a failover to a chosen replica that loses no acknowledged write.
+ * Plans a failover to a chosen replica. It loses no acknowledged write if the master takes part.
  *
  * <p>Without sentinels, or if the master, the replica and all sentinels are Vedette, the plan uses FAILOVER TO. Redis
  * Sentinel would revert that, so otherwise the plan uses SENTINEL FAILOVER. That command cannot name a replica, so the

@@ -127,8 +127,8 @@ final class ReplacedData {
             instance.log.log(
                     Level.WARNING,
                     "The master may lack writes that this server has, so its " + keys + " keys were saved to " + file
-                            + " before the full resync. To inspect them, start a standalone server from that file. To restore them, see the runbook's section"
-                            + " 'Restore a replaced copy'. Otherwise delete the file.");
+                            + " before the full resync. To inspect them, start a standalone server from that file. To restore them, see"
+                            + " 'Restore a replaced copy' in docs/operating/incidents.md. Otherwise delete the file.");
             saved.complete();
         });
         return saved.future();
