@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The procedures of docs/operating/quorum-operations.md. Each write also checks that no earlier write is missing. */
+/** The procedures of runbook.md and incidents.md. Each write also checks that no earlier write is missing. */
 class QuorumOperationsIT {
 
     private static final String ON = "write-quorum majority";
