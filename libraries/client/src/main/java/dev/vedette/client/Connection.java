@@ -3,6 +3,8 @@ package dev.vedette.client;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespDecoder;
+import dev.vedette.wire.resp.RespFormatException;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -22,8 +24,10 @@ import java.net.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pipelined connection. Replies complete in the order of their commands, and an error reply completes its
@@ -34,6 +38,8 @@ public final class Connection {
     /** The capacity of vertx-redis-client's queue, which it allocates up front. Further commands wait in the backlog. */
     static final int IN_FLIGHT_MAX = 4096;
 
+    private static final int REPLY_BYTES_MAX = Integer.MAX_VALUE;
+
     private record Unsent(Request request, Promise<Response> response) {}
 
     private final Vertx vertx;
@@ -41,14 +47,15 @@ public final class Connection {
     private final SocketAddress localAddress;
     private final RedisBinding binding;
     private final RedisConnection redis;
-    private final ReplyGuard guard;
     private final Deque<Unsent> backlog = new ArrayDeque<>();
     private final Promise<Throwable> end = Promise.promise();
     private Consumer<Reply> messageHandler = message -> {};
     private Consumer<Throwable> lossHandler = cause -> {};
+    private @Nullable RespDecoder decoder;
     private int pending;
     private boolean sending;
     private long receivedBytes;
+    private long receivedBytesAtLastReply;
     private long receivedBytesMax = Long.MAX_VALUE;
     private volatile long lastReceivedNanos = System.nanoTime();
 
@@ -56,14 +63,14 @@ public final class Connection {
         this.vertx = vertx;
         this.socket = socket;
         this.localAddress = socket.localAddress();
-        this.binding = new RedisBinding(vertx, socket, limits);
+        this.binding = new RedisBinding(vertx, socket);
         this.redis = binding.connection();
-        this.guard = new ReplyGuard(limits);
+        this.decoder = new RespDecoder(limits.bulkBytes(), limits.elements(), limits.lineBytes());
     }
 
     static Connection over(Vertx vertx, NetSocket socket, ReplyLimits limits) {
         Connection connection = new Connection(vertx, socket, limits);
-        connection.redis.handler(message -> connection.messageHandler.accept(Replies.of(message)));
+        connection.redis.handler(message -> connection.messageHandler.accept(RedisBinding.reply(message)));
         connection.redis.exceptionHandler(connection::fail);
         socket.handler(connection::receive);
         socket.exceptionHandler(connection::fail);
@@ -87,7 +94,7 @@ public final class Connection {
         sending = true;
         sendBacklog();
         sending = false;
-        return response.future().andThen(done -> pending--).map(Replies::of);
+        return response.future().andThen(done -> pending--).map(RedisBinding::reply);
     }
 
     /** Sends commands with as few system calls as possible, and returns a future for each. */
@@ -123,7 +130,7 @@ public final class Connection {
         pending += count;
         return redis.batch(commands.stream().map(RedisBinding::request).toList())
                 .andThen(done -> pending -= count)
-                .map(responses -> responses.stream().map(Replies::of).toList());
+                .map(responses -> responses.stream().map(RedisBinding::reply).toList());
     }
 
     /** Sends commands whose arguments have one byte per char, and returns all replies. */
@@ -255,27 +262,32 @@ public final class Connection {
         }
         lastReceivedNanos = System.nanoTime();
         receivedBytes += chunk.length();
-        if (isOverLimit()) {
+        if (isOverLimit() || receivedBytes - receivedBytesAtLastReply > REPLY_BYTES_MAX) {
             fail(new IOException("the reply is too large"));
             return;
         }
         try {
-            guard.feed(chunk);
-            while (!isClosed() && guard.hasReply()) {
-                Reply reply = guard.isResp3()
-                        ? Replies.ofResp3(guard.takeReply())
-                        : Replies.of(binding.parse(guard.takeReply()));
-                if (reply instanceof Reply.Push) {
-                    // vertx-redis-client would drop the oldest pending command.
-                    messageHandler.accept(reply);
-                } else {
-                    binding.deliver(new Replies.Converted(reply));
-                }
-            }
+            decode(Objects.requireNonNull(decoder), chunk);
             sendBacklog();
-        } catch (ProtocolException | OutOfMemoryError unreadable) {
+        } catch (RespFormatException invalid) {
+            fail(new ProtocolException(invalid.getMessage()));
+        } catch (OutOfMemoryError full) {
+            decoder = null; // Frees the incomplete reply.
             // After a lost reply, each later one would be matched to the wrong command.
-            fail(unreadable);
+            fail(full);
+        }
+    }
+
+    private void decode(RespDecoder input, Buffer chunk) throws RespFormatException {
+        input.feed(chunk);
+        for (Reply reply = input.next(); reply != null && !isClosed(); reply = input.next()) {
+            receivedBytesAtLastReply = receivedBytes;
+            if (reply instanceof Reply.Push) {
+                // vertx-redis-client would drop the oldest pending command.
+                messageHandler.accept(reply);
+            } else {
+                binding.deliver(reply);
+            }
         }
     }
 }

@@ -1,9 +1,8 @@
 package dev.vedette.client;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.wire.resp.RespDecoder;
+import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.tracing.TracingPolicy;
@@ -11,28 +10,32 @@ import io.vertx.redis.client.PoolOptions;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
 import io.vertx.redis.client.impl.CommandImpl;
-import io.vertx.redis.client.impl.ParserHandler;
-import io.vertx.redis.client.impl.RESPParser;
-import io.vertx.redis.client.impl.RESPParserOptions;
 import io.vertx.redis.client.impl.RedisStandaloneConnection;
-import java.net.ProtocolException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs vertx-redis-client's connection and parser on a socket that {@link Client} has opened. This is the only class that
- * uses the library's {@code impl} package. {@code Redis.connect} hides its socket, so it cannot limit a reply's total size
- * or report the local address, and it waits for a reply to HELLO or PING. {@code StockClientIT} shows these gaps.
+ * Runs vertx-redis-client's connection on a socket that {@link Client} has opened. This needs the library's {@code impl}
+ * package: {@code Redis.connect} hides its socket, so it cannot limit a reply's total size or report the local address, and it
+ * waits for a reply to HELLO or PING. {@code ClientIT} fails if an upgrade breaks this class, and {@code StockClientIT} if an
+ * upgrade closes one of the gaps that it lists.
  */
 final class RedisBinding {
 
     /** Required by the constructor, although the connection is in no pool. */
     private static final PoolOptions NO_POOL = new PoolOptions();
 
-    private final RedisStandaloneConnection connection;
-    private final RESPParserOptions parserOptions;
+    /** Carries a reply through the library's connection, which would report an error reply as a failure. */
+    private record Decoded(Reply reply) implements Response {
+        @Override
+        public ResponseType type() {
+            return ResponseType.SIMPLE;
+        }
+    }
 
-    RedisBinding(Vertx vertx, NetSocket socket, ReplyLimits limits) {
+    private final RedisStandaloneConnection connection;
+
+    RedisBinding(Vertx vertx, NetSocket socket) {
         ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
         connection = new RedisStandaloneConnection(
                 context.owner(),
@@ -44,10 +47,6 @@ final class RedisBinding {
                 null,
                 null,
                 TracingPolicy.IGNORE);
-        parserOptions = new RESPParserOptions()
-                .setMaxNestingDepth(RespDecoder.NESTING_MAX)
-                .setMaxMultiCount(limits.elements())
-                .setMaxStringLength(limits.bulkBytes());
     }
 
     /**
@@ -66,39 +65,18 @@ final class RedisBinding {
         return connection;
     }
 
-    /** Parses one complete reply. A parser retains its last input, which may be 512 MB, so none is reused. */
-    @Nullable
-    Response parse(Buffer reply) throws ProtocolException {
-        Parsed parsed = new Parsed();
-        try {
-            new RESPParser(parsed, parserOptions).handle(reply);
-        } catch (IllegalArgumentException invalid) {
-            throw new ProtocolException("Protocol error: " + invalid.getMessage());
-        }
-        return parsed.response;
+    /** Returns the reply that was passed to {@link #deliver}. */
+    static Reply reply(Response response) {
+        return ((Decoded) response).reply();
     }
 
     /** Completes the oldest pending command, or calls the message handler if there is none. */
-    void deliver(Response response) {
-        connection.handle(response);
+    void deliver(Reply reply) {
+        connection.handle(new Decoded(reply));
     }
 
     /** Fails the pending commands and starts to close the socket. */
     void fail(Throwable cause) {
         connection.fail(cause);
-    }
-
-    private static final class Parsed implements ParserHandler {
-        private @Nullable Response response;
-
-        @Override
-        public void handle(@Nullable Response response) {
-            this.response = response;
-        }
-
-        @Override
-        public void fail(Throwable cause) {
-            throw new IllegalArgumentException(cause.getMessage(), cause);
-        }
     }
 }

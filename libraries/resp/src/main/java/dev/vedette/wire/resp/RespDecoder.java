@@ -32,6 +32,9 @@ public final class RespDecoder {
     /** The default maximum length of a simple string, error or number line. */
     public static final int LINE_BYTES_MAX = 64 * 1024;
 
+    /** The type byte, the longest {@code long}, and CR. */
+    private static final int HEADER_BYTES_MAX = 22;
+
     private static final int PRESIZED_PARTS_MAX = 256;
     private static final int CHUNK_BYTES = 32 * 1024;
 
@@ -205,8 +208,8 @@ public final class RespDecoder {
         }
         int end = input.indexOf((byte) '\n', input.from + searched);
         int length = end < 0 ? input.available() : end - input.from;
-        if (length > lineBytesMax) {
-            throw new RespFormatException("Protocol error: line is longer than " + lineBytesMax + " bytes");
+        if (length > 0) {
+            checkLine(input.data[input.from] & 0xff, length);
         }
         needsBytes = end < 0;
         if (needsBytes) {
@@ -223,6 +226,18 @@ public final class RespDecoder {
         return headed(sign, start, end - 1);
     }
 
+    /** Also checks an incomplete line, because a peer with another protocol may never end it. */
+    private void checkLine(int sign, int length) throws RespFormatException {
+        int limit = switch (sign) {
+            case '+', '-', ':', '_', '#', ',', '(' -> lineBytesMax;
+            case '$', '!', '=', '*', '%', '~', '>', '|' -> Math.min(lineBytesMax, HEADER_BYTES_MAX);
+            default -> throw new RespFormatException("Protocol error: unknown reply type byte " + sign);
+        };
+        if (length > limit) {
+            throw new RespFormatException("Protocol error: line is longer than " + limit + " bytes");
+        }
+    }
+
     private @Nullable Reply headed(char sign, int start, int end) throws RespFormatException {
         String text = new String(input.data, start, end - start, StandardCharsets.UTF_8);
         return switch (sign) {
@@ -234,8 +249,7 @@ public final class RespDecoder {
             case ',' -> new Reply.Double(number(text));
             case '(' -> bigNumber(text);
             case '$', '!', '=' -> bulkHead(sign, text);
-            case '*', '%', '~', '>', '|' -> aggregateHead(sign, text);
-            default -> throw new RespFormatException("Protocol error: unknown reply type byte " + (int) sign);
+            default -> aggregateHead(sign, text);
         };
     }
 
@@ -254,7 +268,7 @@ public final class RespDecoder {
     }
 
     private @Nullable Reply bulkHead(char sign, String text) throws RespFormatException {
-        long length = integer(text);
+        long length = length(text);
         if (length == -1 && sign == '$') {
             return new Reply.Null(false);
         }
@@ -267,7 +281,7 @@ public final class RespDecoder {
     }
 
     private @Nullable Reply aggregateHead(char sign, String text) throws RespFormatException {
-        long count = integer(text);
+        long count = length(text);
         if (count == -1 && sign == '*') {
             return new Reply.Null(true);
         }
@@ -287,6 +301,13 @@ public final class RespDecoder {
         }
         open.addLast(new Open(sign, parts));
         return null;
+    }
+
+    private static long length(String text) throws RespFormatException {
+        if (text.startsWith("+")) {
+            throw unexpected("a length", text);
+        }
+        return integer(text);
     }
 
     private static long integer(String text) throws RespFormatException {
