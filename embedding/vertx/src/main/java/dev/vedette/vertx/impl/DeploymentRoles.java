@@ -1,6 +1,6 @@
 package dev.vedette.vertx.impl;
 
-import dev.vedette.wire.resp.Reply;
+import io.vertx.redis.client.Response;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -42,9 +42,9 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     }
 
     private Claim claimOfSentinel(DeployedNode sentinel) throws IOException {
-        Map<String, String> view = Queries.sentinel(sentinel, plan.masterName(), "MASTER")
-                .getFirst()
-                .fields();
+        Response master =
+                Queries.sentinel(sentinel, plan.masterName(), "MASTER").getFirst();
+        Map<String, String> view = Queries.fields(master);
         for (DeployedNode server : servers) {
             if (server.port() == number(view, "port")) {
                 return new Claim(server, number(view, "config-epoch"));
@@ -100,8 +100,8 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     /** Checks that the active sentinels that can reach the master have a current view of the nodes that they reach. */
     void checkSentinels(DeployedNode master) throws IOException {
         for (DeployedNode sentinel : peersOf(master, sentinels)) {
-            List<Reply> replies = Queries.sentinel(sentinel, plan.masterName(), "MASTER", "REPLICAS", "SENTINELS");
-            Map<String, String> view = replies.get(0).fields();
+            List<Response> replies = Queries.sentinel(sentinel, plan.masterName(), "MASTER", "REPLICAS", "SENTINELS");
+            Map<String, String> view = Queries.fields(replies.get(0));
             require(number(view, "port") == master.port(), sentinel, "announces another master");
             require(isHealthy(view, "master"), sentinel, "does not see the master as healthy");
             Map<Long, Map<String, String>> others = byPort(replies.get(1));
@@ -128,9 +128,9 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     void checkVoters(DeployedNode master) throws IOException {
         if (Queries.replication(master).containsKey("quorum_status")) {
             for (DeployedNode sentinel : peersOf(master, sentinels)) {
-                Reply status = Queries.sentinel(sentinel, plan.masterName(), "QUORUM STATUS")
+                Response status = Queries.sentinel(sentinel, plan.masterName(), "QUORUM STATUS")
                         .getFirst();
-                String state = status.fields().get("state");
+                String state = Queries.fields(status).get("state");
                 require("ok".equals(state), sentinel, "is in the voter state " + state);
             }
         }
@@ -152,10 +152,10 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
                 .toList();
     }
 
-    private static Map<Long, Map<String, String>> byPort(Reply instances) {
+    private static Map<Long, Map<String, String>> byPort(Response instances) {
         Map<Long, Map<String, String>> views = new HashMap<>();
-        for (Reply instance : instances.elements()) {
-            Map<String, String> view = instance.fields();
+        for (Response instance : instances) {
+            Map<String, String> view = Queries.fields(instance);
             views.put(number(view, "port"), view);
         }
         return views;

@@ -1,22 +1,20 @@
 package dev.vedette.vertx.impl;
 
-import dev.vedette.client.Client;
-import dev.vedette.client.ClientOptions;
-import dev.vedette.client.Endpoint;
-import dev.vedette.client.Login;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisAPI;
+import io.vertx.redis.client.RedisOptions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
     private final Path configFile;
     private final Function<String, System.Logger> loggers;
     private @Nullable SentinelVerticle sentinel;
-    private Login login = Login.NONE;
+    private @Nullable String password;
 
     /**
      * Creates an undeployed sentinel.
@@ -50,7 +48,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
                 throw new IOException(ByteText.decode(refused.error().message()).strip());
         };
         claimPort(config.anyPort());
-        login = new Login(null, config.requirepass().orElse(null), false);
+        password = config.requirepass().map(ByteText::decode).orElse(null);
         NodeLogger log = new NodeLogger(loggers.apply("dev.vedette.sentinel." + config.anyPort()), this::isKilled);
         log.setLevel(config.logLevel());
         SentinelVerticle verticle = new SentinelVerticle(
@@ -58,16 +56,23 @@ public final class EmbeddedSentinel extends EmbeddedNode {
         return verticle.deploy(context).onSuccess(deployed -> sentinel = verticle);
     }
 
-    /** Sends commands to this sentinel's own address, logged in with its {@code requirepass}. Thread-safe. */
-    Future<List<Reply>> query(Endpoint self, List<List<String>> commands, int timeoutMillis) {
-        Promise<List<Reply>> replies = Promise.promise();
+    /** Runs a query on a new connection to this sentinel, logged in with its {@code requirepass}. Thread-safe. */
+    <T> Future<T> query(int port, Function<RedisAPI, Future<T>> query, int timeoutMillis) {
+        Promise<T> result = Promise.promise();
         execute(() -> {
-            Client client = new Client(vertx, ClientOptions.connectingWithin(timeoutMillis));
-            client.query(self, login, commands, timeoutMillis)
-                    .onComplete(replies)
+            RedisOptions options = new RedisOptions()
+                    .setConnectionString("redis://" + Plan.HOST + ":" + port)
+                    .setPassword(password)
+                    .setClientId(false);
+            Redis client = Redis.createClient(vertx, options);
+            client.connect()
+                    .map(connection -> RedisAPI.api(connection.exceptionHandler(result::tryFail)))
+                    .compose(query)
+                    .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+                    .onComplete(result::tryComplete, result::tryFail)
                     .eventually(client::close);
         });
-        return replies.future();
+        return result.future();
     }
 
     @Override

@@ -1,16 +1,20 @@
 package dev.vedette.vertx.impl;
 
-import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespFormatException;
+import io.vertx.core.Future;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.RedisAPI;
+import io.vertx.redis.client.Response;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sends commands to active nodes and blocks for the replies. A timeout or an error reply is an IOException. */
@@ -46,21 +50,27 @@ final class Queries {
     }
 
     /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. A subcommand may have two words. */
-    static List<Reply> sentinel(DeployedNode sentinel, String masterName, String... subcommands) throws IOException {
-        List<List<String>> commands = Stream.of(subcommands)
-                .map(subcommand -> List.of(("SENTINEL " + subcommand + " " + masterName).split(" ", -1)))
-                .toList();
+    static List<Response> sentinel(DeployedNode sentinel, String masterName, String... subcommands) throws IOException {
         try {
             EmbeddedSentinel verticle = (EmbeddedSentinel) sentinel.running().verticle();
-            List<Reply> replies = new Deadline(2 * TIMEOUT_MILLIS)
-                    .await(verticle.query(Endpoint.of(Plan.HOST, sentinel.port()), commands, TIMEOUT_MILLIS));
-            for (Reply reply : replies) {
-                checked(reply);
-            }
-            return replies;
+            Future<List<Response>> replies =
+                    verticle.query(sentinel.port(), api -> pipeline(api, masterName, subcommands), TIMEOUT_MILLIS);
+            return new Deadline(2 * TIMEOUT_MILLIS).await(replies);
         } catch (IOException | RejectedExecutionException e) {
             throw failed(sentinel, e);
         }
+    }
+
+    private static Future<List<Response>> pipeline(RedisAPI api, String masterName, String... subcommands) {
+        List<Future<Response>> replies = Stream.of(subcommands)
+                .map(subcommand -> api.send(Command.create("sentinel"), (subcommand + " " + masterName).split(" ", -1)))
+                .toList();
+        return Future.all(replies).map(all -> all.list());
+    }
+
+    /** Returns the entries of a map in a sentinel's reply. */
+    static Map<String, String> fields(Response map) {
+        return map.getKeys().stream().collect(Collectors.toMap(name -> name, name -> String.valueOf(map.get(name))));
     }
 
     private static Reply checked(Reply reply) throws IOException {
