@@ -4,7 +4,6 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.wire.bus.NodeStatus;
@@ -92,10 +91,8 @@ public final class ClusterMember {
         config.getMemberAttributeConfig()
                 .setAttribute(BUS_NODE, UUID.randomUUID().toString());
         MemberSearch.Context context = new MemberSearch.Context();
-        HazelcastInstance hazelcast =
-                HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), context);
+        HazelcastInstance hazelcast = context.start(config);
         try {
-            context.admitNoClients();
             if (!file.switchedOff().isEmpty()) {
                 log.log(
                         Level.WARNING,

@@ -19,8 +19,8 @@ import java.lang.reflect.Field;
  *
  * <p>The bus copies its options through JSON, which drops custom key and trust managers, and it has no API for updating
  * them. It therefore starts with a key store that trusts only this member's own certificate. {@link #install} then hands
- * the real managers to its private server and client, before any subscription exists. If a Vert.x release renames these
- * fields, joining fails.
+ * the real managers to its private server and client, before any subscription exists. {@code ClusterTlsIT} fails if an
+ * upgrade breaks this.
  */
 final class EventBusTls {
 

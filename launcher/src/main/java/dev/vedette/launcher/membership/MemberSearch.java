@@ -3,7 +3,10 @@ package dev.vedette.launcher.membership;
 import com.hazelcast.client.impl.ClientSelectors;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.DefaultNodeContext;
+import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
@@ -18,12 +21,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hazelcast's TCP/IP joiner, restricted to ports at which a member currently responds. Hazelcast uses it to join, and
  * the oldest member later uses it to find other partitions to merge with. Without the filter, each unresponsive port
  * would cost five seconds per search, and a port of another program would stall it forever.
+ *
+ * <p>This needs Hazelcast's internals. Its discovery SPI would replace {@code <tcp-ip>} with its address ranges, and no public
+ * API closes a member's port to clients. {@code MemberSearchIT} fails if an upgrade breaks either use.
  *
  * <p>Called by Hazelcast's threads and by {@link HostWatch}.
  */
@@ -59,12 +66,12 @@ final class MemberSearch extends TcpIpJoiner {
             return made;
         }
 
-        /** Makes the started instance reject Hazelcast clients, which use the same port as members. */
-        void admitNoClients() {
-            Node started = member;
-            if (started != null) {
-                started.getClientEngine().applySelector(ClientSelectors.none());
-            }
+        /** Starts an instance that rejects Hazelcast clients, which use the same port as members. */
+        HazelcastInstance start(Config config) {
+            HazelcastInstance started =
+                    HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), this);
+            Objects.requireNonNull(member).getClientEngine().applySelector(ClientSelectors.none());
+            return started;
         }
 
         /** Returns the started instance's joiner, or null if the configuration does not use {@code <tcp-ip>}. */

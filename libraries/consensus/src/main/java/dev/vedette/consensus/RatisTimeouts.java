@@ -11,7 +11,7 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * Makes the election timeout of a running Ratis server variable. Ratis uses one fixed value both to detect a dead leader
  * and to wait for votes, so it elects no leader if an fsync takes longer. It has no API to separate the two, and this
- * class therefore sets two private fields. {@code SlowVotersIT} covers it.
+ * class therefore sets two private fields. {@code SlowVotersIT} fails if an upgrade breaks this.
  */
 final class RatisTimeouts implements DivisionProperties {
 

@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Must be called from a task, never from an I/O handler. During I/O dispatch the loop is iterating over the kernel's
  * event list, and a nested poll would corrupt that iteration.
+ *
+ * <p>It calls two protected methods of Netty's event loop, because Vert.x creates the loops and so rules out a subclass.
+ * {@code StoreVerticleIT.anotherClientCanKillAScript} fails if an upgrade breaks this.
  */
 public final class NestedIteration implements Runnable {
 
     private static final long TASKS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** Accessed by reflection: Netty exposes these methods only to subclasses, and Vert.x creates the event loops. */
     private static final class Steps {
         static final MethodHandle IO = step(SingleThreadIoEventLoop.class, "runIo", MethodType.methodType(int.class));
         static final MethodHandle TASKS =
