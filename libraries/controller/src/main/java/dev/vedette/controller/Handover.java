@@ -1,6 +1,7 @@
 package dev.vedette.controller;
 
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * The state machine by which a master gives up its role without losing a write: for FAILOVER, CLUSTER FAILOVER and shutdown.
@@ -58,20 +59,21 @@ public final class Handover {
 
     private static final long POLL_MS = 100;
 
-    /** The switch only awaits its deadline. On a busy event loop, each late timer would extend the pause. */
-    private static final long SWITCH_POLL_MS = 500;
+    /** A longer time between two polls is a pause of this process or a clock step, and does not count against the successor. */
+    private static final long POLL_MAX_MS = 1000;
 
+    private final LongSupplier nowMs;
     private final BiConsumer<Long, Runnable> timer;
     private final Clients clients;
     private final Successor successor;
     private Limits limits = new Limits(0, 0, 0, false);
     private State state = State.IDLE;
     private long transitions;
-    /** Counted down by the polls, so that neither a pause of this process nor a clock step counts against the successor. */
     private long remainingMs;
 
     /** @param timer runs a task on the caller's thread after a delay in milliseconds */
-    public Handover(BiConsumer<Long, Runnable> timer, Clients clients, Successor successor) {
+    public Handover(LongSupplier nowMs, BiConsumer<Long, Runnable> timer, Clients clients, Successor successor) {
+        this.nowMs = nowMs;
         this.timer = timer;
         this.clients = clients;
         this.successor = successor;
@@ -107,7 +109,7 @@ public final class Handover {
                         + (successor.isReachable() ? "" : ", or is unreachable"));
             }
         } else if (state == State.SWITCHING && expired) {
-            abort("The promotion was not confirmed in time");
+            abort("The promotion was not confirmed in time; check ROLE on the target, which may have become a master");
         }
     }
 
@@ -138,11 +140,12 @@ public final class Handover {
     }
 
     private void poll(long transition) {
-        long delayMs = Math.min(state == State.SWITCHING ? SWITCH_POLL_MS : POLL_MS, remainingMs);
+        long delayMs = Math.min(POLL_MS, remainingMs);
+        long sinceMs = nowMs.getAsLong();
         if (delayMs > 0) {
             timer.accept(delayMs, () -> {
                 if (transition == transitions) {
-                    remainingMs -= delayMs;
+                    remainingMs -= Math.clamp(nowMs.getAsLong() - sinceMs, delayMs, POLL_MAX_MS);
                     poll(transition);
                     advance();
                 }

@@ -10,6 +10,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.controller.HostPort;
 import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.replica.MasterLink.Promotion;
 import dev.vedette.wire.bus.ReplicationConfig;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class Follower {
 
     private @Nullable Follow master;
     private @Nullable MasterLink link;
-    private boolean failoverWanted;
+    private Promotion promotion = Promotion.NONE;
     /** The offset at the last REPLCONF GETACK, until an ACK has reported it as fsynced; otherwise -1. */
     private long askedOffset = -1;
 
@@ -54,7 +55,7 @@ public final class Follower {
     public void follow(Follow newMaster) {
         giveUpLink();
         master = newMaster;
-        failoverWanted = newMaster.failover();
+        promotion = newMaster.failover() ? Promotion.WANTED : Promotion.NONE;
         backoff.reset();
         node.log().log(INFO, "Connecting to MASTER " + address(newMaster));
         connect();
@@ -77,7 +78,6 @@ public final class Follower {
         prepareFailover(List.of());
         giveUpLink();
         master = null;
-        failoverWanted = false;
     }
 
     /** Closes the link for shutdown, without logging a lost connection. */
@@ -209,7 +209,8 @@ public final class Follower {
         NodeServices services = backoff.isRepeating() ? node.with(new QuietLog(node.log())) : node;
         HostPort target = new HostPort(to.host(), to.port());
         PreparedLink opened = prepared.get(target);
-        PreparedLink ready = failoverWanted && opened != null && opened.isReady() ? prepared.remove(target) : null;
+        PreparedLink ready =
+                promotion == Promotion.WANTED && opened != null && opened.isReady() ? prepared.remove(target) : null;
         MasterLink next = new MasterLink(services, config, to, guard, new LinkOwner(), ready);
         link = next;
         next.connect();
@@ -233,7 +234,7 @@ public final class Follower {
         public void ended(MasterLink.Ending ending) {
             link = null;
             Follow to = master;
-            if (to != null && failoverWanted) {
+            if (to != null && promotion == Promotion.WANTED) {
                 node.store().tell(new ToStore.FailoverAnswered(to.term(), false, "the connection has failed"));
             } else if (to != null) {
                 connectAfter(ending, to);
@@ -241,13 +242,13 @@ public final class Follower {
         }
 
         @Override
-        public boolean wantsFailover() {
-            return failoverWanted;
+        public Promotion promotion() {
+            return promotion;
         }
 
         @Override
-        public void failoverAnswered() {
-            failoverWanted = false;
+        public void promotionEntered(Promotion next) {
+            promotion = next;
         }
 
         @Override

@@ -75,8 +75,8 @@ final class Handshake {
 
     private static final int REPLID_LENGTH = 40;
 
-    /** How long PSYNC FAILOVER is valid. Leaves time for its reply before this node becomes the master again. */
-    private static final long FAILOVER_VALID_MILLIS = Handover.SWITCH_MS - 1000;
+    /** How long PSYNC FAILOVER is valid. Leaves time to query its outcome before this node becomes the master again. */
+    static final long FAILOVER_VALID_MILLIS = Handover.SWITCH_MS - 2000;
 
     private final ReplicationConfig config;
     private final boolean fenced;

@@ -54,6 +54,14 @@ final class MasterLink implements FullSync.Link {
         record EmptyMaster(String line) implements Ending {}
     }
 
+    /** The progress of the master's promotion by PSYNC FAILOVER. It outlasts a link. */
+    enum Promotion {
+        NONE,
+        WANTED,
+        /** Sent without a reply so far. A later link sends a plain PSYNC, whose reply shows the outcome. */
+        SENT
+    }
+
     /** Receives the link's lifecycle events. */
     interface Owner extends FullSync.LoadGate {
         /** Called when the command stream starts or stops. */
@@ -65,11 +73,9 @@ final class MasterLink implements FullSync.Link {
         /** Called when the link has closed. The store may still be loading its snapshot. */
         void ended(Ending ending);
 
-        /** Returns true if PSYNC should include the FAILOVER argument. */
-        boolean wantsFailover();
+        Promotion promotion();
 
-        /** Called when the reply to PSYNC FAILOVER has arrived. */
-        void failoverAnswered();
+        void promotionEntered(Promotion next);
     }
 
     private final NodeServices node;
@@ -90,6 +96,7 @@ final class MasterLink implements FullSync.Link {
     /** True if the master supports only SYNC, and therefore no REPLCONF ACK. */
     private boolean bareSync;
 
+    private boolean sentFailover;
     private long lastIoMillis;
 
     /** @param prepared a ready connection to the master, or null to open one */
@@ -318,13 +325,16 @@ final class MasterLink implements FullSync.Link {
 
     private void step(String line) {
         handshake.repliedAt(node.nowMillis());
-        boolean answersFailover = owner.wantsFailover() && handshake.expectsPsyncAnswer();
+        boolean answersFailover = owner.promotion() == Promotion.SENT && handshake.expectsPsyncAnswer();
         Handshake.Step step = handshake.line(line);
         if (answersFailover) {
             // A keepalive precedes +FULLRESYNC, which may take longer than the handover waits.
-            boolean accepted =
+            boolean syncs =
                     line.isEmpty() || step instanceof Handshake.Step.Continue || step instanceof Handshake.Step.Full;
-            owner.failoverAnswered();
+            // Only a promoted node continues this history under a new ID. A full sync may come from a restarted one.
+            boolean promoted = step instanceof Handshake.Step.Continue next && next.replid() != null;
+            boolean accepted = sentFailover ? syncs : promoted;
+            owner.promotionEntered(Promotion.NONE);
             node.store().tell(new ToStore.FailoverAnswered(to.term(), accepted, line));
             if (!accepted) {
                 end(new Ending.NoLink()); // the store will send the node's new role
@@ -375,8 +385,11 @@ final class MasterLink implements FullSync.Link {
             StreamIdentity mine = answer.result();
             boolean known = mine.offset() > 0 || node.history().everOpen();
             StreamIdentity from = known ? mine : null;
-            socket.send(
-                    owner.wantsFailover() ? handshake.psyncFailover(from, node.nowMillis()) : handshake.psync(from));
+            sentFailover = owner.promotion() == Promotion.WANTED;
+            if (sentFailover) {
+                owner.promotionEntered(Promotion.SENT);
+            }
+            socket.send(sentFailover ? handshake.psyncFailover(from, node.nowMillis()) : handshake.psync(from));
         });
     }
 
@@ -488,7 +501,9 @@ final class MasterLink implements FullSync.Link {
 
     /** Checks timeouts and sends the periodic ACK or keepalive. Called once per second, with the current repl-timeout. */
     void tick(long timeoutSeconds) {
-        boolean silent = node.nowMillis() - lastIoMillis > timeoutSeconds * 1000L;
+        long limitMillis =
+                owner.promotion() == Promotion.SENT ? Handshake.FAILOVER_VALID_MILLIS : timeoutSeconds * 1000;
+        boolean silent = node.nowMillis() - lastIoMillis > limitMillis;
         switch (state) {
             case CONNECT -> {}
             case CONNECTING, HANDSHAKE -> {

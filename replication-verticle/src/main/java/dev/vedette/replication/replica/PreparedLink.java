@@ -9,7 +9,8 @@ import io.vertx.core.buffer.Buffer;
 
 /**
  * A connection to a target of a planned failover, opened while this node is still the master. It runs the handshake, and then sends
- * PSYNC FAILOVER with an invalid replication ID. That changes nothing, and only a replica that permits the command objects to the ID.
+ * PSYNC FAILOVER with an invalid replication ID. That changes nothing, and only a replica that permits the command objects to the ID or,
+ * in quorum mode, to the option.
  */
 final class PreparedLink implements MasterSocket.Listener {
 
@@ -63,7 +64,7 @@ final class PreparedLink implements MasterSocket.Listener {
     /** Returns false if the target has refused. */
     private boolean step(String line) {
         handshake.repliedAt(node.nowMillis());
-        if (probing && line.contains("replid must match")) {
+        if (probing && (line.contains("replid must match") || line.contains("role comes from the map"))) {
             ready = true;
             node.store().tell(new ToStore.FailoverPrepared(target, null));
             return true;

@@ -16,7 +16,7 @@ final class SimHandover implements Handover.Clients, Handover.Successor {
     SimHandover(SimNode node, SimNode target) {
         this.node = node;
         this.target = target;
-        machine = new Handover(this::after, this, this);
+        machine = new Handover(() -> node.world.now(), this::after, this, this);
     }
 
     void begin(long timeoutMs) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** FAILOVER connects to its target before it pauses writes. The test plays the target, which lags until {@link #catchUp}. */
@@ -57,7 +58,7 @@ class FailoverPreparationIT {
     }
 
     /** Accepts a connection, and replies to the commands before PSYNC. */
-    private TestClient handshake() throws IOException {
+    private TestClient accept() throws IOException {
         TestClient link = new TestClient(target.accept());
         assertEquals(List.of("PING"), command(link));
         link.write("+PONG\r\n".getBytes(US_ASCII));
@@ -65,6 +66,11 @@ class FailoverPreparationIT {
             assertEquals(option, command(link).get(1));
             link.write("+OK\r\n".getBytes(US_ASCII));
         }
+        return link;
+    }
+
+    private TestClient handshake() throws IOException {
+        TestClient link = accept();
         assertEquals(List.of("PSYNC", "probe", "0", "FAILOVER"), command(link));
         link.write("-ERR PSYNC FAILOVER replid must match my replid.\r\n".getBytes(US_ASCII));
         return link;
@@ -117,8 +123,35 @@ class FailoverPreparationIT {
             }
             target.close();
         }
-        master.awaitLog("Failover target rejected psync request");
+        master.awaitLog(afterCatchingUp ? "check ROLE on the target" : "Failover target rejected psync request");
         assertEquals("OK", operator.text("SET", "key", "later"));
+    }
+
+    /** The replies are those of a promoted target, of one that is still a replica, and of one that has restarted empty. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, +CONTINUE NEW, slave",
+        "false, +CONTINUE NEW, slave",
+        "true, +CONTINUE OLD, master",
+        "true, +FULLRESYNC NEW 0, master"
+    })
+    void afterALostReplyANewConnectionFindsTheOutcome(boolean closes, String reply, String role) throws IOException {
+        // FORCE extends the last deadline, which a slow machine could otherwise miss.
+        operator.send("FAILOVER", "TO", "127.0.0.1", port, "TIMEOUT", "60000", "FORCE");
+        TestClient lost = handshake();
+        catchUp();
+        List<String> psync = command(lost);
+        if (closes) {
+            lost.close();
+        }
+        try (lost;
+                TestClient link = accept()) {
+            assertEquals(psync.subList(0, 3), command(link));
+            String line = reply.replace("OLD", psync.get(1)).replace("NEW", "a".repeat(40));
+            link.write((line + "\r\n").getBytes(US_ASCII));
+            master.awaitInfo("replication", "master_failover_state", "no-failover");
+            assertEquals(role, master.info("replication", "role"));
+        }
     }
 
     @Test

@@ -104,6 +104,12 @@ class ClusterFailoverIT {
             String needless = reply(master, "CLUSTER", "RECOVER-SHARD");
             assertTrue(needless.contains("no recovery is needed"), needless);
 
+            Node successor = nodes.getLast();
+            assertEquals("OK", reply(successor, "ACL", "SETUSER", "default", "-replconf"));
+            assertEquals("OK", reply(successor, "CLUSTER", "FAILOVER"));
+            successor.awaitLog("it could not query this replica");
+            assertEquals("OK", reply(successor, "ACL", "SETUSER", "default", "+replconf"));
+
             master.signal("KILL");
             Eventually.match(
                     "the confirmed write on a new master",

@@ -298,6 +298,12 @@ class QuorumNodeIT {
             Server a = group.a;
             a.call("SET", "k", "v");
             Copy before = a.report().copy();
+            a.call("CONFIG", "SET", "masterauth", "outdated");
+            assertEquals("OK", a.call("FAILOVER"));
+            a.awaitInfo("master_failover_state", "no-failover");
+            assertEquals(List.of(), a.report().proposals(), "a master that could not follow proposes no successor");
+
+            a.call("CONFIG", "SET", "masterauth", "");
             assertEquals("OK", a.call("FAILOVER", "TO", "127.0.0.1", Integer.toString(group.b.port)));
             a.awaitInfo("master_failover_state", "failover-in-progress");
             assertEquals("master", a.info("role"));

@@ -1,16 +1,19 @@
 package dev.vedette.controller.sharding;
 
 import dev.vedette.controller.Handover;
+import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport.Topic;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter.FailoverMode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * CLUSTER FAILOVER. By default the replica has its master run a {@link Handover}, catches up, and
@@ -18,7 +21,8 @@ import java.util.List;
  */
 final class ManualFailover implements Handover.Successor {
 
-    record Pause(String clusterId, long epoch) {}
+    /** @param replicaId the sender, or null if that is an earlier version */
+    record Pause(String clusterId, long epoch, @Nullable String replicaId) {}
 
     record Paused(long offset) {}
 
@@ -51,10 +55,30 @@ final class ManualFailover implements Handover.Successor {
         this.voters = voters;
         Store store = node.agent().store();
         handover = new Handover(
+                node::nowMs,
                 (delayMs, task) -> node.platform().after(delayMs, () -> store.betweenScripts(task)),
                 store.replication().failoverPause(),
                 this);
-        node.transport().serve(PAUSE, (request, host) -> node.betweenScripts(() -> pause(request)));
+        node.transport()
+                .serve(
+                        PAUSE,
+                        (request, host) ->
+                                logIn(request.replicaId()).compose(_ -> node.betweenScripts(() -> pause(request))));
+    }
+
+    /** With a write quorum, the successor may be unable to commit until this node replicates from it. */
+    private Future<Void> logIn(@Nullable String replicaId) {
+        ClusterMap map = node.map();
+        Node replica = map == null || replicaId == null ? null : map.nodes().get(replicaId);
+        if (map == null || replica == null || !map.writeQuorum().enabled()) {
+            return Future.succeededFuture();
+        }
+        Store.Replication replication = node.agent().store().replication();
+        HostPort address = new HostPort(replica.endpoint().host(), replication.portOf(replica.endpoint()));
+        Promise<Boolean> accepted = Promise.promise();
+        replication.siblings().query(address, map.clusterId(), position -> accepted.complete(position != null));
+        String refusal = "it could not query this replica; check its masteruser and masterauth, and retry";
+        return accepted.future().compose(ok -> ok ? Future.succeededFuture() : Future.failedFuture(refusal));
     }
 
     private Future<Paused> pause(Pause request) {
@@ -126,7 +150,7 @@ final class ManualFailover implements Handover.Successor {
                     .request(
                             map.masterOf(shard).endpoint().clusterAddress(),
                             PAUSE,
-                            new Pause(map.clusterId(), shard.epoch()))
+                            new Pause(map.clusterId(), shard.epoch(), self.nodeId()))
                     .onSuccess(paused -> attempt.advance(paused.offset()))
                     .onFailure(failure ->
                             node.platform().warn("Manual failover timed out. The master: " + failure.getMessage()));

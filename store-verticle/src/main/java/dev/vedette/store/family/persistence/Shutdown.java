@@ -103,7 +103,10 @@ public final class Shutdown implements Handover.Successor {
         this.roles = roles;
         this.failover = failover;
         handover = new Handover(
-                instance.clock::after, new HandoverPause(clients.pauses, Pauses.Purpose.SHUTDOWN, roles), this);
+                instance.clock::tick,
+                instance.clock::after,
+                new HandoverPause(clients.pauses, Pauses.Purpose.SHUTDOWN, roles),
+                this);
         replies = new UnsentReplies(clients.registry);
     }
 
@@ -191,7 +194,6 @@ public final class Shutdown implements Handover.Successor {
             String awaited = laggingReplicas().isEmpty() ? "unsent replies" : "replicas";
             log(INFO, "Waiting for " + awaited + " before shutting down.");
         } else if (state == Handover.State.SWITCHING) {
-            instance.clock.tick();
             finish();
         }
     }

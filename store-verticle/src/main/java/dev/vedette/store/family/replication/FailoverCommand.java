@@ -71,7 +71,7 @@ final class FailoverCommand {
         String refusal = refusal(request, targets);
         if (refusal != null) {
             call.fail(refusal);
-        } else if (dataset.control.isManaged() || !call.mayBlock()) {
+        } else if (!call.mayBlock()) {
             call.out().ok();
             failover.begin(targets, request.timeoutMillis, request.force, null);
         } else {

@@ -314,7 +314,6 @@ public final class ReplicationCommands {
 
     private boolean promoteForFailover(Call call, String replid) {
         ReplicationState state = dataset.replication;
-        log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
         if (dataset.control.isManaged()) {
             call.fail("ERR PSYNC FAILOVER is not allowed, because this server's role comes from the map.");
             return false;
@@ -327,6 +326,7 @@ public final class ReplicationCommands {
             call.fail("ERR PSYNC FAILOVER replid must match my replid.");
             return false;
         }
+        log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
         // After this age of the connection, the sender may have given up and be the master again.
         long maxAgeMillis = call.argc() > 5 && call.args().is(4, "maxage") ? call.integerArg(5) : Long.MAX_VALUE;
         if (call.failed()) {

@@ -59,6 +59,7 @@ public final class PlannedFailover implements Handover.Successor {
         this.roles = roles;
         this.outbox = outbox;
         handover = new Handover(
+                instance.clock::tick,
                 (delayMillis, task) -> instance.clock.after(delayMillis, () -> scripts.afterwards(task)),
                 new HandoverPause(pauses, Pauses.Purpose.FAILOVER, roles),
                 this);
@@ -152,7 +153,7 @@ public final class PlannedFailover implements Handover.Successor {
 
     @Override
     public boolean isReachable() {
-        return throughMap || !proven.isEmpty();
+        return !proven.isEmpty();
     }
 
     @Override
@@ -166,7 +167,7 @@ public final class PlannedFailover implements Handover.Successor {
 
     private Stream<ReplicaProgress> targets() {
         return dataset.replication.replicas().values().stream()
-                .filter(replica -> (throughMap ? candidates : proven).contains(address(replica)))
+                .filter(replica -> proven.contains(address(replica)))
                 .filter(replica -> replica.status() == ReplicaStatus.ONLINE && mayPromote(replica));
     }
 
@@ -190,7 +191,7 @@ public final class PlannedFailover implements Handover.Successor {
         }
         if (state == State.SWITCHING) {
             promote();
-        } else if (!throughMap && (state == State.PROBING || state == State.IDLE)) {
+        } else if (state == State.PROBING || state == State.IDLE) {
             outbox.tell(new ToReplication.PrepareFailover(List.copyOf(candidates)));
         }
         Runnable waiting = reply;
