@@ -7,6 +7,7 @@ import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,23 @@ class DeafReplicaIT {
                 assertEquals("3000", client.text("DBSIZE"));
             }
             assertEquals("", master.standardError());
+        }
+    }
+
+    @Test
+    void theOutputLimitDisconnectsAReplicaThatStopsReading() throws Exception {
+        try (Servers servers = InProcess.servers(folder)) {
+            Node master = servers.start(
+                    Maker.VEDETTE,
+                    "client-output-buffer-limit replica 2mb 0 0",
+                    "repl-timeout 600",
+                    "repl-ping-replica-period 300");
+            try (FalseReplica deaf = new FalseReplica(master, 1)) {
+                deaf.say("REPLCONF", "ACK", Long.toString(deaf.transfer()));
+                master.awaitInfo("replication", "connected_slaves", "1");
+                TestClient.text(master.port(), "SET", "k", "v".repeat(24 << 20));
+                master.awaitInfo("replication", "connected_slaves", "0");
+            }
         }
     }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Differences from Redis's replicas: writes that a full sync would discard are saved, and full syncs are rarer. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -98,6 +99,25 @@ class HistoriesPartIT {
         try (Stream<Path> files = Files.list(old.file("."))) {
             assertTrue(files.noneMatch(file -> file.getFileName().toString().startsWith("lost-writes")));
         }
+    }
+
+    /** A partial resync in the previous history must not preserve a write that the master lacks. */
+    @ParameterizedTest
+    @ValueSource(strings = {"PING", "SET own v", "FLUSHALL"})
+    void aRevertedPromotionResumesOnlyWithUnchangedData(String command) throws Exception {
+        Node master = servers.start(Maker.REDIS);
+        Node replica = servers.start(Maker.VEDETTE);
+        replica.follow(master);
+        replica.awaitUp();
+        TestClient.text(master.port(), "SET", "k", "v");
+        replica.awaitSynced(master);
+        TestClient.text(replica.port(), "REPLICAOF", "NO", "ONE");
+        TestClient.text(replica.port(), command.split(" "));
+
+        replica.follow(master);
+        replica.awaitSynced(master);
+        assertEquals(List.of("k"), TestClient.list(replica.port(), "KEYS", "*"));
+        assertEquals(command.equals("PING") ? "1" : "2", master.info("stats", "sync_full"));
     }
 
     @Test
