@@ -355,7 +355,13 @@ class SentinelRedisIT {
         assertTrue(deployed.getFirst().log().drain().contains("Correct its masteruser and masterauth"));
 
         TestClient.text(master, "CONFIG", "SET", "masterauth", "");
+        TestClient.text(replica, "ACL", "SETUSER", "default", "+@all", "-psync", "-config");
+        deployed.getFirst().log().await("may not run PSYNC on 127.0.0.1:" + replica);
+        String refusals = servers.getLast().info("commandstats", "cmdstat_config|get");
+        assertTrue(refusals.contains("rejected_calls=1,"), refusals);
+
         TestClient.text(replica, "ACL", "SETUSER", "default", "+@all");
+        TestClient.text(replica, "CLIENT", "KILL", "TYPE", "normal");
         Eventually.equal(
                 "a finding remains",
                 false,

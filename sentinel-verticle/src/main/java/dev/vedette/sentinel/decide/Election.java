@@ -118,11 +118,20 @@ final class Election {
         Master master = before;
         Failover failover = master.failover();
         boolean handedOver = Selection.handedOverTo(t, master) != null;
-        if (failover.inProgress() || t.state.unsaved() != null) {
+        if (failover.inProgress()) {
             return master;
         }
         if (!master.down().down() && !handedOver) {
             return failover.blockedReasons() == null ? master : master.with(failover.blockedReasons(null));
+        }
+        String unsaved = t.state.unsaved();
+        if (unsaved != null) {
+            if (!unsaved.equals(failover.blockedReasons())) {
+                t.log("Not voting to replace the " + t.name(master) + ", because a vote that is not saved could elect"
+                        + " two masters. The failover needs a majority of sentinels that can write their configuration"
+                        + " files. This one cannot: " + unsaved);
+            }
+            return master.with(failover.blockedReasons(unsaved));
         }
         String leader = master.vote().leader();
         // Give the leader a full election timeout. Otherwise, with an asymmetric partition, two sentinels would keep

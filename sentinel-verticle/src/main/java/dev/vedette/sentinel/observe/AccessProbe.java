@@ -14,13 +14,21 @@ import java.util.regex.Pattern;
 /** Tests the permissions and logins that a failover needs. Each test has its own connection and changes nothing. */
 public final class AccessProbe {
 
-    /** A node's masteruser and masterauth could not be read. */
-    static final class Unreadable extends Exception {
-        private static final long serialVersionUID = 1;
+    /** The outcome of testing one node's masteruser and masterauth on another. */
+    enum Login {
+        WORKS,
+        REFUSED,
+        /** The user may not run PSYNC. */
+        NO_PSYNC,
+        /** This sentinel cannot run CONFIG GET on the first node. */
+        UNKNOWN,
+        /** The login works, but this sentinel cannot run ACL DRYRUN on the second node. */
+        PSYNC_UNKNOWN
     }
 
     private static final long TIMEOUT_SECONDS = 5;
     private static final Pattern NOT_OFFERED = Pattern.compile("NOPERM|^ERR unknown command");
+    private static final Pattern TEMPORARY = Pattern.compile("^BUSY|^LOADING|^ERR max number");
     private static final Pattern LOGIN_REFUSED = Pattern.compile("^WRONGPASS|^NOAUTH|^ERR .*password");
 
     /** These are queued in a transaction that is never executed. Their arguments are invalid as well. */
@@ -57,15 +65,35 @@ public final class AccessProbe {
         });
     }
 
-    /** Returns whether {@code target} refuses the masteruser and masterauth of {@code node}. May fail with {@link Unreadable}. */
-    Future<Boolean> refusesLogin(LinkId.ToNode node, LinkId.ToNode target) {
-        return loggedIn(
-                        node,
-                        connection -> setting(connection, node, "masterauth")
-                                .compose(password ->
-                                        setting(connection, node, "masteruser").map(user -> login(user, password))))
-                .compose(login -> connected(target, connection -> send(connection, target, login)))
-                .map(reply -> matches(LOGIN_REFUSED, reply));
+    /** Tests the masteruser and masterauth of {@code node} on {@code target}. */
+    Future<Login> testLogin(LinkId.ToNode node, LinkId.ToNode target, boolean withPsync) {
+        return loggedIn(node, connection -> send(connection, node, List.of("CONFIG", "GET", "master*")))
+                .compose(settings -> {
+                    if (settings.isError()) {
+                        return Future.succeededFuture(Login.UNKNOWN);
+                    }
+                    String password = setting(settings, "masterauth");
+                    String user = password.isEmpty() ? "" : setting(settings, "masteruser");
+                    return connected(target, connection -> send(connection, target, login(user, password)))
+                            .compose(reply -> {
+                                if (matches(LOGIN_REFUSED, reply)) {
+                                    return Future.succeededFuture(Login.REFUSED);
+                                }
+                                return withPsync
+                                        ? testPsync(target, user)
+                                        : Future.succeededFuture(Login.PSYNC_UNKNOWN);
+                            });
+                });
+    }
+
+    /** A real PSYNC would start a sync, and an invalid one would be logged each time. */
+    private Future<Login> testPsync(LinkId.ToNode target, String user) {
+        List<String> dryRun = List.of("ACL", "DRYRUN", user.isEmpty() ? "default" : user, "PSYNC", "?", "-1");
+        return loggedIn(target, connection -> send(connection, target, dryRun)).map(reply -> switch (reply) {
+            case Reply.Error _ -> Login.PSYNC_UNKNOWN;
+            case Reply.Bulk _ -> Login.NO_PSYNC;
+            default -> Login.WORKS;
+        });
     }
 
     private static List<String> login(String user, String password) {
@@ -75,12 +103,14 @@ public final class AccessProbe {
         return user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password);
     }
 
-    private Future<String> setting(Connection connection, LinkId node, String name) {
-        return send(connection, node, List.of("CONFIG", "GET", name))
-                .compose(reply -> reply.elements().size() == 2
-                        ? Future.succeededFuture(Objects.requireNonNullElse(
-                                reply.elements().get(1).byteText(), ""))
-                        : Future.failedFuture(new Unreadable()));
+    private static String setting(Reply settings, String name) {
+        List<Reply> pairs = settings.elements();
+        for (int i = 0; i + 1 < pairs.size(); i += 2) {
+            if (name.equals(pairs.get(i).text())) {
+                return Objects.requireNonNullElse(pairs.get(i + 1).byteText(), "");
+            }
+        }
+        return "";
     }
 
     private <T> Future<T> loggedIn(LinkId.ToNode node, Function<Connection, Future<T>> test) {
@@ -100,7 +130,7 @@ public final class AccessProbe {
     private Future<Reply> send(Connection connection, LinkId node, List<String> command) {
         List<String> renamed = new ArrayList<>(command);
         renamed.set(0, credentials.name(node, command.getFirst()));
-        return connection.send(renamed);
+        return connection.send(renamed).expecting(reply -> !matches(TEMPORARY, reply));
     }
 
     private static boolean matches(Pattern pattern, Reply reply) {

@@ -2,11 +2,13 @@ package dev.vedette.sentinel.observe;
 
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
+import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
 import dev.vedette.sentinel.decide.Timer;
+import dev.vedette.sentinel.observe.AccessProbe.Login;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -24,7 +26,8 @@ public final class FailoverRisks {
                 "%s denies this sentinel %s, so a failover would fail or lose writes. Check the ACL of auth-user, and rename-command"),
         MASTERAUTH(
                 "%s could not log in to %s, so it could not replicate after a failover. Correct its masteruser and masterauth"),
-        UNCHECKED("the masterauth of %s is not checked, because this sentinel cannot run %s there");
+        PSYNC("the masteruser of %s may not run PSYNC on %s, so it could not replicate after a failover. Add +psync"),
+        UNCHECKED("replication logins are not fully checked, because %s does not let this sentinel run %s");
 
         private final String format;
 
@@ -47,6 +50,7 @@ public final class FailoverRisks {
     private final Logger log;
     private List<Risk> current = List.of();
     private boolean running;
+    private long checkedMs;
     private long periods;
     private long periodStartMs = -1;
 
@@ -72,35 +76,48 @@ public final class FailoverRisks {
         Set<Risk> found = new HashSet<>();
         List<Future<?>> checks = new ArrayList<>();
         for (Master master : state.masters()) {
-            Address address = master.node().address();
             for (Replica replica : master.replicas()) {
                 if (isUp(master.node())
                         && isUp(replica.node())
                         && !master.failover().inProgress()) {
-                    checks.add(check(rules, master, address, replica.address(), found));
-                    checks.add(check(rules, master, replica.address(), address, found));
+                    checks.add(check(rules, master, master.node(), replica.node(), found));
+                    checks.add(check(rules, master, replica.node(), master.node(), found));
                 }
             }
         }
+        checkedMs = nowMs;
         Future.join(checks).onComplete(_ -> finished(found));
     }
 
-    private Future<?> check(Rules rules, Master master, Address node, Address target, Set<Risk> found) {
-        String name = shown(rules, node);
-        return probe.deniedCommands(master.linkTo(node))
-                .compose(denied -> {
+    private Future<?> check(Rules rules, Master master, DataNode node, DataNode target, Set<Risk> found) {
+        String name = shown(rules, node.address());
+        String targetName = shown(rules, target.address());
+        Risk noConfig = new Risk(master.name(), Kind.UNCHECKED, name, "CONFIG GET");
+        Risk noDryRun = new Risk(master.name(), Kind.UNCHECKED, targetName, "ACL DRYRUN");
+        LinkId.ToNode link = master.linkTo(node.address());
+        Future<Login> login = isSettled(noConfig, node)
+                ? Future.succeededFuture(Login.UNKNOWN)
+                : probe.testLogin(link, master.linkTo(target.address()), !isSettled(noDryRun, target));
+        return Future.join(
+                probe.deniedCommands(link).onSuccess(denied -> {
                     if (!denied.isEmpty()) {
                         found.add(new Risk(master.name(), Kind.PERMISSION, name, String.join(" ", denied)));
                     }
-                    return probe.refusesLogin(master.linkTo(node), master.linkTo(target));
-                })
-                .andThen(refused -> {
-                    if (refused.cause() instanceof AccessProbe.Unreadable) {
-                        found.add(new Risk(master.name(), Kind.UNCHECKED, name, "CONFIG GET"));
-                    } else if (refused.succeeded() && refused.result()) {
-                        found.add(new Risk(master.name(), Kind.MASTERAUTH, name, shown(rules, target)));
+                }),
+                login.onSuccess(outcome -> {
+                    switch (outcome) {
+                        case WORKS -> {}
+                        case REFUSED -> found.add(new Risk(master.name(), Kind.MASTERAUTH, name, targetName));
+                        case NO_PSYNC -> found.add(new Risk(master.name(), Kind.PSYNC, name, targetName));
+                        case UNKNOWN -> found.add(noConfig);
+                        case PSYNC_UNKNOWN -> found.add(noDryRun);
                     }
-                });
+                }));
+    }
+
+    /** A minimal ACL is no fault, and each refusal counts in the node's ACL LOG. So it is tried once per monitoring connection. */
+    private boolean isSettled(Risk unchecked, DataNode node) {
+        return current.contains(unchecked) && node.link().commandSinceMs() < checkedMs;
     }
 
     private void finished(Set<Risk> found) {

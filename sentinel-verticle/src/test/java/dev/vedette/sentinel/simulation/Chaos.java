@@ -146,6 +146,7 @@ final class Chaos {
         }
         heal();
         restMs = comeToRest();
+        world.nodes.stream().filter(node -> node.master == null).forEach(world.writes::checkKeptBy);
     }
 
     /** Runs until the deployment has been stable for a while, and returns the time that it took to converge. */

@@ -197,6 +197,11 @@ class FailoverViabilityTest {
         cluster.run(60_000);
         assertEquals(0, cluster.world.invariants.promotions);
         assertTrue(cluster.master(1).down().down(), "they still observe");
+        assertEquals(
+                1,
+                cluster.said("sentinel1", 0).stream()
+                        .filter(line -> line.startsWith("Not voting"))
+                        .count());
         cluster.world.sentinels.forEach(sentinel -> sentinel.diskFull = false);
         cluster.run(5000);
         assertEquals(cluster.node(6380).address, cluster.master(1).node().address());

@@ -84,6 +84,18 @@ class PlannedFailoverTest {
     }
 
     @Test
+    void aHandOverMayOutlastDownAfter() {
+        Cluster quick = Cluster.of(3, 2, 1, 1000).start();
+        quick.world.nodes.forEach(node -> node.lags = true);
+        quick.run(500).sentinel(1).feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP));
+        quick.run(4000).assertMaster(quick.node(6379));
+        quick.node(6380).lags = false;
+        quick.run(1000).assertMaster(quick.node(6380));
+        quick.world.writes.checkKeptBy(quick.node(6380));
+        assertEquals(1, quick.world.invariants.promotions);
+    }
+
+    @Test
     void aConnectedReplicaIsPreferred() {
         replica.priority = 1;
         replica.wrongPassword = true;

@@ -7,6 +7,7 @@ import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Info.Role;
 import dev.vedette.sentinel.decide.Persistence;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,7 @@ final class SimNode {
     long sharedOffset = -1;
     long offset;
     long data;
+    BitSet writes = new BitSet();
     boolean linkUp;
 
     /** Whether it reports that it is loading. */
@@ -143,7 +145,10 @@ final class SimNode {
         }
         Address followed = master;
         if (followed == null) {
-            offset += handover.writesPaused ? 0 : 10;
+            if (!handover.writesPaused) {
+                offset += 10;
+                world.writes.write(this);
+            }
             if (!handover.writesPaused && data == 0 && world.now() - emptySinceMs >= quietMs) {
                 data = world.newData();
             }
@@ -192,6 +197,7 @@ final class SimNode {
             emptySinceMs = world.now();
         }
         data = other.data;
+        writes = (BitSet) other.writes.clone();
     }
 
     boolean hasWritesOf(SimNode other) {
@@ -289,6 +295,9 @@ final class SimNode {
         if (!Objects.equals(newMaster, master) && !handover.isRunning()) {
             world.say(name(), newMaster == null ? "is now a master" : "now follows " + newMaster);
             follow(newMaster);
+            if (newMaster == null) {
+                world.writes.excuseMissingOn(this);
+            }
         }
         rewriteConfig();
         notifySentinels();
@@ -387,9 +396,13 @@ final class SimNode {
             replid2 = 0;
             sharedOffset = -1;
             offset = 0;
+            writes.clear();
             data = 0;
         } else if (master == null) {
             branchOff();
+        }
+        if (master == null) {
+            world.writes.excuseMissingOn(this);
         }
         loadedNothing = data == 0;
         saveFailed = false;

@@ -29,6 +29,7 @@ final class World {
     final SplittableRandom random;
     final List<SimNode> nodes = new ArrayList<>();
     final List<SimSentinel> sentinels = new ArrayList<>();
+    final WriteLedger writes = new WriteLedger();
     final Invariants invariants = new Invariants(this);
 
     /** The minimum and maximum delay of a message. */

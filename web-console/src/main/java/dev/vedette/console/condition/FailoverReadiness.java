@@ -61,7 +61,7 @@ final class FailoverReadiness {
 
     /** Returns the first wrong masterauth or missing permission that a sentinel's checks have found. */
     private Optional<Condition> risk() {
-        return Stream.of("masterauth", "permission")
+        return Stream.of("masterauth", "psync", "permission")
                 .flatMap(kind -> sentinelLines("failover_risk").filter(risk -> kind.equals(risk.get("kind"))))
                 .findFirst()
                 .map(risk -> Condition.worded(

@@ -103,6 +103,7 @@ class ConditionsTest {
     @CsvSource({
         "m, masterauth, Wrong replication password",
         "m, permission, Sentinels lack a permission",
+        "m, psync, Replication user lacks a permission",
         "m, unchecked, Healthy",
         "other, masterauth, Healthy"
     })
