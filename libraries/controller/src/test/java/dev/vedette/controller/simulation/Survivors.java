@@ -31,10 +31,12 @@ final class Survivors {
         }
     }
 
-    /** FORCE does not wait until the voter has reconnected to the servers that have just restarted. */
+    /** FORCE continues without the servers that are down when it is sent, or that have just restarted. */
     void skipRestarted() {
-        world.machines.forEach(
-                machine -> reachableFromMs.merge(machine, machine.process.startedMs + RECONNECT_MS, Math::max));
+        for (Machine machine : world.machines) {
+            long startedMs = machine.isUp() ? machine.process.startedMs : world.nowMs;
+            reachableFromMs.merge(machine, startedMs + RECONNECT_MS, Math::max);
+        }
     }
 
     /** Returns the longest prefix of a slot's confirmed writes that a reachable copy holds. */
