@@ -402,7 +402,7 @@ public final class StoreServer {
                                 scripting,
                                 configSaver,
                                 outbox,
-                                new BackgroundDigest(dispatcher.blocked(), threads))
+                                new BackgroundDigest(threads))
                         .family(),
                 new CommandLogCommands(commandLogs).family(),
                 new HotKeysCommands(instance.clock, stats).family(),

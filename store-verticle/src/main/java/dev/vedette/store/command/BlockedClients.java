@@ -1,12 +1,10 @@
 package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
-import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.keyspace.ValueType;
-import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.HeldSlots;
 import dev.vedette.store.state.client.KeyWaits;
@@ -23,7 +21,7 @@ import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -177,46 +175,27 @@ public final class BlockedClients {
         block(session, wait);
     }
 
-    /**
-     * Completes a command that blocked with {@link Call#waitFor}. Must be called outside any command.
-     *
-     * @param reply writes the reply
-     * @param nanos the command's execution time, for statistics
-     */
-    public void completeWait(Session session, Command command, Args args, Runnable reply, long nanos) {
-        long errors = session.replies().errors();
-        long sequence = dataset.changes.sequence();
-        session.replies().beginReply();
-        reply.run();
-        session.replies().endReply();
-        recorder.served(session, command, args, nanos, errors);
-        // A change of the map must be able to reply before the shard has enough copies to commit anything.
-        if (command.has(CommandFlag.WRITE)) {
-            endUnit(session, sequence);
-        }
-        endWait(session);
-        afterCommand();
-    }
-
-    /** Writes the reply of an extension's command and unblocks its client. May be called during any command. */
-    void complete(DeferredCall call, Consumer<ReplyWriter> reply, long nanos) {
+    /** Writes a deferred reply and unblocks its client. */
+    void complete(DeferredCall call, Runnable reply, long nanos) {
         Session session = call.session;
         if (session.waiting() != call) {
             return;
         }
+        boolean needsCommit = call.work == DeferredCall.Work.READ && commits.isEnabled();
         if (runner.isRunningFor(session)) {
             // The handler has not returned, so the dispatcher treats this like an immediate reply.
-            reply.accept(session.replies());
+            reply.run();
             cancel(session, call);
-        } else if (commits.isEnabled() && pauses.freezesStream()) {
-            // The reply would need another commit.
+        } else if (needsCommit && pauses.freezesStream()) {
             clock.after(PAUSED_RETRY_MILLIS, () -> complete(call, reply, nanos));
         } else {
             long errors = session.replies().errors();
             runner.writeLateReply(session, call.command, reply);
             recorder.served(session, call.command, call.args, nanos, errors);
-            if (commits.isEnabled()) {
-                call.awaitCommit();
+            if (call.work == DeferredCall.Work.WRITE) {
+                endUnit(session, dataset.changes.sequence());
+            } else if (needsCommit) {
+                runner.awaitCommit(session, call.command.flagBits(Objects.requireNonNull(call.args)));
             }
             endWait(session);
         }
@@ -230,7 +209,7 @@ public final class BlockedClients {
     }
 
     /** Runs deferred script work and serves the clients that a command unblocked. Does nothing while a script is busy. */
-    void afterCommand() {
+    public void afterCommand() {
         if (scripts.isBusy()) {
             return;
         }

@@ -598,7 +598,12 @@ public final class Call extends Request {
         if (!mayBlock() || session.waiting() != null) {
             throw new IllegalStateException("the reply of '" + commandName() + "' cannot be deferred here");
         }
-        DeferredCall deferred = new DeferredCall(this);
+        return defer(DeferredCall.Work.READ);
+    }
+
+    /** Blocks the client until the returned call is completed. */
+    public DeferredCall defer(DeferredCall.Work work) {
+        DeferredCall deferred = new DeferredCall(this, work);
         waitFor(deferred);
         return deferred;
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records executed commands in the statistics, the command logs, HOTKEYS and the latency monitor, and sends all non-admin commands
@@ -64,7 +65,7 @@ public final class CommandRecorder {
         if (!monitors.isEmpty() && !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.SKIP_MONITOR)) {
             feedMonitors(session, command, args);
         }
-        if (session.waiting() == null) {
+        if (session.waiting() == null || session.waiting() instanceof DeferredCall call && call.args == null) {
             recordDuration(session, command, args, nanos);
         }
     }
@@ -100,12 +101,14 @@ public final class CommandRecorder {
         }
     }
 
-    /** Called when a blocked command completes. {@code nanos} excludes the time spent blocked. */
-    void served(Session session, Command command, Args args, long nanos, long errorsBefore) {
+    /** Called when a blocked command completes. Records {@code nanos} as its duration, unless {@code args} is null. */
+    void served(Session session, Command command, @Nullable Args args, long nanos, long errorsBefore) {
         if (session.replies().errors() != errorsBefore) {
             failed(session, command);
         }
-        recordDuration(session, command, args, nanos);
+        if (args != null) {
+            recordDuration(session, command, args, nanos);
+        }
     }
 
     /** Counts the error that the command has just replied with. */

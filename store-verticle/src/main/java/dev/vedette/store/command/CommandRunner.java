@@ -7,7 +7,6 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.keyspace.ExpiryMode;
-import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.store.platform.heap.LargeGarbage;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Tracking;
@@ -18,7 +17,6 @@ import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -264,11 +262,11 @@ public final class CommandRunner {
     }
 
     /** Writes the reply of a command whose handler has returned. */
-    void writeLateReply(Session session, Command command, Consumer<ReplyWriter> reply) {
+    void writeLateReply(Session session, Command command, Runnable reply) {
         long before = session.replies().position();
         session.replies().beginReply();
         try {
-            reply.accept(session.replies());
+            reply.run();
             session.replies().checkReply();
         } catch (RuntimeException | OutOfMemoryError bug) {
             crashed(session, command, bug, before);
@@ -304,6 +302,15 @@ public final class CommandRunner {
         session.mayHaveWritten(sequence, isWrite);
         if (isWrite && sequence != sequenceBefore && dataset.appendOnly.progress.isOn()) {
             session.connection().replyAwaitsDisk(sequence);
+        }
+    }
+
+    /** Makes the client's reply wait for a commit round. Requires quorum mode. */
+    void awaitCommit(Session session, long anyFlags) {
+        if (instance.settings().relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
+            clients.commits.awaitChanges(session, dataset.changes.offset());
+        } else {
+            clients.commits.await(session);
         }
     }
 

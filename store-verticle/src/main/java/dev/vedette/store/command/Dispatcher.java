@@ -244,21 +244,12 @@ public final class Dispatcher {
             runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty() != dirty);
         }
         if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(command, anyFlags))) {
-            awaitCommit(session, anyFlags);
+            runner.awaitCommit(session, anyFlags);
         }
         dataset.changes.setDeferringLocal(fromMaster);
         blocked.afterCommand();
         dataset.changes.setDeferringLocal(false);
         return true;
-    }
-
-    /** Makes the client's reply wait for a commit round. Requires quorum mode. */
-    void awaitCommit(Session session, long anyFlags) {
-        if (instance.settings().relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
-            clients.commits.awaitChanges(session, dataset.changes.offset());
-        } else {
-            clients.commits.await(session);
-        }
     }
 
     /** Discards the client's queued transaction and its watched keys. */

@@ -6,9 +6,9 @@ import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.persistence.aof.AppendOnlyFile;
 import dev.vedette.store.persistence.aof.StoredPosition;
 import dev.vedette.store.persistence.snapshot.DumpLoader;
@@ -203,7 +203,7 @@ public final class DatasetLoader {
             call.fail("ERR DEBUG LOADAOF is not possible within a transaction or while connected to a master");
             return;
         }
-        PendingReply reply = new PendingReply(call);
+        DeferredCall reply = call.defer(DeferredCall.Work.ADMIN);
         dataset.appendOnly.markReloading(true);
         appendOnly.flush(() -> aofLoad(outcome -> {
                     boolean loaded = !(outcome instanceof AppendOnlyLoad.Outcome.Failed);
@@ -212,7 +212,7 @@ public final class DatasetLoader {
                     if (loaded) {
                         instance.log.log(Level.WARNING, "Append Only File loaded by DEBUG LOADAOF");
                     }
-                    reply.complete(loaded ? null : "ERR Error trying to load the AOF files, check server logs.");
+                    reply.finish(loaded ? null : "ERR Error trying to load the AOF files, check server logs.");
                 })
                 .start());
     }

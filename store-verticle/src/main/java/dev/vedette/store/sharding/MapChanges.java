@@ -1,14 +1,13 @@
 package dev.vedette.store.sharding;
 
-import dev.vedette.commands.Args;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.state.gate.OutputHold;
 import dev.vedette.store.state.gate.ReplyGate;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.DeferredExec;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -75,7 +74,8 @@ public record MapChanges(
     /** Blocks the client during an action, which gets a check that the client still waits and a callback for its error or null. */
     public void run(Call call, BiConsumer<BooleanSupplier, Consumer<@Nullable String>> action) {
         Request request = new Request(call, timeoutMillis());
-        action.accept(() -> request.session.waiting() == request, request::end);
+        Session session = call.session();
+        action.accept(() -> session.waiting() == request, request::end);
         request.replyOrBlock(call);
     }
 
@@ -94,14 +94,9 @@ public record MapChanges(
         return Math.clamp(state.nodeTimeoutMillis(), TIMEOUT_MILLIS_MIN, Integer.MAX_VALUE);
     }
 
-    private final class Request extends DeferredExec {
+    private final class Request extends DeferredCall {
 
-        private final Session session;
-        private final Command command;
-        private final Args args;
-        private final boolean inTransaction;
         private final long timeoutMillis;
-        private final long deadlineMillis;
         private final List<MapChange> changes = new ArrayList<>();
         private ClusterMap expected = state.layout().map();
         private @Nullable OutputHold hold;
@@ -110,12 +105,13 @@ public record MapChanges(
         private @Nullable String text;
 
         Request(Call call, long timeoutMillis) {
+            // A change of the map must be able to reply before the shard has enough copies to commit anything.
+            super(call, Work.ADMIN_IN_ANY_ROLE);
             this.timeoutMillis = timeoutMillis;
-            session = call.session();
-            command = call.command();
-            args = call.args().copy();
-            inTransaction = call.inTransaction();
-            deadlineMillis = call.wallMillis() + timeoutMillis;
+            failAt(
+                    call.wallMillis() + timeoutMillis,
+                    "CLUSTERDOWN The change was not committed within " + timeoutMillis
+                            + " ms. Check that a majority of the voters is reachable; the change may still take effect.");
         }
 
         /** Queues a change of a transaction, or returns its refusal. */
@@ -162,7 +158,7 @@ public record MapChanges(
             if (error != null) {
                 call.fail(error);
             } else if (text != null) {
-                reply();
+                reply(call.out());
             } else if (ended || !call.mayBlock()) {
                 call.out().ok();
                 holdOutput(call);
@@ -194,43 +190,18 @@ public record MapChanges(
             }
             if (session.waiting() == this) {
                 betweenCommands.execute(() -> {
-                    if (session.waiting() == this) {
-                        dispatcher.blocked().completeWait(session, command, args, this::reply, 0);
-                    }
+                    complete(error, this::reply);
+                    dispatcher.blocked().afterCommand();
                 });
             }
         }
 
-        private void reply() {
-            if (inTransaction) {
-                writeExecReply(session.replies(), error);
-            } else if (text != null) {
-                session.replies().bulk(text.getBytes(StandardCharsets.UTF_8));
-            } else if (error == null) {
-                session.replies().ok();
+        private void reply(Replies out) {
+            if (text == null) {
+                out.ok();
             } else {
-                session.replies().error(error);
+                out.bulk(text.getBytes(StandardCharsets.UTF_8));
             }
-        }
-
-        @Override
-        public long deadlineMillis() {
-            return deadlineMillis;
-        }
-
-        @Override
-        public void timedOut(Session client) {
-            error = "CLUSTERDOWN The change was not committed within " + timeoutMillis
-                    + " ms. Check that a majority of the voters is reachable; the change may still take effect.";
-            reply();
-        }
-
-        @Override
-        public void cancel(Session client) {}
-
-        @Override
-        public boolean survivesRoleChange() {
-            return true;
         }
     }
 }

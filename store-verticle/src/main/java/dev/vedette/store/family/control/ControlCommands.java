@@ -11,12 +11,12 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.ControlAgent;
-import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.state.session.ClientOptions.Flag;
-import dev.vedette.store.state.session.EndlessWait;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
@@ -78,14 +78,14 @@ public final class ControlCommands {
     }
 
     private void map(Call call) {
-        write(call.session(), agent.state().map());
+        write(call.out(), agent.state().map());
     }
 
     private void put(Call call) {
         ClusterMap map = parse(call, ClusterMap.class);
         if (map != null) {
             reachedBy(call.session());
-            agent.put(map, new Pending(call, agent::report));
+            agent.put(map, defer(call, agent::report));
         }
     }
 
@@ -93,7 +93,7 @@ public final class ControlCommands {
         Founding founding = parse(call, Founding.class);
         if (founding != null) {
             reachedBy(call.session());
-            agent.found(founding, new Pending(call, () -> agent.report().founding()));
+            agent.found(founding, defer(call, () -> agent.report().founding()));
         }
     }
 
@@ -101,7 +101,7 @@ public final class ControlCommands {
         long generation = call.integerArg(
                 2, 1, Long.MAX_VALUE / ClusterMap.VERSIONS_PER_GENERATION - 1, "ERR generation is out of range");
         if (!call.failed()) {
-            agent.fence(generation, new Pending(call, agent::map));
+            agent.fence(generation, defer(call, agent::map));
         }
     }
 
@@ -116,9 +116,9 @@ public final class ControlCommands {
         reachedBy(call.session());
         Future<NodeReport> report = agent.poll(sequence, timeoutMillis);
         if (report.isComplete()) {
-            write(call.session(), report.result());
+            write(call.out(), report.result());
         } else {
-            Pending pending = new Pending(call, report::result);
+            Consumer<@Nullable String> pending = defer(call, report::result);
             report.onSuccess(_ -> pending.accept(null));
         }
     }
@@ -141,43 +141,17 @@ public final class ControlCommands {
         }
     }
 
-    private static void write(Session session, @Nullable Object value) {
+    private static void write(Replies out, @Nullable Object value) {
         if (value == null) {
-            session.replies().nil();
+            out.nil();
         } else {
-            session.replies().bulk(MapJson.write(value).getBytes(StandardCharsets.UTF_8));
+            out.bulk(MapJson.write(value).getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** A call that replies with a value once it has received null, or else with the error that it has received. */
-    private static final class Pending extends EndlessWait implements Consumer<@Nullable String> {
-        private final Session session;
-        private final BlockedClients blocked;
-        private final Supplier<@Nullable Object> value;
-
-        Pending(Call call, Supplier<@Nullable Object> value) {
-            this.session = call.session();
-            this.blocked = call.dispatcher().blocked();
-            this.value = value;
-            call.waitFor(this);
-        }
-
-        @Override
-        public void accept(@Nullable String error) {
-            if (session.waiting() != this) {
-                return;
-            }
-            if (error == null) {
-                write(session, value.get());
-                blocked.endWait(session);
-            } else {
-                blocked.endWait(session, "ERR " + error);
-            }
-        }
-
-        @Override
-        public boolean survivesRoleChange() {
-            return true;
-        }
+    /** Blocks the client. The returned callback takes an error, or null to reply with the value. */
+    private static Consumer<@Nullable String> defer(Call call, Supplier<@Nullable Object> value) {
+        DeferredCall reply = call.defer(DeferredCall.Work.ADMIN_IN_ANY_ROLE);
+        return error -> reply.complete(error == null ? null : "ERR " + error, out -> write(out, value.get()));
     }
 }

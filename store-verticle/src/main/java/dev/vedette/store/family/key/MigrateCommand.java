@@ -17,6 +17,7 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.persistence.snapshot.EntryPayloads;
@@ -25,8 +26,6 @@ import dev.vedette.store.state.client.Migrations;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.gate.HeldReplies;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.EndlessWait;
-import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
@@ -287,27 +286,19 @@ public final class MigrateCommand {
     }
 
     /** A MIGRATE in progress, waiting for the target's replies. */
-    private final class Transfer extends EndlessWait implements HeldReplies.Outlet {
+    private final class Transfer extends DeferredCall implements HeldReplies.Outlet {
         private final Call call;
-
         private final Dispatcher dispatcher;
-        private final Session session;
-        private final Command command;
-        private final Args args;
         private final Database database;
         private final boolean copy;
-        private final long startNanos = System.nanoTime();
         private final List<Item> items = new ArrayList<>();
         private Runnable sendKeys = () -> {};
         private @Nullable String openingError;
 
         Transfer(Call call, boolean copy) {
+            super(call, Work.WRITE);
             this.call = call;
-
             this.dispatcher = call.dispatcher();
-            this.session = call.session();
-            this.command = call.command();
-            this.args = call.args().copy();
             this.database = call.db();
             this.copy = copy;
         }
@@ -342,7 +333,7 @@ public final class MigrateCommand {
             betweenCommands(() -> {
                 items.forEach(Item::release);
                 migrations.end(database.number(), keys());
-                if (session.waiting() == this) {
+                if (isWanted()) {
                     dispatcher.blocked().endWait(session, NOT_COMMITTED);
                 }
             });
@@ -390,14 +381,14 @@ public final class MigrateCommand {
                 }
             }
             if (again.isEmpty()) {
-                finish();
+                conclude();
             } else {
-                send(address, opening, again, commands, this::finish);
+                send(address, opening, again, commands, this::conclude);
             }
         }
 
         /** Deletes the keys that the target restored (unless COPY), then replies with OK or the first error. */
-        private void finish() {
+        private void conclude() {
             instance.clock.tick();
             String error = null;
             List<byte[]> restored = new ArrayList<>();
@@ -420,20 +411,11 @@ public final class MigrateCommand {
             }
             items.forEach(Item::release);
             migrations.end(database.number(), keys());
-            String finalError = error;
-            if (session.waiting() == this) {
-                long nanos = System.nanoTime() - startNanos;
-                dispatcher.blocked().completeWait(session, command, args, () -> reply(finalError), nanos);
+            if (isWanted()) {
+                finish(error);
+                dispatcher.blocked().afterCommand();
             } else {
                 dataset.changes.endUnit(true);
-            }
-        }
-
-        private void reply(@Nullable String error) {
-            if (error == null) {
-                session.replies().ok();
-            } else {
-                session.replies().error(error);
             }
         }
 

@@ -7,7 +7,7 @@ import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.PendingReply;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.persistence.snapshot.DumpLoader;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
@@ -74,8 +74,7 @@ public final class Reload {
     }
 
     private void load(Call call, boolean flush, boolean merge) {
-
-        PendingReply reply = new PendingReply(call);
+        DeferredCall reply = call.defer(DeferredCall.Work.ADMIN);
         String history = dataset.replication.replid();
         pauses.begin(Pauses.Purpose.RELOAD, Long.MAX_VALUE, false);
         loader.file(
@@ -88,7 +87,7 @@ public final class Reload {
                     if (done) {
                         instance.log.log(WARNING, "DB reloaded by DEBUG RELOAD");
                     }
-                    reply.complete(done ? null : FAILED);
+                    reply.finish(done ? null : FAILED);
                 });
     }
 

@@ -7,6 +7,7 @@ import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.controller.Handover;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.persistence.aof.AppendOnlyFile;
 import dev.vedette.store.persistence.snapshot.Saving;
@@ -17,8 +18,6 @@ import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.EndlessWait;
-import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +64,7 @@ public final class Shutdown implements Handover.Successor {
     private final AppendOnlyFile appendOnly;
     private final ShutdownPort port;
     private final UnsentReplies replies;
+    private final List<DeferredCall> callers = new ArrayList<>();
     private Runnable onSaved = () -> {};
     private Set<Option> options = Set.of();
     /** Deadline for replicas to catch up, as Unix time in milliseconds; 0 if no shutdown is waiting. */
@@ -123,13 +123,11 @@ public final class Shutdown implements Handover.Successor {
     void ask(Call call, Set<Option> wanted) {
         start(wanted);
         if (isStarted()) {
-            call.waitFor(new Waiting());
+            callers.add(call.defer(DeferredCall.Work.ADMIN));
         } else {
             call.fail(FAILED);
         }
     }
-
-    private static final class Waiting extends EndlessWait {}
 
     /** Starts a shutdown for a signal. Does nothing if one is in progress. */
     public void begin(Set<Option> wanted) {
@@ -284,11 +282,8 @@ public final class Shutdown implements Handover.Successor {
         options = Set.of();
         handover.end();
         port.cancelled();
-        for (Session session : new ArrayList<>(clients.registry.all())) {
-            if (session.waiting() instanceof Waiting) {
-                session.replies().error(FAILED);
-                dispatcher.blocked().endWait(session);
-            }
-        }
+        List<DeferredCall> failed = List.copyOf(callers);
+        callers.clear();
+        failed.forEach(caller -> caller.finish(FAILED));
     }
 }

@@ -4,13 +4,12 @@ import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.Siblings.Position;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.replication.sync.SiblingStreams;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.EndlessWait;
-import dev.vedette.store.state.session.Session;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -52,26 +51,20 @@ public record CatchUpCommands(
         } else if (!call.mayBlock() || !call.onReplica()) {
             call.fail("ERR CATCHUP is only allowed on a replica and outside a transaction");
         } else {
-            Session session = call.session();
-            EndlessWait wait = new EndlessWait();
-            call.waitFor(wait);
+            DeferredCall reply = call.defer(DeferredCall.Work.ADMIN);
             // A fetch can fail at once, but the wait must not end inside this command.
-            instance.clock.after(1, () -> siblings.fetchOwnHistory(source, apply -> finish(session, wait, apply)));
-            instance.clock.after(LIMIT_MILLIS, () -> finish(session, wait, null));
+            instance.clock.after(1, () -> siblings.fetchOwnHistory(source, apply -> finish(reply, apply)));
+            instance.clock.after(LIMIT_MILLIS, () -> finish(reply, null));
         }
     }
 
-    private void finish(Session session, EndlessWait wait, @Nullable Runnable apply) {
+    private void finish(DeferredCall reply, @Nullable Runnable apply) {
         dispatcher.scripts().afterwards(() -> {
-            if (!wait.equals(session.waiting())) {
-                return;
-            }
             if (apply == null) {
-                dispatcher.blocked().endWait(session, "ERR Could not fetch the replication stream from that server");
-            } else {
+                reply.finish("ERR Could not fetch the replication stream from that server");
+            } else if (reply.isWanted()) {
                 apply.run();
-                session.replies().integer(dataset.changes.offset());
-                dispatcher.blocked().endWait(session);
+                reply.complete(out -> out.integer(dataset.changes.offset()));
             }
         });
     }

@@ -4,7 +4,7 @@ import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.PendingReply;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.state.change.ReplicationState;
@@ -75,8 +75,8 @@ final class FailoverCommand {
             call.out().ok();
             failover.begin(targets, request.timeoutMillis, request.force, null);
         } else {
-            PendingReply reply = new PendingReply(call, true);
-            failover.begin(targets, request.timeoutMillis, request.force, () -> reply.complete(null));
+            DeferredCall reply = call.defer(DeferredCall.Work.ADMIN_IN_ANY_ROLE);
+            failover.begin(targets, request.timeoutMillis, request.force, () -> reply.finish(null));
         }
     }
 

@@ -507,7 +507,7 @@ public final class ReplicationCommands {
         } else if (!call.mayBlock() || !call.onReplica()) {
             call.fail("ERR REPLCONF TAIL is only allowed on a replica and outside a transaction");
         } else {
-            call.waitFor(new TailWait());
+            call.waitFor(new TailWait(call));
             outbox.tell(new ToReplication.TailWanted(
                     call.session().id(), call.args().text(2), offset));
             outbox.sendChanges(); // the request must not wait for the disk of a demoted master

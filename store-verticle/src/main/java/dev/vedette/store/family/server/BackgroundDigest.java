@@ -3,11 +3,9 @@ package dev.vedette.store.family.server;
 import dev.vedette.keyspace.HeldEntries;
 import dev.vedette.keyspace.KeyspaceSnapshot;
 import dev.vedette.keyspace.SegmentVisitor;
-import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
-import dev.vedette.store.state.session.EndlessWait;
-import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,20 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Runs DEBUG DIGEST of a large dataset on a snapshot. Blocking the event loop for seconds would cause a failover. The
  * event loop, which scans, and a worker, which hashes, take turns.
  */
-public final class BackgroundDigest {
+public record BackgroundDigest(SnapshotEnvironment environment) {
 
     private static final long BLOCKING_BYTES_MAX = 32 << 20;
     private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private record Batch(int database, HeldEntries entries) {}
-
-    private final BlockedClients blocked;
-    private final SnapshotEnvironment environment;
-
-    public BackgroundDigest(BlockedClients blocked, SnapshotEnvironment environment) {
-        this.blocked = blocked;
-        this.environment = environment;
-    }
 
     void run(Call call) {
         if (!call.mayBlock() || call.keyspace().dataBytes() <= BLOCKING_BYTES_MAX) {
@@ -42,15 +32,14 @@ public final class BackgroundDigest {
         environment.loop().execute(job::scan);
     }
 
-    private final class Job extends EndlessWait implements SegmentVisitor {
+    private final class Job extends DeferredCall implements SegmentVisitor {
         private final DatasetDigest digest = new DatasetDigest();
         private final List<Batch> visited = new ArrayList<>();
-        private final Session session;
         private final KeyspaceSnapshot snapshot;
         private volatile boolean aborted;
 
         Job(Call call) {
-            session = call.session();
+            super(call, Work.ADMIN);
             snapshot = call.keyspace().beginSnapshot(this);
         }
 
@@ -65,7 +54,7 @@ public final class BackgroundDigest {
         }
 
         void scan() {
-            if (aborted || session.waiting() != this) {
+            if (aborted || !isWanted()) {
                 end(null);
                 return;
             }
@@ -95,16 +84,12 @@ public final class BackgroundDigest {
         private void end(@Nullable String result) {
             visited.forEach(batch -> batch.entries.release());
             snapshot.end();
-            if (session.waiting() != this) {
-                return;
-            }
             if (aborted) {
-                blocked.endWait(session, "OOM not enough memory for the values that changed during the digest");
+                finish("OOM not enough memory for the values that changed during the digest");
             } else if (result == null) {
-                blocked.endWait(session, "ERR could not compute the digest; see the server's log");
+                finish("ERR could not compute the digest; see the server's log");
             } else {
-                session.replies().simple(result);
-                blocked.endWait(session);
+                complete(out -> out.simple(result));
             }
         }
     }

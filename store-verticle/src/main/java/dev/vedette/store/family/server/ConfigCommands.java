@@ -13,8 +13,8 @@ import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.dataset.Dataset;
@@ -184,9 +184,10 @@ public final class ConfigCommands {
 
     /** Delays the reply until a new write quorum is committed and a new address is bound, as the client may rely on either. */
     private void replyWhenApplied(Call call, Future<Void> commit) {
-        PendingReply reply = new PendingReply(call, !commit.isComplete());
+        DeferredCall reply =
+                call.defer(commit.isComplete() ? DeferredCall.Work.ADMIN : DeferredCall.Work.ADMIN_IN_ANY_ROLE);
         Future<?> applied = endpoints.listening().isComplete() ? commit : Future.all(commit, endpoints.listening());
-        applied.onComplete(result -> reply.complete(
+        applied.onComplete(result -> reply.finish(
                 result.succeeded()
                         ? null
                         : "ERR CONFIG SET failed - " + result.cause().getMessage()));
@@ -210,8 +211,8 @@ public final class ConfigCommands {
             return;
         }
         if (call.mayBlock()) {
-            PendingReply reply = new PendingReply(call, true);
-            saver.saveInBackground(reason -> reply.complete(rewritten(reason)));
+            DeferredCall reply = call.defer(DeferredCall.Work.ADMIN_IN_ANY_ROLE);
+            saver.saveInBackground(reason -> reply.finish(rewritten(reason)));
             return;
         }
         String error = rewritten(saver.save(false));

@@ -15,9 +15,9 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.state.client.Watches;
 import dev.vedette.store.state.disk.AppendOnlyState;
-import dev.vedette.store.state.session.DeferredExec;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
@@ -114,10 +114,7 @@ public final class TransactionCommands {
         aofState.deferRewrites(true);
         transaction.run(args -> call.dispatcher().runner().executeQueued(session, args));
         aofState.deferRewrites(false);
-        if (session.waiting() instanceof DeferredExec wait
-                && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0
-                && !out.isMuted()
-                && out.position() - start <= DeferredExec.HELD_BYTES_MAX) {
+        if (session.waiting() instanceof DeferredCall wait && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0) {
             wait.holdExecReply(out, start);
         }
         watches.endTransaction(session);

@@ -168,15 +168,14 @@ public final class ReplicationReports {
 
     private void answerTail(ToStore.Tail tail) {
         Session session = registry.get(tail.clientId());
-        if (session == null || !(session.waiting() instanceof TailWait)) {
+        if (session == null || !(session.waiting() instanceof TailWait wait)) {
             return;
         }
         Buffer bytes = tail.bytes();
         if (bytes == null) {
-            dispatcher.blocked().endWait(session, "ERR the backlog does not contain that replication ID and offset");
+            wait.finish("ERR the backlog does not contain that replication ID and offset");
         } else {
-            session.replies().bulk(bytes.getBytes());
-            dispatcher.blocked().endWait(session);
+            wait.complete(out -> out.bulk(bytes.getBytes()));
         }
     }
 

@@ -1,6 +1,12 @@
 package dev.vedette.store.replication.role;
 
-import dev.vedette.store.state.session.EndlessWait;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.DeferredCall;
 
 /** Blocks a REPLCONF TAIL client while the replication verticle reads the backlog. */
-public final class TailWait extends EndlessWait {}
+public final class TailWait extends DeferredCall {
+
+    public TailWait(Call call) {
+        super(call, Work.ADMIN);
+    }
+}

@@ -11,6 +11,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.sharding.migration.MigrationRequests.Invalid;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.topology.ClusterMap;
@@ -181,14 +182,18 @@ public final class MigrationCommands {
             Outcome outcome = MapRules.apply(map(), beginning(migration));
             require(outcome.accepted(), "ERR " + outcome.refusal());
         }
-        DeferredReply reply = DeferredReply.of(call, call.wallMillis() + COMMIT_MILLIS_MAX);
-        submit(requested, 1, refusal -> {
-            if (refusal == null) {
-                reply.send(success);
-            } else {
-                reply.fail("ERR " + refusal);
-            }
-        });
+        DeferredCall reply = deferUntilCommit(call);
+        submit(requested, 1, refusal -> reply.complete(refusal == null ? null : "ERR " + refusal, success));
+    }
+
+    private static DeferredCall deferUntilCommit(Call call) {
+        DeferredCall reply = new DeferredCall(call, DeferredCall.Work.ADMIN);
+        reply.failAt(
+                call.wallMillis() + COMMIT_MILLIS_MAX,
+                "CLUSTERDOWN The change was not committed in time. Check that a majority of the voters is"
+                        + " reachable; the change may still take effect.");
+        call.waitFor(reply);
+        return reply;
     }
 
     /** Begin names the versions of both shards, so it is computed again if one of them has changed for another reason. */
@@ -231,11 +236,11 @@ public final class MigrationCommands {
             return;
         }
         requireMayBlock(call);
-        DeferredReply reply = DeferredReply.of(call, call.wallMillis() + COMMIT_MILLIS_MAX);
+        DeferredCall reply = deferUntilCommit(call);
         for (MigrationTask task : running) {
             task.onEnd(() -> {
                 if (running.stream().allMatch(other -> other.result() != null)) {
-                    host.soon(() -> reply.send(success));
+                    host.soon(() -> reply.complete(null, success));
                 }
             });
         }

@@ -7,7 +7,8 @@ import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.command.DeferredCall;
+import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Migration;
 import dev.vedette.topology.migration.TargetRules;
@@ -37,7 +38,7 @@ final class SlotImport {
     private final Runnable onProgress = this::advanceSoon;
     private TargetRules.State state = TargetRules.State.INITIAL;
     private long sourceClientId = -1;
-    private @Nullable DeferredReply pending;
+    private @Nullable DeferredCall pending;
     private long lastSequence;
     private boolean advanceScheduled;
     private boolean polling;
@@ -60,7 +61,7 @@ final class SlotImport {
             sourceClientId = call.session().id();
         }
         if (accepts(call, TargetRules.Phase.WAITING)) {
-            pending = DeferredReply.of(call, Long.MAX_VALUE);
+            pending = call.defer(DeferredCall.Work.ADMIN);
             step(new TargetRules.Open());
         }
     }
@@ -115,7 +116,7 @@ final class SlotImport {
     }
 
     private void block(Call call) {
-        pending = DeferredReply.of(call, Long.MAX_VALUE);
+        pending = call.defer(DeferredCall.Work.ADMIN);
         advanceSoon();
     }
 
@@ -185,7 +186,7 @@ final class SlotImport {
         if (failure != null) {
             fail(failure);
         } else if (!feed.isHeldUp() && durability.hasCapacity()) {
-            reply(Replies::ok);
+            reply(ReplyWriter::ok);
         }
     }
 
@@ -201,11 +202,11 @@ final class SlotImport {
     }
 
     /** The source's next request may run before this method returns. */
-    private void reply(Consumer<Replies> reply) {
-        DeferredReply waiting = pending;
+    private void reply(Consumer<ReplyWriter> reply) {
+        DeferredCall waiting = pending;
         pending = null;
         if (waiting != null) {
-            waiting.send(reply);
+            waiting.complete(reply);
         }
     }
 
@@ -237,14 +238,14 @@ final class SlotImport {
     private void perform(TargetRules.Effect effect) {
         switch (effect) {
             case TargetRules.DeleteLeftovers _ -> leftovers.delete(slots, () -> step(new TargetRules.Cleared()));
-            case TargetRules.Accept _ -> reply(Replies::ok);
+            case TargetRules.Accept _ -> reply(ReplyWriter::ok);
             case TargetRules.Confirm(long offset) -> reply(out -> out.integer(offset));
             case TargetRules.ProposeAbort _ -> host.proposeAbort(task.migration);
             case TargetRules.Refuse _ -> {
-                DeferredReply waiting = pending;
+                DeferredCall waiting = pending;
                 pending = null;
                 if (waiting != null) {
-                    host.soon(() -> waiting.fail(error()));
+                    host.soon(() -> waiting.finish(error()));
                 }
             }
         }

@@ -174,7 +174,7 @@ public final class OutputBuffer {
     }
 
     /** Returns a copy of the bytes from the position on. */
-    byte[] copyFrom(long position) {
+    public byte[] copyFrom(long position) {
         byte[] all = new byte[Math.toIntExact(size())];
         int at = 0;
         for (ByteBuf part : parts) {
