@@ -5,8 +5,10 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -65,6 +67,37 @@ class StoreLayersTest {
                     .resideInAnyPackage(packages.subList(0, i).toArray(String[]::new))
                     .check(classes);
         }
+    }
+
+    /** These methods report a command's name. Behaviour must follow from a declared flag. */
+    @ArchTest
+    static void dispatchDoesNotCompareCommandNames(JavaClasses classes) {
+        List<JavaCodeUnit> readers = classes.that(resideInAPackage(STORE + ".command..")).stream()
+                .flatMap(type -> type.getCodeUnits().stream())
+                .filter(code -> uses(code, ".*(Command(Spec)?\\.(name|fullName)|\\.commandName|\\.lastCommand)\\(\\)"))
+                .toList();
+        assertEquals(
+                List.of(
+                        "blankCopy",
+                        "commandName",
+                        "crashed",
+                        "defer",
+                        "endWait",
+                        "of",
+                        "refusal",
+                        "requireUnchanged",
+                        "resolve"),
+                readers.stream().map(JavaCodeUnit::getName).distinct().sorted().toList());
+        // A switch on a string also calls equals.
+        String comparison = "java\\..*\\.(equals|startsWith|endsWith|contains|matches).*";
+        assertEquals(
+                List.of(),
+                readers.stream().filter(code -> uses(code, comparison)).toList());
+    }
+
+    private static boolean uses(JavaCodeUnit code, String methodPattern) {
+        return code.getAccessesFromSelf().stream()
+                .anyMatch(access -> access.getTarget().getFullName().matches(methodPattern));
     }
 
     /** The exceptions are SORT, DEBUG OBJECT, and RESTORE of a hash with field TTLs. */

@@ -153,14 +153,4 @@ public final class MemoryClient implements SessionTransport {
     public String localAddress() {
         return "127.0.0.1:6379";
     }
-
-    @Override
-    public long pendingOutputBytes() {
-        return 0;
-    }
-
-    @Override
-    public long pendingInputBytes() {
-        return 0;
-    }
 }

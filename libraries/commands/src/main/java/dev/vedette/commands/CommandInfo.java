@@ -13,14 +13,7 @@ final class CommandInfo {
 
     /** Flags that Redis does not show in COMMAND INFO. */
     private static final Set<CommandFlag> HIDDEN = EnumSet.of(
-            CommandFlag.MAY_REPLICATE,
-            CommandFlag.SENTINEL,
-            CommandFlag.ONLY_SENTINEL,
-            CommandFlag.PROTECTED,
-            CommandFlag.TOUCHES_ARBITRARY_KEYS,
-            CommandFlag.RUNS_SCRIPTS,
-            CommandFlag.SHOWS_DATA,
-            CommandFlag.STORES_STRINGS);
+            CommandFlag.MAY_REPLICATE, CommandFlag.SENTINEL, CommandFlag.ONLY_SENTINEL, CommandFlag.PROTECTED);
 
     private CommandInfo() {}
 
@@ -46,7 +39,7 @@ final class CommandInfo {
     private static List<String> shownFlags(CommandSpec<?> command, KeyRange range) {
         EnumSet<CommandFlag> shown = EnumSet.noneOf(CommandFlag.class);
         shown.addAll(command.flags());
-        shown.removeAll(HIDDEN);
+        shown.removeIf(flag -> flag.isInternal() || HIDDEN.contains(flag));
         if (range.movable) {
             shown.add(CommandFlag.MOVABLEKEYS);
         }

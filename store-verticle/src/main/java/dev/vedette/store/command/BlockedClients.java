@@ -1,6 +1,7 @@
 package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.ExpiryMode;
@@ -142,7 +143,7 @@ public final class BlockedClients {
                     return false;
                 }
                 boolean runs = entry != null && Entries.type(entry) == type ? ready.mayServe() : failsOnLoss;
-                if (runs && pauses.postponesPop(session)) {
+                if (runs && pauses.postponesPops() && command.has(CommandFlag.BLOCKING_POP)) {
                     retryAfter(session, PAUSED_RETRY_MILLIS);
                     return false;
                 }

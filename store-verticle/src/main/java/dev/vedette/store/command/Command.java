@@ -1,9 +1,14 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandSpec;
+import dev.vedette.commands.KeyPositions;
 import dev.vedette.commands.SharedCommand;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.store.extension.ModuleCommand;
+import dev.vedette.store.state.session.Session;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
@@ -125,6 +130,17 @@ public final class Command extends CommandSpec<Command> {
     /** Returns the handler, or null for a pure container of subcommands. */
     public @Nullable Handler handler() {
         return handler;
+    }
+
+    /** Returns whether the client's open transaction queues this command. */
+    boolean isQueuedBy(Session session) {
+        return session.inTransaction() && !has(CommandFlag.NOT_QUEUED);
+    }
+
+    /** Returns the key arguments, or null if the command takes none or the arguments are invalid. */
+    @Nullable
+    List<KeyPositions.Key> keysIn(Args args) {
+        return KeyPositions.has(this) ? KeyPositions.of(this, args) : null;
     }
 
     @Override

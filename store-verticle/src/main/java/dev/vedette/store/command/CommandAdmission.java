@@ -2,28 +2,34 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.HeldSlots;
 import dev.vedette.store.state.client.Pauses;
+import dev.vedette.store.state.extension.ExtensionStates;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Transaction;
 import dev.vedette.store.state.stats.ServerStats;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a client's command may run now, and replies with the error if it may not. Applies Redis's checks in
- * Redis's order: existence, arity, authentication, ACL, {@link Routing}, the {@link CommandChecks}, and pauses.
+ * Redis's order: existence, arity, authentication, ACL, {@link Routing}, the {@link CommandChecks}, and each {@link Postponement}.
  */
 final class CommandAdmission {
 
     private static final long ATTACK_LOG_MILLIS = 60_000;
+    private static final Postponement[] TABLE = Postponement.values();
 
     private final Instance instance;
     private final ClientState clients;
+    private final ExtensionStates extensions;
+    private final CommandTable<Command> commands;
     private final ServerStats stats;
     private final AccessControl accessControl;
     private final CommandChecks checks;
@@ -36,11 +42,15 @@ final class CommandAdmission {
     CommandAdmission(
             Instance instance,
             ClientState clients,
+            ExtensionStates extensions,
+            CommandTable<Command> commands,
             ServerStats stats,
             AccessControl accessControl,
             CommandChecks checks) {
         this.instance = instance;
         this.clients = clients;
+        this.extensions = extensions;
+        this.commands = commands;
         this.stats = stats;
         this.accessControl = accessControl;
         this.checks = checks;
@@ -54,7 +64,7 @@ final class CommandAdmission {
             command = found.subcommandIn(args);
         }
         if (command == null) {
-            session.noteCommand("NULL");
+            session.noteCommand("NULL", 0);
             if (found != null) {
                 reject(session, null, Errors.unknownSubcommand(args, found));
             } else if (args.is(0, "post") || args.is(0, "host:")) {
@@ -64,12 +74,12 @@ final class CommandAdmission {
             }
             return null;
         }
-        session.noteCommand(command.fullName());
+        session.noteCommand(command.fullName(), command.flagBits());
         if (!command.takes(args.count()) || command.handler() == null) {
             reject(session, command, Errors.arity(command.fullName()));
             return null;
         }
-        String locked = command.has(CommandFlag.PROTECTED) ? checks.protectedRefusal(session, command) : null;
+        String locked = command.has(CommandFlag.PROTECTED) ? checks.protectedRefusal(session) : null;
         if (locked != null) {
             reject(session, command, locked);
             return null;
@@ -78,26 +88,13 @@ final class CommandAdmission {
     }
 
     /**
-     * Returns whether the command must wait for this server's promotion, or for a migration to hand over its slot. This comes before
+     * Returns true after postponing the command for this server's promotion, or for the handover of its slot. This comes before
      * {@link #admit}, which would redirect it: the slot is still held for a moment after the map has given it away.
      */
     boolean awaitsHandover(Session session, Command command, Args args, long anyFlags) {
-        if (clients.pauses.isPromoting() && session.kind() == Session.Kind.NORMAL) {
-            return !detectsFailures(session, command);
-        }
-        if (routing == null || !clients.heldSlots.isActive() || session.kind() == Session.Kind.MASTER) {
-            return false;
-        }
-        routing.refusal(session, command, args, anyFlags);
-        return clients.heldSlots.postpones(session.slot());
-    }
-
-    private static boolean detectsFailures(Session session, Command command) {
-        return session.options.has(Flag.VOTER)
-                || session.isSentinel()
-                || command.has(CommandFlag.NO_AUTH)
-                || command.name().equals("ping")
-                || command.fullName().startsWith("control|");
+        int conditions = Postponement.PROMOTION.when(clients.pauses.isPromoting())
+                | Postponement.SLOT_HANDOVER.when(clients.heldSlots.isActive());
+        return conditions != 0 && postpones(conditions, session, command, args, anyFlags);
     }
 
     /** Returns false after rejecting the command. See {@link CommandChecks#refusal} for the parameters. */
@@ -135,33 +132,67 @@ final class CommandAdmission {
         return refusal == null;
     }
 
-    /** Returns whether the command must wait for the end of a pause, or of a MIGRATE of its keys. */
+    /** Returns true after postponing an admitted command. Call for every command, so that extensions receive the changed keys. */
     boolean postpones(Session session, Command command, Args args, long anyFlags) {
-        boolean mayReplicate = CommandChecks.mayReplicate(anyFlags);
-        if (clients.pauses.postpones(mayReplicate) && session.kind() != Session.Kind.REPLICA) {
-            // The voters may have to end the pause, and a node without voters may never get a role.
-            return !command.fullName().startsWith("control|")
-                    && !(clients.pauses.isOnlyFor(Pauses.Purpose.NO_ROLE) && checks.emptiesClusterNode(command));
+        int conditions = Postponement.FULL_PAUSE.when(clients.pauses.postpones(false))
+                | Postponement.WRITE_PAUSE.when(clients.pauses.postpones(true))
+                | Postponement.POP_PAUSE.when(clients.pauses.postponesPops())
+                | Postponement.FROZEN_STREAM.when(clients.pauses.freezesStream() && clients.commits.isEnabled())
+                | Postponement.KEY_TRANSFER.when(!clients.migrations.isIdle())
+                | Postponement.EXTENSION_BACKLOG.when(extensions.isWatching() && extensions.checkBacklog());
+        return conditions != 0 && postpones(conditions, session, command, args, anyFlags);
+    }
+
+    private boolean postpones(int conditions, Session session, Command command, Args args, long anyFlags) {
+        for (Postponement row : TABLE) {
+            if ((conditions & row.when(true)) != 0
+                    && row.covers(session, command, anyFlags)
+                    && isInScope(row, session, command, args, anyFlags)) {
+                session.traffic.postponed(CommandChecks.mayWrite(anyFlags));
+                session.postpone();
+                return true;
+            }
         }
-        if (clients.pauses.postponesPop(session)) {
-            return true;
-        }
-        if (clients.pauses.freezesStream()
-                && clients.commits.isEnabled()
-                && CommandChecks.dependsOnData(command, anyFlags)) {
-            return true;
-        }
-        if (!mayReplicate
-                || clients.migrations.isIdle()
-                || session.kind() != Session.Kind.NORMAL
-                || session.inTransaction() && !command.name().equals("exec")) {
-            return false;
-        }
-        List<KeyPositions.Key> keys = KeyPositions.has(command) ? KeyPositions.of(command, args) : null;
+        return false;
+    }
+
+    /** Narrows the conditions that hold only for some keys or purposes. */
+    private boolean isInScope(Postponement row, Session session, Command command, Args args, long anyFlags) {
+        return switch (row) {
+            case PROMOTION, FULL_PAUSE, POP_PAUSE, FROZEN_STREAM -> true;
+            case WRITE_PAUSE ->
+                !(clients.pauses.isOnlyFor(Pauses.Purpose.NO_ROLE) && checks.emptiesClusterNode(command));
+            case SLOT_HANDOVER -> {
+                Objects.requireNonNull(routing).refusal(session, command, args, anyFlags); // finds the slot
+                yield clients.heldSlots.postpones(session.slot());
+            }
+            case KEY_TRANSFER -> !command.isQueuedBy(session) && writesTransferredKey(session, command, args, anyFlags);
+            case EXTENSION_BACKLOG -> !command.isQueuedBy(session) && writesWatchedKey(session, command, args);
+        };
+    }
+
+    private boolean writesTransferredKey(Session session, Command command, Args args, long anyFlags) {
+        List<KeyPositions.Key> keys = command.keysIn(args);
         // A write without key arguments (EXEC, FLUSHALL) waits for all transfers.
         return keys == null
-                ? CommandChecks.writes(anyFlags)
+                ? CommandChecks.mayWrite(anyFlags)
                 : keys.stream().anyMatch(key -> clients.migrations.contains(session.database(), args.bytes(key.arg())));
+    }
+
+    /** Extensions watch only database 0. */
+    private boolean writesWatchedKey(Session session, Command command, Args args) {
+        Transaction executed = session.transaction();
+        if (executed != null) {
+            return executed.queued().stream().anyMatch(queued -> writesWatchedKey(commands.resolve(queued), queued));
+        }
+        boolean reachesOtherDatabases = command.has(CommandFlag.RUNS_SCRIPTS) || command.databases() != null;
+        return (session.database() == 0 || reachesOtherDatabases) && writesWatchedKey(command, args);
+    }
+
+    private boolean writesWatchedKey(@Nullable Command command, Args args) {
+        List<KeyPositions.Key> keys =
+                command != null && CommandChecks.mayWrite(command.flagBits(args)) ? command.keysIn(args) : null;
+        return keys != null && keys.stream().anyMatch(key -> extensions.postponesWriter(args, key.arg()));
     }
 
     void reject(Session session, @Nullable Command command, String error) {
@@ -174,7 +205,7 @@ final class CommandAdmission {
         if (command != null) {
             command.stats.rejected();
         }
-        if (command != null && command.name().equals("exec")) {
+        if (command != null && command.has(CommandFlag.RUNS_QUEUE)) {
             clients.watches.endTransaction(session);
             reply = routed ? error : "EXECABORT Transaction discarded because of: " + Errors.withoutCode(error);
         } else if (session.transaction() != null) {

@@ -10,7 +10,6 @@ import dev.vedette.store.state.memory.Eviction;
 import dev.vedette.store.state.memory.MemoryHeadroom;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
-import java.util.Locale;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -44,29 +43,15 @@ public final class CommandChecks {
         this.eviction = eviction;
     }
 
-    /**
-     * Returns the error if the configuration denies the client this protected command (DEBUG or MODULE), otherwise
-     * null.
-     */
+    /** Returns the error if the configuration denies the client DEBUG, the only protected command, otherwise null. */
     @Nullable
-    String protectedRefusal(Session session, Command command) {
-        boolean debug = command.name().equals("debug");
-        String allowed = instance.config.getString(debug ? "enable-debug-command" : "enable-module-command");
+    String protectedRefusal(Session session) {
+        String allowed = instance.config.getString("enable-debug-command");
         if (allowed.equals("yes") || allowed.equals("local") && session.isLocal()) {
             return null;
         }
-        return "ERR " + command.name().toUpperCase(Locale.ROOT) + " command not allowed. If the enable-"
-                + command.name()
-                + "-command option is set to \"local\", you can run it from a local connection, otherwise you need to set"
-                + " this option in the configuration file, and then restart the server.";
-    }
-
-    /** Returns whether the command runs immediately inside MULTI instead of being queued. */
-    static boolean runsInsideMulti(Command command) {
-        return switch (command.fullName()) {
-            case "exec", "discard", "multi", "watch", "quit", "reset" -> true;
-            default -> false;
-        };
+        return "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you can run it from a local"
+                + " connection, otherwise you need to set this option in the configuration file, and then restart the server.";
     }
 
     /**
@@ -78,28 +63,25 @@ public final class CommandChecks {
      */
     @Nullable
     String refusal(Session session, Command command, int commandBytes, long anyFlags, long commonFlags) {
-        boolean write = writes(anyFlags);
+        boolean write = CommandFlag.WRITE.isIn(anyFlags);
         if (session.options.has(Flag.FOLLOWS_REDIRECTS)
                 && dataset.replication.isReplica()
-                && (write
-                        || (anyFlags & CommandFlag.READONLY.bit()) != 0
-                                && !session.options.has(Flag.READS_FROM_REPLICA))) {
+                && (write || CommandFlag.READONLY.isIn(anyFlags) && !session.options.has(Flag.READS_FROM_REPLICA))) {
             return Errors.redirect(dataset.replication.masterHost(), dataset.replication.masterPort());
         }
         outOfMemory = !scripts.isBusy()
                 && (instance.settings().maxMemoryBytes > 0 && !eviction.evictIfNeeded()
                         || headroom.isFull(commandBytes));
         if (outOfMemory) {
-            boolean queues = session.inTransaction()
-                    && (!runsInsideMulti(command) || command.name().equals("multi"));
-            if (queues || (anyFlags & CommandFlag.DENYOOM.bit()) != 0) {
+            boolean nests = session.inTransaction() && command.has(CommandFlag.OPENS_QUEUE);
+            if (nests || command.isQueuedBy(session) || CommandFlag.DENYOOM.isIn(anyFlags)) {
                 return Errors.OOM;
             }
         }
         if (tracking.isActive()) {
             tracking.forgetKeysBeyondLimit();
         }
-        if ((write || command.name().equals("ping")) && !dataset.replication.isReplica()) {
+        if ((write || command.has(CommandFlag.HEALTH_CHECK)) && !dataset.replication.isReplica()) {
             String diskError = diskError();
             if (diskError != null) {
                 return diskError;
@@ -121,37 +103,34 @@ public final class CommandChecks {
         if (write && dataset.appendOnly.writeError() != null) {
             return aofError();
         }
-        if (session.inPubSubMode() && !allowedInPubSub(command)) {
+        if (session.inPubSubMode() && !command.has(CommandFlag.ALLOW_SUBSCRIBED)) {
             return "ERR Can't execute '" + command.fullName()
                     + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
         }
-        if (isStale() && (commonFlags & CommandFlag.STALE.bit()) == 0) {
+        if (isStale() && !CommandFlag.STALE.isIn(commonFlags)) {
             return Errors.MASTERDOWN;
         }
-        if (dataset.persistence.load.isBlocking() && (commonFlags & CommandFlag.LOADING.bit()) == 0) {
+        if (dataset.persistence.load.isBlocking() && !CommandFlag.LOADING.isIn(commonFlags)) {
             return Errors.LOADING;
         }
-        if (dataset.persistence.load.isAsync() && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
+        if (dataset.persistence.load.isAsync() && CommandFlag.NO_ASYNC_LOADING.isIn(anyFlags)) {
             return Errors.LOADING;
         }
-        if (dataset.control.refusal() != null
-                && dependsOnData(command, anyFlags)
-                && !emptiesClusterNode(command)
-                && !inspectsOwnCopy(command)) {
+        if (dataset.control.refusal() != null && dependsOnData(anyFlags) && !runsWithoutRole(command)) {
             return dataset.control.refusal();
         }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
             return scripts.busyError();
         }
-        if (session.kind() == Session.Kind.REPLICA
-                && (mayReplicate(anyFlags) || (anyFlags & CommandFlag.READONLY.bit()) != 0)) {
+        if (session.kind() == Session.Kind.REPLICA && (mayReplicate(anyFlags) || CommandFlag.READONLY.isIn(anyFlags))) {
             return "ERR Replica can't interact with the keyspace";
         }
         return null;
     }
 
-    static boolean writes(long flags) {
-        return (flags & CommandFlag.WRITE.bit()) != 0;
+    /** Unlike {@link #mayReplicate}, excludes commands such as PUBLISH, which change no data. */
+    static boolean mayWrite(long flags) {
+        return CommandFlag.WRITE.isIn(flags) || CommandFlag.RUNS_SCRIPTS.isIn(flags) && mayReplicate(flags);
     }
 
     static boolean mayReplicate(long flags) {
@@ -159,11 +138,8 @@ public final class CommandChecks {
     }
 
     /** Returns whether the command changes the replicated data, or has a reply that depends on it. */
-    static boolean dependsOnData(Command command, long flags) {
-        return mayReplicate(flags)
-                || (flags & (CommandFlag.READONLY.bit() | CommandFlag.RUNS_SCRIPTS.bit())) != 0
-                        && !command.fullName().startsWith("script|")
-                || (flags & CommandFlag.SHOWS_DATA.bit()) != 0;
+    static boolean dependsOnData(long flags) {
+        return mayReplicate(flags) || CommandFlag.READONLY.isIn(flags) || CommandFlag.SHOWS_DATA.isIn(flags);
     }
 
     /**
@@ -171,18 +147,15 @@ public final class CommandChecks {
      * write quorum, the other nodes may rely on its data.
      */
     boolean emptiesClusterNode(Command command) {
-        return command.name().equals("flushall")
+        return command.has(CommandFlag.EMPTIES_NODE)
                 && instance.config.getBool("cluster-enabled")
                 && !dataset.control.hasWriteQuorum();
     }
 
-    /** DEBUG works on a node without a role. As in Redis Cluster, so do the commands that count a cluster node's own data. */
-    private boolean inspectsOwnCopy(Command command) {
-        String name = command.fullName();
-        boolean counts = name.equals("dbsize")
-                || name.equals("function|stats")
-                || (name.startsWith("cluster|") && command.has(CommandFlag.SHOWS_DATA));
-        return name.equals("debug") || (counts && dataset.control.awaitsClusterRole());
+    private boolean runsWithoutRole(Command command) {
+        return command.has(CommandFlag.ALLOW_NO_ROLE)
+                || command.has(CommandFlag.COUNTS_OWN_DATA) && dataset.control.awaitsClusterRole()
+                || emptiesClusterNode(command);
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */
@@ -264,20 +237,5 @@ public final class CommandChecks {
                 && !dataset.replication.isReplica()
                 && dataset.replication.goodReplicas(instance.clock.nowMillis(), settings.minReplicasMaxLagMillis)
                         < settings.minReplicasToWrite;
-    }
-
-    private static boolean allowedInPubSub(Command command) {
-        return switch (command.fullName()) {
-            case "ping",
-                    "subscribe",
-                    "psubscribe",
-                    "ssubscribe",
-                    "unsubscribe",
-                    "punsubscribe",
-                    "sunsubscribe",
-                    "quit",
-                    "reset" -> true;
-            default -> false;
-        };
     }
 }

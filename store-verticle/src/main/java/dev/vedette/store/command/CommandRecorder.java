@@ -93,8 +93,7 @@ public final class CommandRecorder {
     }
 
     private static void attribute(HotKeys hotKeys, Command command, Args args, long nanos, long bytes) {
-        List<KeyPositions.Key> keys =
-                hotKeys.samples() && KeyPositions.has(command) ? KeyPositions.of(command, args) : null;
+        List<KeyPositions.Key> keys = hotKeys.samples() ? command.keysIn(args) : null;
         if (keys != null) {
             hotKeys.attribute(
                     keys.stream().map(key -> new ByteKey(args.bytes(key.arg()))).toList(), nanos, bytes);

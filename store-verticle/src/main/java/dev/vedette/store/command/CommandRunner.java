@@ -276,8 +276,7 @@ public final class CommandRunner {
 
     /** Records the client as a reader of the command's keys, for CLIENT TRACKING. */
     public void trackKeys(Session session, Command command, Args args) {
-        List<KeyPositions.Key> keys =
-                Tracking.tracksReads(session) && KeyPositions.has(command) ? KeyPositions.of(command, args) : null;
+        List<KeyPositions.Key> keys = Tracking.tracksReads(session) ? command.keysIn(args) : null;
         if (keys != null) {
             for (KeyPositions.Key key : keys) {
                 clients.tracking.hasRead(session, args.bytes(key.arg()));
@@ -287,8 +286,7 @@ public final class CommandRunner {
 
     private void endReply(Session session, Command command) {
         session.replies().endReply();
-        clients.tracking.end(
-                session, command.parent() != null && command.parent().name().equals("client"));
+        clients.tracking.end(session, command.has(CommandFlag.KEEPS_CACHING));
     }
 
     /**
@@ -334,7 +332,7 @@ public final class CommandRunner {
         }
         dataset.keyspace.setExpiryMode(mode);
         dataset.keyspace.setCountingUses(!instance.settings().lrm
-                && (!session.options.has(Flag.NO_TOUCH) || command.name().equals("touch")));
+                && (!session.options.has(Flag.NO_TOUCH) || command.has(CommandFlag.ALWAYS_TOUCHES)));
     }
 
     /** Another client's write still deletes an expired key first, or replicas would apply it to the old value. */

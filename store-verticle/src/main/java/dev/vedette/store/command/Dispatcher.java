@@ -44,7 +44,6 @@ public final class Dispatcher {
     private final ReplicaWrites replicaWrites;
     private final CommandChecks checks;
     private final CommandAdmission admission;
-    private final WriteBackpressure backpressure;
     private final CommandRunner runner;
     private final BlockedClients blocked;
     private final LongRequests longRequests;
@@ -72,9 +71,8 @@ public final class Dispatcher {
         this.scripts = scripts;
         this.replicaWrites = replicaWrites;
         checks = new CommandChecks(instance, dataset, clients.tracking, memory.headroom, scripts, eviction);
-        admission = new CommandAdmission(instance, clients, stats, accessControl, checks);
+        admission = new CommandAdmission(instance, clients, dataset.extensions, commands, stats, accessControl, checks);
         longRequests = new LongRequests(instance, dataset, memory, commands, eviction, scripts);
-        backpressure = new WriteBackpressure(dataset.extensions, commands);
         runner = new CommandRunner(
                 instance, dataset, clients, memory, commands, accessControl, checks, recorder, this::newCall);
         blocked = new BlockedClients(
@@ -187,27 +185,25 @@ public final class Dispatcher {
             return true;
         }
         Transaction transaction = session.transaction();
-        Transaction executed = transaction != null && command.name().equals("exec") ? transaction : null;
+        Transaction executed = command.has(CommandFlag.RUNS_QUEUE) ? transaction : null;
         long queuedFlags = executed == null ? 0 : executed.anyFlags();
-        boolean runsScripts =
-                command.has(CommandFlag.RUNS_SCRIPTS) || (queuedFlags & CommandFlag.RUNS_SCRIPTS.bit()) != 0;
-        if (runsScripts && session.connection().moveToTask()) {
+        if (CommandFlag.RUNS_SCRIPTS.isIn(command.flagBits() | queuedFlags)
+                && session.connection().moveToTask()) {
             return false;
         }
         long flags = command.flagBits(args);
         long anyFlags = flags | queuedFlags;
         long commonFlags = executed == null ? flags : flags & executed.commonFlags();
-        if ((anyFlags & CommandFlag.BLOCKING.bit()) != 0) {
+        if (CommandFlag.BLOCKING.isIn(anyFlags)) {
             instance.clock.tick();
         }
         if (watch != null
                 && session.kind() == Session.Kind.NORMAL
-                && CommandChecks.dependsOnData(command, anyFlags)
+                && CommandChecks.dependsOnData(anyFlags)
                 && !watch.admits(session, CommandChecks.mayReplicate(anyFlags))) {
             return true;
         }
         if (admission.awaitsHandover(session, command, args, anyFlags)) {
-            session.postpone();
             return false;
         }
         // A command without an encoded form may have arrived in several reads, so assume that it is large.
@@ -215,20 +211,17 @@ public final class Dispatcher {
         if (!admission.admit(session, command, args, bytes, anyFlags, commonFlags)) {
             return true;
         }
-        if (admission.postpones(session, command, args, anyFlags) || backpressure.postpones(session, command, args)) {
-            session.traffic.postponed(
-                    CommandChecks.writes(anyFlags) || runsScripts && CommandChecks.mayReplicate(anyFlags));
-            session.postpone();
+        if (admission.postpones(session, command, args, anyFlags)) {
             return false;
         }
-        if (transaction != null && !CommandChecks.runsInsideMulti(command)) {
+        if (transaction != null && !command.has(CommandFlag.NOT_QUEUED)) {
             transaction.add(args, flags, session.isWatchBroken());
             session.replies().queued();
             return true;
         }
 
         boolean fromMaster = session.kind() == Session.Kind.MASTER;
-        boolean write = CommandChecks.writes(anyFlags);
+        boolean write = CommandFlag.WRITE.isIn(anyFlags);
         long sequence = dataset.changes.sequence();
         long dirty = dataset.persistence.dirty();
         boolean checksWatches = executed != null && session.watched() != null;
@@ -243,7 +236,7 @@ public final class Dispatcher {
         if (CommandChecks.mayReplicate(anyFlags)) {
             runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty() != dirty);
         }
-        if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(command, anyFlags))) {
+        if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(anyFlags))) {
             runner.awaitCommit(session, anyFlags);
         }
         dataset.changes.setDeferringLocal(fromMaster);

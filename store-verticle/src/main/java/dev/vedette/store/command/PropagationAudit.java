@@ -41,7 +41,7 @@ final class PropagationAudit {
     /** Returns null for a command without data access of its own. A script's commands are audited one by one. */
     static @Nullable PropagationAudit before(Call call) {
         Command command = call.command();
-        List<KeyPositions.Key> positions = KeyPositions.has(command) ? KeyPositions.of(command, call.args()) : null;
+        List<KeyPositions.Key> positions = command.keysIn(call.args());
         if (command.has(CommandFlag.RUNS_SCRIPTS) || (positions == null && !command.has(CommandFlag.WRITE))) {
             return null;
         }

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.feed.ParsedRead;
@@ -231,7 +232,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
      * hand the socket over, unless unsent replies make them fail anyway.
      */
     boolean waitsForSocket(@Nullable Command command) {
-        if (output.path() instanceof DirectPath || command == null || !clients.handsOver(command)) {
+        if (output.path() instanceof DirectPath || command == null || !command.has(CommandFlag.TAKES_SOCKET)) {
             return false;
         }
         unsentAtSync = pendingOutputBytes() + session.replies().length();

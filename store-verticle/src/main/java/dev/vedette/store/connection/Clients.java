@@ -1,7 +1,6 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
-import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
 import dev.vedette.net.VertxInternals;
@@ -98,12 +97,6 @@ final class Clients {
         this.loop = loop;
         this.users = users;
         this.ioThreads = ioThreads;
-    }
-
-    /** Returns whether the command hands its client's socket over to the replication verticle. */
-    boolean handsOver(Command command) {
-        return command.has(CommandFlag.NO_MULTI)
-                && (command.name().equals("psync") || command.name().equals("sync"));
     }
 
     /** Lends out the reply buffer that all connections share. The caller must give it back. */

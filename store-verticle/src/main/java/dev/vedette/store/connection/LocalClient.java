@@ -142,14 +142,4 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
     public String localAddress() {
         return "127.0.0.1:0";
     }
-
-    @Override
-    public long pendingOutputBytes() {
-        return 0;
-    }
-
-    @Override
-    public long pendingInputBytes() {
-        return 0;
-    }
 }

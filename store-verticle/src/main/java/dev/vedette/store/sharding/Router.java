@@ -126,7 +126,7 @@ final class Router implements Routing {
         if (crossesSlots) {
             return CROSS_SLOT;
         }
-        boolean write = (flags & CommandFlag.WRITE.bit()) != 0;
+        boolean write = CommandFlag.WRITE.isIn(flags);
         if (!state.isUp()) {
             if (onlyChannels ? !state.allowsShardMessagesWhenDown() : !state.allowsReadsWhenDown()) {
                 return DOWN;
@@ -138,7 +138,7 @@ final class Router implements Routing {
         boolean mayServe =
                 layout.isMaster() || !write && (session.options.has(Flag.READS_FROM_REPLICA) || onlyChannels);
         SlotMark mark = mayServe ? layout.mark(slot) : null;
-        if (mark != null && command.name().equals("migrate")) {
+        if (mark != null && command.has(CommandFlag.MIGRATES_KEYS)) {
             return null;
         }
         if (mayServe && layout.owns(slot)) {
@@ -174,7 +174,7 @@ final class Router implements Routing {
     /** Visits the command's keys or, for EXEC, those of all queued commands. */
     private void forEachKey(Session session, Command command, Args args, ObjIntConsumer<Args> visitor) {
         Transaction transaction = session.transaction();
-        if (transaction == null || !command.name().equals("exec")) {
+        if (transaction == null || !command.has(CommandFlag.RUNS_QUEUE)) {
             forEachKey(command, args, visitor);
             return;
         }

@@ -62,10 +62,7 @@ class CommandDocumentTest {
                 .append(String.join(
                         " ",
                         command.flags().stream()
-                                .filter(flag -> flag != CommandFlag.TOUCHES_ARBITRARY_KEYS
-                                        && flag != CommandFlag.RUNS_SCRIPTS
-                                        && flag != CommandFlag.SHOWS_DATA
-                                        && flag != CommandFlag.STORES_STRINGS)
+                                .filter(flag -> !flag.isInternal())
                                 .map(CommandFlag::word)
                                 .toList()))
                 .append(" |\n");

@@ -330,11 +330,6 @@ public abstract class CommandFeed implements SessionTransport {
     }
 
     @Override
-    public final long pendingOutputBytes() {
-        return 0;
-    }
-
-    @Override
     public final long pendingInputBytes() {
         return length - parsed + parser.heldBytes();
     }

@@ -125,7 +125,7 @@ public final class ClientCommands {
                                 .runs(TrackingCommands::getRedirect),
                         Help.of("client", "5.0.0", HelpText.LINES)
                                 .group("connection")
-                                .flags(SENTINEL)
+                                .flags(SENTINEL, CommandFlag.KEEPS_CACHING)
                                 .acl(AclCategory.CONNECTION),
                         subcommand("id", "5.0.0", 2, "Returns the client's ID.")
                                 .runs(call -> call.out().integer(call.session().id())),
@@ -183,7 +183,7 @@ public final class ClientCommands {
                 .since(since)
                 .group("connection")
                 .arity(arity)
-                .flags(NOSCRIPT, LOADING, STALE, SENTINEL)
+                .flags(NOSCRIPT, LOADING, STALE, SENTINEL, CommandFlag.KEEPS_CACHING)
                 .acl(AclCategory.CONNECTION);
     }
 

@@ -1,9 +1,12 @@
 package dev.vedette.store.family.connection;
 
 import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.ALLOW_SUBSCRIBED;
 import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.HEALTH_CHECK;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NOT_QUEUED;
 import static dev.vedette.commands.CommandFlag.NO_AUTH;
 import static dev.vedette.commands.CommandFlag.SENTINEL;
 import static dev.vedette.commands.CommandFlag.STALE;
@@ -62,17 +65,17 @@ public final class ConnectionCommands {
                         .runs(this::hello),
                 connection("ping", "Returns PONG, or the given text.")
                         .arity(-1)
-                        .flags(FAST, SENTINEL)
+                        .flags(FAST, SENTINEL, ALLOW_SUBSCRIBED, HEALTH_CHECK)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .runs(ConnectionCommands::ping),
                 connection("quit", "Closes the connection.")
                         .arity(-1)
-                        .flags(ALLOW_BUSY, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH)
+                        .flags(ALLOW_BUSY, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, NOT_QUEUED, ALLOW_SUBSCRIBED)
                         .runs(ConnectionCommands::quit),
                 connection("reset", "Resets the connection to its initial state.")
                         .since("6.2.0")
                         .arity(1)
-                        .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, NOT_QUEUED, ALLOW_SUBSCRIBED)
                         .runs(this::reset),
                 connection("select", "Selects the database for this connection.")
                         .arity(2)

@@ -2,6 +2,7 @@ package dev.vedette.store.family.control;
 
 import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.CONTROL_PLANE;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.NO_MULTI;
@@ -73,7 +74,7 @@ public final class ControlCommands {
                 .since(SINCE)
                 .group("server")
                 .arity(arity)
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, NO_MULTI, ALLOW_BUSY)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, NO_MULTI, ALLOW_BUSY, CONTROL_PLANE)
                 .runs(handler);
     }
 

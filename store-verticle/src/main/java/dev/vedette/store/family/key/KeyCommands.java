@@ -1,6 +1,7 @@
 package dev.vedette.store.family.key;
 
 import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.ALWAYS_TOUCHES;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.READONLY;
@@ -75,7 +76,7 @@ public final class KeyCommands {
                     .since("3.2.1")
                     .complexity("O(N) for N keys.")
                     .arity(-2)
-                    .flags(READONLY, FAST)
+                    .flags(READONLY, FAST, ALWAYS_TOUCHES)
                     .acl(KEYSPACE)
                     .keys(range(1, -1, 1, PROBE))
                     .tips(SHARDS_TIP, SUM_TIP)

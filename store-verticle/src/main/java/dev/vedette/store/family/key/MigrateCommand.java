@@ -2,6 +2,7 @@ package dev.vedette.store.family.key;
 
 import static dev.vedette.commands.AclCategory.DANGEROUS;
 import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.MIGRATES_KEYS;
 import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
 import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
@@ -74,7 +75,7 @@ public final class MigrateCommand {
                 .since("2.6.0")
                 .complexity("O(N) for N bytes serialized, sent and restored.")
                 .arity(-6)
-                .flags(WRITE, MOVABLEKEYS)
+                .flags(WRITE, MOVABLEKEYS, MIGRATES_KEYS)
                 .acl(KEYSPACE, DANGEROUS)
                 .keys(
                         at(3, ACCESS_DELETE),

@@ -1,5 +1,6 @@
 package dev.vedette.store.family.pubsub;
 
+import static dev.vedette.commands.CommandFlag.ALLOW_SUBSCRIBED;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.MAY_REPLICATE;
@@ -129,7 +130,10 @@ public final class PubSubCommands {
     }
 
     private static Command subscription(String name, String since, int arity, String summary) {
-        return pubsub(name, summary).since(since).arity(arity).flags(PUBSUB, NOSCRIPT, LOADING, STALE);
+        return pubsub(name, summary)
+                .since(since)
+                .arity(arity)
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, ALLOW_SUBSCRIBED);
     }
 
     private Command list(String name, String since, Kind kind, String summary) {

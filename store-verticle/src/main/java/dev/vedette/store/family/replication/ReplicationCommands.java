@@ -125,13 +125,13 @@ public final class ReplicationCommands {
                         .group(GROUP)
                         .complexity("")
                         .arity(-3)
-                        .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI, CommandFlag.TAKES_SOCKET)
                         .runs(this::psync),
                 command("sync", "Requests a snapshot followed by the replication stream. Sent by legacy replicas.")
                         .group(GROUP)
                         .complexity("")
                         .arity(1)
-                        .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI, CommandFlag.TAKES_SOCKET)
                         .runs(call -> sync(call, true, "?", -1)),
                 command("replconf", "Reports a replica's address, capabilities and offset. Sent by replicas.")
                         .since("3.0.0")

@@ -1,6 +1,7 @@
 package dev.vedette.store.family.scripting;
 
 import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.COUNTS_OWN_DATA;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.MAY_REPLICATE;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
@@ -128,7 +129,7 @@ public final class FunctionCommands {
                                 subcommand("list", "Lists libraries and their functions.")
                                         .complexity("O(N) for N functions.")
                                         .arity(-2)
-                                        .flags(NOSCRIPT, RUNS_SCRIPTS)
+                                        .flags(NOSCRIPT, RUNS_SCRIPTS, SHOWS_DATA)
                                         .tips("nondeterministic_output_order")
                                         .runs(this::list),
                                 subcommand("load", "Loads a function library from source code.")
@@ -146,7 +147,7 @@ public final class FunctionCommands {
                                         .runs(call -> change(call, this::restore)),
                                 subcommand("stats", "Returns the running function and engine statistics.")
                                         .arity(2)
-                                        .flags(NOSCRIPT, ALLOW_BUSY)
+                                        .flags(NOSCRIPT, ALLOW_BUSY, COUNTS_OWN_DATA)
                                         .tips("nondeterministic_output", SHARDS, "response_policy:special")
                                         .flagFinder((_, declared) ->
                                                 scripting.current() == null ? declared | SHOWS_DATA.bit() : declared)

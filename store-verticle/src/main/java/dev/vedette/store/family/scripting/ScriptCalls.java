@@ -162,15 +162,5 @@ final class ScriptCalls {
         public String localAddress() {
             return "lua";
         }
-
-        @Override
-        public long pendingOutputBytes() {
-            return 0;
-        }
-
-        @Override
-        public long pendingInputBytes() {
-            return 0;
-        }
     }
 }

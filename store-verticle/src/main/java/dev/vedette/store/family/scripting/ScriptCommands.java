@@ -7,6 +7,7 @@ import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.NO_MANDATORY_KEYS;
 import static dev.vedette.commands.CommandFlag.READONLY;
 import static dev.vedette.commands.CommandFlag.RUNS_SCRIPTS;
+import static dev.vedette.commands.CommandFlag.SHOWS_DATA;
 import static dev.vedette.commands.CommandFlag.SKIP_MONITOR;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.commands.KeySpec.ACCESS_UPDATE;
@@ -126,7 +127,7 @@ public final class ScriptCommands {
                 .complexity("Depends on the script.")
                 .group("scripting")
                 .arity(-3)
-                .flags(NOSCRIPT, SKIP_MONITOR, NO_MANDATORY_KEYS, STALE, MOVABLEKEYS, RUNS_SCRIPTS)
+                .flags(NOSCRIPT, SKIP_MONITOR, NO_MANDATORY_KEYS, STALE, MOVABLEKEYS, RUNS_SCRIPTS, SHOWS_DATA)
                 .acl(AclCategory.SCRIPTING);
     }
 

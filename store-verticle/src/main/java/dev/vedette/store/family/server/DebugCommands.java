@@ -1,6 +1,7 @@
 package dev.vedette.store.family.server;
 
 import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.ALLOW_NO_ROLE;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.PROTECTED;
@@ -195,7 +196,7 @@ public final class DebugCommands {
                 .complexity("Depends on the subcommand.")
                 .group("server")
                 .arity(-2)
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE, PROTECTED)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, PROTECTED, ALLOW_NO_ROLE)
                 .flagFinder((args, declared) ->
                         args.count() > 1 && SHOW_DATA.contains(args.text(1).toLowerCase(Locale.ROOT))
                                 ? declared | SHOWS_DATA.bit()

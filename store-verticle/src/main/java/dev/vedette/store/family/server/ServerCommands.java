@@ -2,6 +2,8 @@ package dev.vedette.store.family.server;
 
 import static dev.vedette.commands.AclCategory.DANGEROUS;
 import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.COUNTS_OWN_DATA;
+import static dev.vedette.commands.CommandFlag.EMPTIES_NODE;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.READONLY;
@@ -44,7 +46,7 @@ public final class ServerCommands {
                 command("dbsize", "Counts the keys of the selected database.")
                         .group(GROUP)
                         .arity(1)
-                        .flags(READONLY, FAST)
+                        .flags(READONLY, FAST, COUNTS_OWN_DATA)
                         .acl(KEYSPACE)
                         .tips("request_policy:all_shards", "response_policy:agg_sum")
                         .runs(call -> call.out().integer(call.db().visibleSize())),
@@ -60,7 +62,7 @@ public final class ServerCommands {
                         .complexity("O(N) for N keys in all databases.")
                         .group(GROUP)
                         .arity(-1)
-                        .flags(WRITE)
+                        .flags(WRITE, EMPTIES_NODE)
                         .acl(KEYSPACE, DANGEROUS)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .databases(DatabaseUse.ALL)

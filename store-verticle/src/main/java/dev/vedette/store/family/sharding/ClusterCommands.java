@@ -98,16 +98,16 @@ public final class ClusterCommands {
         mutation("flushslots", "3.0.0", 2, "Unassigns all slots from a node.", in -> in.slots::flushSlots);
         mutation("setslot", "3.0.0", -4, "Binds a slot to a node.", in -> in.slots::setSlot);
         query("countkeysinslot", "3.0.0", 3, "Counts the keys in a slot.", in -> in.slots::countKeys)
-                .flags(SHOWS_DATA);
+                .flags(SHOWS_DATA, CommandFlag.COUNTS_OWN_DATA);
         query("getkeysinslot", "3.0.0", 4, "Lists keys in a slot.", in -> in.slots::getKeys)
-                .flags(SHOWS_DATA)
+                .flags(SHOWS_DATA, CommandFlag.COUNTS_OWN_DATA)
                 .complexity("O(N) for N keys requested.")
                 .tips(VARIES);
         query("keyslot", "3.0.0", 3, "Returns the hash slot of a key.", in -> in.slots::keySlot)
                 .flags(LOADING)
                 .complexity("O(N) for a key of N bytes.");
         query("slot-stats", "8.2.0", -4, "Counts the keys in each of the shard's slots.", in -> in.stats::run)
-                .flags(LOADING, SHOWS_DATA)
+                .flags(LOADING, SHOWS_DATA, CommandFlag.COUNTS_OWN_DATA)
                 .complexity("O(N*log(N)) for N slots.")
                 .tips(VARIES, "request_policy:all_shards");
     }

@@ -40,18 +40,25 @@ public final class TransactionCommands {
                         .since("2.0.0")
                         .complexity("O(N) for N queued commands.")
                         .arity(1)
-                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, CommandFlag.NOT_QUEUED)
                         .runs(this::discard),
                 transaction("exec", "Runs the commands queued since MULTI atomically.")
                         .since("1.2.0")
                         .complexity("The sum of the queued commands.")
                         .arity(1)
-                        .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG)
+                        .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, CommandFlag.NOT_QUEUED, CommandFlag.RUNS_QUEUE)
                         .runs(this::exec),
                 transaction("multi", "Starts a transaction: later commands are queued until EXEC.")
                         .since("1.2.0")
                         .arity(1)
-                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .flags(
+                                NOSCRIPT,
+                                LOADING,
+                                STALE,
+                                FAST,
+                                ALLOW_BUSY,
+                                CommandFlag.NOT_QUEUED,
+                                CommandFlag.OPENS_QUEUE)
                         .runs(TransactionCommands::multi),
                 transaction("unwatch", "Stops watching all keys.")
                         .since("2.2.0")
@@ -62,7 +69,7 @@ public final class TransactionCommands {
                         .since("2.2.0")
                         .complexity("O(N) for N keys.")
                         .arity(-2)
-                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, CommandFlag.NOT_QUEUED)
                         .keys(range(1, -1, 1, PROBE))
                         .runs(this::watch));
     }

@@ -141,7 +141,7 @@ public final class ReplicationReports {
             // Update CLIENT LIST by hand, because the store no longer reads a replica's socket.
             session.touch(Math.max(session.lastInteractionMillis(), progress.ackMillis()));
             if (progress.ackOffset() > 0) {
-                session.noteCommand("replconf");
+                session.noteCommand("replconf", 0);
             }
             if (session.replica.identity() != null) {
                 lag.progressed(progress, session.replica.identity());

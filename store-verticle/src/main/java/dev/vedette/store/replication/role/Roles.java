@@ -4,11 +4,11 @@ import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
-import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
@@ -95,7 +95,7 @@ public final class Roles {
         return !replication().isReplica()
                 && !replication().replicas().isEmpty()
                 && (dataset.control.isManaged() || formerMaster.isMonitored())
-                && clients.registry.all().stream().anyMatch(Pauses::pops);
+                && clients.registry.all().stream().anyMatch(client -> client.lastCommandHas(CommandFlag.BLOCKING_POP));
     }
 
     private ReplicationState replication() {

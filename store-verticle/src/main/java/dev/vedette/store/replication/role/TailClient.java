@@ -95,8 +95,8 @@ public record TailClient(ServerConfig config, CommandTable<Command> commands, Ot
                 if (command == null || !isReplicated(command)) {
                     return false;
                 }
-                inTransaction = command.name().equals("multi")
-                        || inTransaction && !command.name().equals("exec");
+                inTransaction =
+                        command.has(CommandFlag.OPENS_QUEUE) || inTransaction && !command.has(CommandFlag.RUNS_QUEUE);
                 decodedBytes += RespEncoder.commandBytes(words).length;
             }
         } catch (RespFormatException broken) {

@@ -36,9 +36,6 @@ public final class Pauses {
 
     private record Pause(long untilMillis, boolean all) {}
 
-    private static final Set<String> BLOCKING_POPS =
-            Set.of("blpop", "brpop", "blmpop", "bzpopmin", "bzpopmax", "bzmpop");
-
     private final ServerClock clock;
     private final ClientRegistry clients;
     private final Map<Purpose, Pause> pauses = new EnumMap<>(Purpose.class);
@@ -79,13 +76,8 @@ public final class Pauses {
         }
     }
 
-    /** Returns whether the client's current or last command is a blocking pop, which leaves no copy on the server. */
-    public static boolean pops(Session client) {
-        return BLOCKING_POPS.contains(client.lastCommand());
-    }
-
-    public boolean postponesPop(Session client) {
-        return !popsPaused.isEmpty() && pops(client);
+    public boolean postponesPops() {
+        return !popsPaused.isEmpty();
     }
 
     /** Pauses or resumes only the blocking pops, independently of the other pauses. */

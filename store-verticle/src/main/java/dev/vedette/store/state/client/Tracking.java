@@ -164,10 +164,10 @@ public final class Tracking {
      * Called after a command's reply. Sends pending invalidations, and resets CLIENT CACHING, which applies to one
      * command or transaction.
      */
-    public void end(Session session, boolean isClientCommand) {
+    public void end(Session session, boolean keepsCaching) {
         running = null;
         TrackingMode mode = session.tracking();
-        if (mode != null && mode.isCaching() && !session.inTransaction() && !isClientCommand) {
+        if (mode != null && mode.isCaching() && !session.inTransaction() && !keepsCaching) {
             mode.endCaching();
         }
         if (unsettled) {

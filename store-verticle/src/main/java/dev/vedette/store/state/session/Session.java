@@ -1,6 +1,7 @@
 package dev.vedette.store.state.session;
 
 import dev.vedette.acl.User;
+import dev.vedette.commands.CommandFlag;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class Session {
     private boolean authenticated;
     private @Nullable User account;
     private String lastCommand = "NULL";
+    private long lastFlags;
     private @Nullable Session caller;
     private boolean closing;
     private boolean unixSocket;
@@ -180,6 +182,10 @@ public final class Session {
         return lastCommand;
     }
 
+    public boolean lastCommandHas(CommandFlag flag) {
+        return flag.isIn(lastFlags);
+    }
+
     public long lastInteractionMillis() {
         return lastInteractionMillis;
     }
@@ -306,7 +312,8 @@ public final class Session {
     }
 
     /** Does not store an unchanged name again, which saves the GC write barrier. */
-    public void noteCommand(String fullName) {
+    public void noteCommand(String fullName, long flags) {
+        lastFlags = flags;
         if (!fullName.equals(lastCommand)) {
             lastCommand = fullName;
         }

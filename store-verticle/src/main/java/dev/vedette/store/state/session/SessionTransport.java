@@ -25,7 +25,9 @@ public interface SessionTransport {
     String localAddress();
 
     /** Returns the number of output bytes that the kernel has not yet accepted. */
-    long pendingOutputBytes();
+    default long pendingOutputBytes() {
+        return 0;
+    }
 
     /** Like {@link #pendingOutputBytes}, for memory accounting. May overestimate by a kilobyte if that is cheaper. */
     default long heldOutputBytes() {
@@ -43,7 +45,9 @@ public interface SessionTransport {
     }
 
     /** Returns the number of bytes received but not yet executed. */
-    long pendingInputBytes();
+    default long pendingInputBytes() {
+        return 0;
+    }
 
     /** Returns the memory used by unexecuted requests: {@link #pendingInputBytes} plus spare buffer capacity. */
     default long heldInputBytes() {

@@ -30,14 +30,14 @@ final class BlockingListCommands {
                     .since("2.0.0")
                     .complexity("O(N) for N keys.")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.BLOCKING_POP)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(call -> popOrWait(call, Side.LEFT)),
             ListCommands.list("brpop", "Pops the tail of the first non-empty list, blocking until there is one.")
                     .since("2.0.0")
                     .complexity("O(N) for N keys.")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.BLOCKING_POP)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(call -> popOrWait(call, Side.RIGHT)),
             ListCommands.list(
@@ -59,7 +59,7 @@ final class BlockingListCommands {
                     .since("7.0.0")
                     .complexity("O(N+M) for N keys and M elements popped.")
                     .arity(-5)
-                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.MOVABLEKEYS)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.MOVABLEKEYS, CommandFlag.BLOCKING_POP)
                     .keys(counted(2, ACCESS_DELETE))
                     .runs(BlockingListCommands::blmpop));
 

@@ -140,7 +140,7 @@ final class SortedSetCommands {
                     .since("5.0.0")
                     .complexity("O(log(N)) for a set of N members.")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST, CommandFlag.BLOCKING_POP)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(call -> SortedSetPops.popOrWait(call, false)),
             zset(
@@ -149,7 +149,7 @@ final class SortedSetCommands {
                     .since("5.0.0")
                     .complexity("O(log(N)) for a set of N members.")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST, CommandFlag.BLOCKING_POP)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(call -> SortedSetPops.popOrWait(call, true)),
             zset("zmpop", "Pops the lowest- or highest-scored members of the first non-empty sorted set.")
@@ -163,7 +163,7 @@ final class SortedSetCommands {
                     .since("7.0.0")
                     .complexity("O(K+M*log(N)) for K keys, and M members popped from a set of N.")
                     .arity(-5)
-                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.MOVABLEKEYS)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.MOVABLEKEYS, CommandFlag.BLOCKING_POP)
                     .keys(counted(2, ACCESS_DELETE))
                     .runs(SortedSetPops::bzmpop));
 

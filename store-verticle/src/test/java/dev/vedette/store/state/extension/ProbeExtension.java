@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An extension for one test server, which is also its own state. PROBE.WATCH defines a watched prefix. */
-final class ProbeExtension implements Extension, ExtensionState {
+public final class ProbeExtension implements Extension, ExtensionState {
 
     final List<String> reported = new ArrayList<>();
     final List<DeferredReply> deferred = new ArrayList<>();
@@ -29,14 +29,14 @@ final class ProbeExtension implements Extension, ExtensionState {
     /** The handler of PROBE.READ and PROBE.WRITE. */
     Consumer<ModuleCall> handler = call -> deferred.add(call.defer());
 
-    boolean backedUp;
+    public boolean backedUp;
     long bytes;
     int resets;
     int closes;
     private @Nullable ExtensionHost host;
     private List<byte[][]> definitions = List.of();
 
-    ProbeExtension(MemoryServer server) {
+    public ProbeExtension(MemoryServer server) {
         server.store.dataset.extensions.install(this);
         server.store.commands.add(List.of(commands().stream().map(Command::of).toList()));
     }
