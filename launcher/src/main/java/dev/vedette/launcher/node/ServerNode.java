@@ -251,11 +251,12 @@ public final class ServerNode {
 
     /**
      * Drops all clients and ends the store's background work without saving, as the exit of a process would. For a host that
-     * outlives the server: call it on the event loop, then close Vert.x.
+     * outlives the server: call it on the event loop, and close Vert.x when the returned future has completed.
      */
-    public void halt() {
+    public Future<Void> halt() {
         store.halt();
         dataDirectory.release();
+        return stopVoter();
     }
 
     private Future<Void> stopVoter() {

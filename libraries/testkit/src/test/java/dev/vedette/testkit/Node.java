@@ -28,18 +28,17 @@ public final class Node implements AutoCloseable {
     private static final Pattern REQUIREPASS = Pattern.compile("(?m)^requirepass \"?([^\"\\s]+)\"?$");
 
     private final Maker maker;
-    private String program;
     private final Kind kind;
     private final Path home;
     private final int port;
     private final Map<String, String> environment = new HashMap<>();
     private @Nullable Runner runner;
+    private @Nullable Peer peer;
     private Runner.@Nullable Run process;
 
     /** Creates a node, without configuring or starting it. */
     public Node(Maker maker, Kind kind, Path home, int port) {
         this.maker = maker;
-        this.program = maker.program(kind);
         this.kind = kind;
         this.home = home;
         this.port = port;
@@ -52,24 +51,18 @@ public final class Node implements AutoCloseable {
 
     /** Starts a server with {@code runner} if it is Vedette's, and otherwise as a process. */
     public static Node server(@Nullable Runner runner, Maker maker, Path home, String... config) throws IOException {
-        return server(runner, maker, maker.program(Kind.SERVER), home, config);
-    }
-
-    /** Starts a server from a particular program, such as a {@link Peer}'s. */
-    static Node server(@Nullable Runner runner, Maker maker, String program, Path home, String... config)
-            throws IOException {
         Node node = new Node(maker, Kind.SERVER, home, Ports.reserve());
-        node.program = program;
-        node.runner = maker == Maker.VEDETTE ? runner : null;
+        node.runWith(runner, null);
         node.configure(List.of(config));
         node.start();
         node.awaitServing();
         return node;
     }
 
-    /** Makes later starts run another program, such as a {@link Peer}'s. */
-    public void setProgram(String newProgram) {
-        program = newProgram;
+    /** Selects the runner if this node is Vedette's, or else the version of Redis or Valkey. */
+    void runWith(@Nullable Runner newRunner, @Nullable Peer newPeer) {
+        runner = maker == Maker.VEDETTE ? newRunner : null;
+        peer = newPeer;
     }
 
     /** Replaces the configuration file with the port, address and directory, followed by these lines. */
@@ -96,8 +89,12 @@ public final class Node implements AutoCloseable {
         }
         List<String> all = new ArrayList<>(List.of("node.conf"));
         all.addAll(List.of(arguments));
+        if (peer != null && kind == Kind.SENTINEL) {
+            all.add("--sentinel");
+        }
+        String program = peer == null ? maker.program(kind) : peer.program();
         process = runner != null
-                ? runner.start(home, all)
+                ? runner.start(this, all)
                 : Program.of(program, all).in(home).env(environment).start(file("log"), file("stderr"));
     }
 
@@ -187,6 +184,10 @@ public final class Node implements AutoCloseable {
         return port;
     }
 
+    public String address() {
+        return "127.0.0.1:" + port;
+    }
+
     public Maker maker() {
         return maker;
     }
@@ -207,7 +208,7 @@ public final class Node implements AutoCloseable {
 
     /** Returns the standard error of all runs. */
     public String standardError() throws IOException {
-        return Files.readString(file("stderr"), StandardCharsets.UTF_8);
+        return process == null ? "" : Files.readString(file("stderr"), StandardCharsets.UTF_8);
     }
 
     /** Waits until the log contains the text. */

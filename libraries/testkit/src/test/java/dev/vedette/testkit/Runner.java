@@ -1,10 +1,9 @@
 package dev.vedette.testkit;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
-/** Runs a Vedette server for a {@link Node} in some other way than as a process of bin/vedette-server. */
+/** Runs a {@link Node} of Vedette in some other way than as a process. */
 @FunctionalInterface
 public interface Runner {
 
@@ -25,10 +24,9 @@ public interface Runner {
     }
 
     /**
-     * Starts a server without waiting for it.
+     * Starts a node without waiting for it. The node appends its output to its files {@code log} and {@code stderr}.
      *
-     * @param home the working directory; the server appends its output to the files {@code log} and {@code stderr} there
-     * @param arguments the arguments of bin/vedette-server
+     * @param arguments the arguments of the node's program
      */
-    Run start(Path home, List<String> arguments) throws IOException;
+    Run start(Node node, List<String> arguments) throws IOException;
 }

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClientsFailoverIT {
 
     private static final int SOME_WRITES = 50;
+
+    /** Long enough that a master which is short of CPU is not replaced. */
+    private static final int DOWN_AFTER_MILLIS = 5000;
 
     /** Connects a library through these sentinels. */
     private interface Connecting {
@@ -58,20 +64,30 @@ class ClientsFailoverIT {
     private final List<WritingLibrary> writing = new ArrayList<>();
 
     @SuppressWarnings("NullAway.Init")
-    private GuardedFamily family;
+    private Deployment group;
 
     private void start(boolean encrypted) throws Exception {
-        family = GuardedFamily.start(
-                home, encrypted ? Certificates.in(home.resolve("certificates")).issue("node") : null);
+        Certificates certificates =
+                encrypted ? Certificates.in(home.resolve("certificates")).issue("node") : null;
+        group = InProcess.deployment(home).withTls(certificates);
+        group.startGroup(2, "tls-auth-clients optional");
+        group.startSentinels(
+                3,
+                2,
+                "tls-auth-clients optional",
+                "sentinel down-after-milliseconds mymaster " + DOWN_AFTER_MILLIS,
+                "sentinel failover-timeout mymaster 20000");
+        group.awaitHealthy();
+        Sentinels sentinels = new Sentinels(group.seedPorts(), certificates);
         for (Map.Entry<String, Connecting> each : libraries(encrypted).entrySet()) {
-            writing.add(new WritingLibrary(each.getKey(), each.getValue().to(family.sentinels())));
+            writing.add(new WritingLibrary(each.getKey(), each.getValue().to(sentinels)));
         }
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
         writing.forEach(WritingLibrary::close);
-        family.close();
+        group.close();
     }
 
     @ParameterizedTest(name = "TLS: {0}")
@@ -79,8 +95,8 @@ class ClientsFailoverIT {
     void theMasterIsKilled(boolean encrypted) throws Exception {
         start(encrypted);
         startWriting();
-        family.first().signal("KILL");
-        Node master = family.awaitNewMaster();
+        group.first().signal("KILL");
+        Node master = awaitNewMaster();
         writing.forEach(WritingLibrary::mark);
         seeWritesGoOn(master);
         ofEach(each -> assertHolds(master, each, each.acknowledgedAfterMark()));
@@ -90,22 +106,28 @@ class ClientsFailoverIT {
     void theMasterHandsOver() throws Exception {
         start(false);
         startWriting();
-        family.handOver();
-        Node master = family.awaitNewMaster();
+        assertEquals("OK", TestClient.text(group.sentinels().get(1).port(), "SENTINEL", "FAILOVER", Deployment.MASTER));
+        Node master = awaitNewMaster();
         seeWritesGoOn(master);
         ofEach(each -> assertHolds(master, each, each.acknowledged()));
+    }
+
+    private Node awaitNewMaster() {
+        Node master = Eventually.match("a new master", group::announcedMaster, named -> !named.equals(group.first()));
+        master.awaitInfo("replication", "role", "master");
+        return master;
     }
 
     private void startWriting() throws Exception {
         for (WritingLibrary each : writing) {
             each.start();
             assertEquals(
-                    Integer.toString(family.announcedPort(family.first())),
+                    Integer.toString(group.announcedPort(group.first())),
                     each.library().masterFieldAtSentinel("port"));
         }
         ofEach(each -> each.awaitMore(SOME_WRITES));
         for (WritingLibrary each : writing) {
-            hears(family.first(), each, "before");
+            hears(group.first(), each, "before");
         }
     }
 
@@ -114,8 +136,8 @@ class ClientsFailoverIT {
      * writing.
      */
     private void seeWritesGoOn(Node master) throws Exception {
-        String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.announcedPort(family.first()) + " 127.0.0.1 "
-                + family.announcedPort(master);
+        String told = Deployment.MASTER + " 127.0.0.1 " + group.announcedPort(group.first()) + " 127.0.0.1 "
+                + group.announcedPort(master);
         ofEach(each -> {
             each.awaitMore(SOME_WRITES);
             hears(master, each, "after");
@@ -123,9 +145,6 @@ class ClientsFailoverIT {
         });
         for (WritingLibrary each : writing) {
             each.stop();
-        }
-        for (Node node : family.nodes()) {
-            assertEquals("", node.standardError(), node.toString());
         }
     }
 

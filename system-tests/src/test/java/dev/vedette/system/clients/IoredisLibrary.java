@@ -1,6 +1,7 @@
 package dev.vedette.system.clients;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.NpmProject;
 import dev.vedette.testkit.Program;
 import java.io.BufferedReader;
@@ -39,7 +40,7 @@ final class IoredisLibrary implements Library {
         process = Program.of(
                         "node",
                         program.toString(),
-                        GuardedFamily.MASTER,
+                        Deployment.MASTER,
                         ports,
                         Integer.toString(protocol),
                         Integer.toString(PATIENCE_MILLIS),

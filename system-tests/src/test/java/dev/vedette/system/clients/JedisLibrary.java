@@ -1,5 +1,6 @@
 package dev.vedette.system.clients;
 
+import dev.vedette.testkit.Deployment;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -98,7 +99,7 @@ abstract class JedisLibrary implements Library {
     @Override
     public String masterFieldAtSentinel(String field) {
         try (Jedis sentinel = sentinel()) {
-            Map<String, String> master = sentinel.sentinelMaster(GuardedFamily.MASTER);
+            Map<String, String> master = sentinel.sentinelMaster(Deployment.MASTER);
             return String.valueOf(master.get(field));
         }
     }
@@ -116,7 +117,7 @@ abstract class JedisLibrary implements Library {
 
         Pooled(Sentinels through) {
             super(through, RedisProtocol.RESP2);
-            pool = new JedisSentinelPool(GuardedFamily.MASTER, sentinels, config, config);
+            pool = new JedisSentinelPool(Deployment.MASTER, sentinels, config, config);
         }
 
         @Override
@@ -147,7 +148,7 @@ abstract class JedisLibrary implements Library {
         Unified(Sentinels through) {
             super(through, RedisProtocol.RESP3);
             client = RedisSentinelClient.builder()
-                    .masterName(GuardedFamily.MASTER)
+                    .masterName(Deployment.MASTER)
                     .sentinels(sentinels)
                     .clientConfig(config)
                     .sentinelClientConfig(config)

@@ -1,6 +1,7 @@
 package dev.vedette.system.clients;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Deployment;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -26,7 +27,7 @@ final class LettuceLibrary implements Library {
     private LettuceLibrary(Sentinels through, ProtocolVersion version, boolean withReplicas) {
         Duration patience = Duration.ofMillis(PATIENCE_MILLIS);
         RedisURI.Builder uri =
-                RedisURI.builder().withSentinelMasterId(GuardedFamily.MASTER).withTimeout(patience);
+                RedisURI.builder().withSentinelMasterId(Deployment.MASTER).withTimeout(patience);
         through.ports().forEach(port -> uri.withSentinel("127.0.0.1", port));
         Certificates certificates = through.certificates();
         family = uri.withSsl(certificates != null).build();
@@ -84,7 +85,7 @@ final class LettuceLibrary implements Library {
     @Override
     public String masterFieldAtSentinel(String field) {
         try (StatefulRedisSentinelConnection<String, String> asked = client.connectSentinel(sentinel)) {
-            return String.valueOf(asked.sync().master(GuardedFamily.MASTER).get(field));
+            return String.valueOf(asked.sync().master(Deployment.MASTER).get(field));
         }
     }
 

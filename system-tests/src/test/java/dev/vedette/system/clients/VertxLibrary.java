@@ -1,5 +1,6 @@
 package dev.vedette.system.clients;
 
+import dev.vedette.testkit.Deployment;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -41,7 +42,7 @@ final class VertxLibrary implements Library {
         RedisOptions options = new RedisOptions()
                 .setType(RedisClientType.SENTINEL)
                 .setRole(RedisRole.MASTER)
-                .setMasterName(GuardedFamily.MASTER)
+                .setMasterName(Deployment.MASTER)
                 .setAutoFailover(true);
         sentinelPorts.forEach(port -> options.addConnectionString("redis://127.0.0.1:" + port));
         family = Redis.createClient(vertx, options);
@@ -112,7 +113,7 @@ final class VertxLibrary implements Library {
     @Override
     public String masterFieldAtSentinel(String field) throws TimeoutException {
         Response master =
-                await(sentinel.send(Request.cmd(Command.SENTINEL).arg("MASTER").arg(GuardedFamily.MASTER)));
+                await(sentinel.send(Request.cmd(Command.SENTINEL).arg("MASTER").arg(Deployment.MASTER)));
         return String.valueOf(master.get(field));
     }
 

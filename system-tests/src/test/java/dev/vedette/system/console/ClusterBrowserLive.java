@@ -2,20 +2,16 @@ package dev.vedette.system.console;
 
 import dev.vedette.console.Browser;
 import dev.vedette.console.ConsoleOptions;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
-import dev.vedette.testkit.Ports;
-import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,29 +24,17 @@ class ClusterBrowserLive {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shardsMigrationsAndOutagesAreShown(boolean valkey, @TempDir Path directory) throws Exception {
-        try (Servers servers = new Servers(directory);
+        try (Deployment cluster = new Deployment(directory).withPeer(valkey ? Peer.VALKEY9 : null);
                 Browser browser = Browser.start(directory.resolve("profile"))) {
-            List<Node> nodes = new ArrayList<>();
-            List<String> busPorts = Stream.generate(Ports::reserve)
-                    .limit(4)
-                    .map(String::valueOf)
-                    .toList();
-            for (String busPort : busPorts) {
-                String[] config = {"cluster-enabled yes", "cluster-port " + busPort};
-                nodes.add(valkey ? servers.start(Peer.VALKEY9, config) : servers.start(Maker.VEDETTE, config));
-            }
+            List<Node> nodes = cluster.startClusterNodes(4);
             Node first = nodes.getFirst();
             Node replica = nodes.getLast();
             ask(first, "CLUSTER", "ADDSLOTSRANGE", "0", "5000");
             ask(nodes.get(1), "CLUSTER", "ADDSLOTSRANGE", "5001", "11000");
-            for (int i = 1; i < nodes.size(); i++) {
-                ask(
-                        first,
-                        "CLUSTER",
-                        "MEET",
-                        "127.0.0.1",
-                        Integer.toString(nodes.get(i).port()),
-                        busPorts.get(i));
+            for (Node other : cluster.serversExcept(first)) {
+                String busPort = TestClient.list(other.port(), "CONFIG", "GET", "cluster-port")
+                        .getLast();
+                ask(first, "CLUSTER", "MEET", "127.0.0.1", Integer.toString(other.port()), busPort);
             }
             Eventually.holds(
                     "the replica joins", () -> ask(replica, "CLUSTER", "REPLICATE", ask(first, "CLUSTER", "MYID")));

@@ -9,12 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 class HealthIT {
     @Test
     void healthyIsTrueOfVedetteWithARedisSentinel(@TempDir Path directory) throws Exception {
-        HealthProperty.check(
-                Long.getLong("vedette.peers.seed", 1),
-                directory,
-                GeneratedDeployment.Product.vedette(),
-                GeneratedDeployment.Product.of(Peer.REDIS7),
-                1,
-                3);
+        HealthProperty.check(Long.getLong("vedette.peers.seed", 1), directory, null, Peer.REDIS7, 1, 3);
     }
 }

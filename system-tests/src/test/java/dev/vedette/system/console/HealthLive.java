@@ -3,6 +3,7 @@ package dev.vedette.system.console;
 import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Peer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,9 +29,7 @@ class HealthLive {
         HealthProperty.check(seed, directory, product(servers), product(sentinels), sentinelCount, Integer.MAX_VALUE);
     }
 
-    private static GeneratedDeployment.Product product(String name) {
-        return name.equals("VEDETTE")
-                ? GeneratedDeployment.Product.vedette()
-                : GeneratedDeployment.Product.of(Peer.valueOf(name));
+    private static @Nullable Peer product(String name) {
+        return name.equals("VEDETTE") ? null : Peer.valueOf(name);
     }
 }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.ConsoleOptions;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Peer;
 import dev.vedette.testkit.TestClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -14,43 +17,55 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The property that "healthy" implies that a write succeeds and, where there are sentinels, that a failover is possible. */
 final class HealthProperty {
     /** The console's detection delay: one status report and one round of each probe. */
     private static final long DETECTION_MILLIS = 5000;
 
-    private final GeneratedDeployment deployment;
+    private final Deployment deployment;
     private final ConsoleClient console;
 
-    private HealthProperty(GeneratedDeployment deployment, ConsoleClient console) {
+    private HealthProperty(Deployment deployment, ConsoleClient console) {
         this.deployment = deployment;
         this.console = console;
     }
 
-    /** Injects up to {@code faultsMax} faults in turn, and finally kills the master of the healthy deployment. */
+    /** Injects up to {@code faultsMax} faults in turn, and finally kills the master of the healthy deployment. A null peer means Vedette. */
     static void check(
             long seed,
             Path directory,
-            GeneratedDeployment.Product servers,
-            GeneratedDeployment.Product sentinels,
+            @Nullable Peer servers,
+            @Nullable Peer sentinels,
             int sentinelCount,
             int faultsMax)
             throws Exception {
         Random random = new Random(seed);
-        try (GeneratedDeployment deployment = new GeneratedDeployment(random, directory, sentinelCount)) {
-            deployment.start(servers, sentinels);
+        try (Deployment deployment = new Deployment(directory)) {
+            deployment.withPeer(servers).startGroup(random.nextInt(1, 3));
+            int quorum = sentinelCount == 0 ? 0 : random.nextInt(1, sentinelCount + 1);
+            deployment.withPeer(sentinels);
+            deployment.startSentinels(
+                    sentinelCount,
+                    quorum,
+                    "sentinel down-after-milliseconds mymaster 60000",
+                    "sentinel failover-timeout mymaster 5000");
+            for (Node sentinel : deployment.sentinels()) {
+                TestClient.text(sentinel.port(), "SENTINEL", "DEBUG", "info-period", "300");
+            }
+            List<HealthFaults.Fault> faults = new HealthFaults(deployment, quorum).shuffled(random);
             ConsoleOptions options = sentinelCount == 0
                     ? new ConsoleOptions()
-                            .withNodes(Stream.concat(Stream.of(deployment.master), deployment.replicas.stream())
-                                    .map(port -> "127.0.0.1:" + port)
+                            .withNodes(deployment.servers().stream()
+                                    .map(Node::address)
                                     .toList())
-                    : new ConsoleOptions().withSentinels(List.of("127.0.0.1:" + deployment.sentinels.getFirst()));
+                    : new ConsoleOptions()
+                            .withSentinels(
+                                    List.of(deployment.sentinels().getFirst().address()));
             try (ConsoleClient console = ConsoleClient.start(options)) {
                 HealthProperty property = new HealthProperty(deployment, console);
-                for (GeneratedDeployment.Fault fault :
-                        deployment.faults(random).stream().limit(faultsMax).toList()) {
+                for (HealthFaults.Fault fault : faults.stream().limit(faultsMax).toList()) {
                     property.awaitHealthy("seed " + seed + ", before " + fault.name());
                     fault.inject().check();
                     property.verify("seed " + seed + ", " + fault.name());
@@ -85,8 +100,8 @@ final class HealthProperty {
             // On a busy machine the console may need longer.
             Eventually.holds(Duration.ofSeconds(15), "healthy is true (" + what + ")", () -> {
                 if (isHealthy(console.get("headline"))) {
-                    assertWritable(deployment.master);
-                    deployment.sentinels.forEach(HealthProperty::assertCanFailOver);
+                    assertWritable(deployment.first().port());
+                    deployment.sentinels().forEach(sentinel -> assertCanFailOver(sentinel.port()));
                 }
             });
         }
@@ -101,23 +116,23 @@ final class HealthProperty {
     }
 
     private static void assertCanFailOver(int sentinel) {
-        assertTrue(TestClient.text(sentinel, "SENTINEL", "CKQUORUM", GeneratedDeployment.NAME)
+        assertTrue(TestClient.text(sentinel, "SENTINEL", "CKQUORUM", Deployment.MASTER)
                 .startsWith("OK"));
-        assertTrue(TestClient.fieldsOfEach(sentinel, "SENTINEL", "REPLICAS", GeneratedDeployment.NAME).stream()
+        assertTrue(TestClient.fieldsOfEach(sentinel, "SENTINEL", "REPLICAS", Deployment.MASTER).stream()
                 .anyMatch(
                         replica -> "slave".equals(replica.get("flags")) && !"0".equals(replica.get("slave-priority"))));
     }
 
     private void failOver() {
-        deployment.kill(deployment.master);
-        deployment.tellSentinels("down-after-milliseconds", 2000);
+        deployment.first().close();
+        deployment.setOnSentinels("down-after-milliseconds", 2000);
         Eventually.holds(
                 "a new master accepts writes",
                 () -> assertWritable(Integer.parseInt(TestClient.list(
-                                deployment.sentinels.getFirst(),
+                                deployment.sentinels().getFirst().port(),
                                 "SENTINEL",
                                 "GET-MASTER-ADDR-BY-NAME",
-                                GeneratedDeployment.NAME)
+                                Deployment.MASTER)
                         .getLast())));
     }
 }

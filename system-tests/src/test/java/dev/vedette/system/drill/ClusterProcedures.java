@@ -31,7 +31,10 @@ final class ClusterProcedures implements Procedures {
     @Override
     public void create() throws IOException {
         List<String> addresses = startServers(shards * SHARD_SIZE);
-        assertEquals(1, fleet.probe(fleet.servers.getFirst()).status(), "a node that has not joined is not ready");
+        assertEquals(
+                1,
+                fleet.probe(fleet.deployment.servers().getFirst()).status(),
+                "a node that has not joined is not ready");
         fleet.tool("cluster", "create", "--replicas", SHARD_SIZE - 1, addresses);
     }
 
@@ -39,9 +42,9 @@ final class ClusterProcedures implements Procedures {
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             start(fleet.add(Node.Kind.SERVER));
-            addresses.add(fleet.address(fleet.servers.getLast()));
+            addresses.add(fleet.address(fleet.deployment.servers().getLast()));
         }
-        fleet.servers.forEach(Node::awaitServing);
+        fleet.deployment.servers().forEach(Node::awaitServing);
         return addresses;
     }
 
@@ -55,16 +58,16 @@ final class ClusterProcedures implements Procedures {
     }
 
     private String seed() {
-        return fleet.address(fleet.servers.getLast());
+        return fleet.address(fleet.deployment.servers().getLast());
     }
 
     @Override
     public void checkVoters() throws IOException {
-        for (Node server : fleet.servers) {
+        for (Node server : fleet.deployment.servers()) {
             InfoFields info = fleet.info(server);
             assertEquals("ok", info.text("cluster_state"), info.text("cluster_state_reason"));
-            assertEquals(fleet.servers.size(), info.number("cluster_known_nodes", 0));
-            assertEquals(fleet.servers.size() >= 5 ? 5 : 3, info.number("cluster_voters", 0));
+            assertEquals(fleet.deployment.servers().size(), info.number("cluster_known_nodes", 0));
+            assertEquals(fleet.deployment.servers().size() >= 5 ? 5 : 3, info.number("cluster_voters", 0));
             String text = fleet.call(server, "CLUSTER", "VOTERS");
             InfoFields voters = InfoFields.parse(text);
             assertTrue(
@@ -77,7 +80,7 @@ final class ClusterProcedures implements Procedures {
     private List<Node> shardOf(Node member) throws IOException {
         String id = fleet.call(member, "CLUSTER", "MYSHARDID");
         List<Node> shard = new ArrayList<>();
-        for (Node server : fleet.servers) {
+        for (Node server : fleet.deployment.servers()) {
             if (fleet.call(server, "CLUSTER", "MYSHARDID").equals(id)) {
                 shard.add(server);
             }
@@ -101,14 +104,16 @@ final class ClusterProcedures implements Procedures {
                 "reconcile",
                 "--replicas",
                 SHARD_SIZE - 1,
-                fleet.servers.stream().map(fleet::address).toList());
+                fleet.deployment.servers().stream().map(fleet::address).toList());
     }
 
     @Override
     public void remove(Node node) throws IOException {
         String id = fleet.call(node, "CLUSTER", "MYID");
         fleet.remove(node);
-        Eventually.holds(node + " is forgotten", () -> fleet.call(fleet.servers.getFirst(), "CLUSTER", "FORGET", id));
+        Eventually.holds(
+                node + " is forgotten",
+                () -> fleet.call(fleet.deployment.servers().getFirst(), "CLUSTER", "FORGET", id));
     }
 
     @Override
@@ -118,7 +123,7 @@ final class ClusterProcedures implements Procedures {
 
     @Override
     public void shrink() throws IOException {
-        List<Node> oldest = shardOf(fleet.servers.getFirst());
+        List<Node> oldest = shardOf(fleet.deployment.servers().getFirst());
         fleet.tool("cluster", "remove-shard", seed(), fleet.address(oldest.getFirst()));
         for (Node node : oldest) {
             fleet.remove(node);
@@ -132,6 +137,6 @@ final class ClusterProcedures implements Procedures {
 
     @Override
     public List<String> target() {
-        return List.of("-p", fleet.tlsPort(fleet.servers.getLast()));
+        return List.of("-p", fleet.tlsPort(fleet.deployment.servers().getLast()));
     }
 }

@@ -59,7 +59,7 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
         ledger.awaitWrites();
         Eventually.holds("every member is in sync and ready", () -> {
             long inSync = 0;
-            for (Node server : fleet.servers) {
+            for (Node server : fleet.deployment.servers()) {
                 InfoFields info = fleet.info(server);
                 boolean master = info.text("role").equals("master");
                 assertEquals(
@@ -68,9 +68,9 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
                         server.toString());
                 inSync += master ? info.number("quorum_in_sync_count", 0) : 0;
             }
-            assertEquals(fleet.servers.size(), inSync);
+            assertEquals(fleet.deployment.servers().size(), inSync);
             procedures.checkVoters();
-            for (Node node : fleet.all()) {
+            for (Node node : fleet.deployment.nodes()) {
                 Program.Result probe = fleet.probe(node);
                 assertEquals(0, probe.status(), probe.output());
             }
@@ -89,21 +89,21 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
     }
 
     private void stopAndStart() throws IOException {
-        Fleet.stop(fleet.sentinels);
+        Fleet.stop(fleet.deployment.sentinels());
         Fleet.stop(fleet.masters());
-        Fleet.stop(fleet.servers.stream().filter(Node::isAlive).toList());
-        Path data = fleet.servers.getFirst().file("data");
+        Fleet.stop(fleet.deployment.servers().stream().filter(Node::isAlive).toList());
+        Path data = fleet.deployment.servers().getFirst().file("data");
         Program.Result offline = Program.bin("vedette", "restore", data.resolve("appendonlydir"), "--dir", data)
                 .run();
         assertTrue(offline.status() == 4 && offline.err().contains("quorum mode"), offline.output());
-        for (Node node : shuffled(fleet.all())) {
+        for (Node node : shuffled(fleet.deployment.nodes())) {
             node.start();
         }
-        fleet.all().forEach(Node::awaitServing);
+        fleet.deployment.nodes().forEach(Node::awaitServing);
     }
 
     private void rollingRestart() throws IOException {
-        for (Node node : shuffled(fleet.all())) {
+        for (Node node : shuffled(fleet.deployment.nodes())) {
             demote(node);
             Fleet.stop(List.of(node));
             node.start();
@@ -136,7 +136,7 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
     private void replaceDisks() throws IOException {
         for (Node node : Stream.concat(
                         Stream.of(anyMaster()),
-                        shuffled(fleet.sentinels).stream().limit(1))
+                        shuffled(fleet.deployment.sentinels()).stream().limit(1))
                 .toList()) {
             node.signal("KILL");
             ledger.awaitWrites();
@@ -150,7 +150,7 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
         procedures.join(added);
         awaitHealthy();
         demote(added);
-        for (Node server : shuffled(fleet.servers)) {
+        for (Node server : shuffled(fleet.deployment.servers())) {
             if (!server.equals(added)
                     && fleet.info(server)
                             .text("master_port")
@@ -164,7 +164,7 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
 
     private void switchQuorum() throws IOException {
         fleet.call(anyMaster(), "CONFIG", "SET", "write-quorum", "off");
-        for (Node server : fleet.servers) {
+        for (Node server : fleet.deployment.servers()) {
             Eventually.equal(
                     "the quorum status of " + server,
                     "",
@@ -185,7 +185,7 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
         }
         assertEquals(1, written);
         fleet.tool("restore", backup, "--yes", "--backup-dir", fleet.directory, procedures.target());
-        for (Node server : fleet.servers) {
+        for (Node server : fleet.deployment.servers()) {
             assertEquals(new Reply.Array(List.of()), fleet.send(server, "KEYS", "unwanted"));
         }
         ledger.forgetSince(position);

@@ -7,11 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.info.InfoFields;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -20,53 +19,42 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The processes of a drill with their disks, password and certificates. Nodes and tools use TLS; the test uses the plain ports. */
+/** The disks, password and certificates of a drill's processes. Nodes and tools use TLS; the test uses the plain ports. */
 final class Fleet implements AutoCloseable {
 
     final Path directory;
-    final List<Node> servers = new CopyOnWriteArrayList<>();
-    final List<Node> sentinels = new ArrayList<>();
+    final Deployment deployment;
     volatile String password = "first";
 
-    private final Map<Node, Integer> tlsPorts = new LinkedHashMap<>();
     private final List<Path> mounts = new ArrayList<>();
     private final Certificates installed;
 
     Fleet(Path directory) throws Exception {
         this.directory = directory;
         installed = Certificates.in(directory.resolve("tls")).issue("node");
+        deployment = new Deployment(directory).withTls(installed);
     }
 
     /** Adds a node that is not running yet. Its data directory is a small file system, if this machine allows that. */
     Node add(Node.Kind kind) throws IOException {
-        int port = Ports.reserve();
-        Node node = new Node(Maker.VEDETTE, kind, directory.resolve("node" + port), port);
-        tlsPorts.put(node, Ports.reserve());
+        Node node = deployment.add(kind);
         Path data = Files.createDirectories(node.file("data"));
         if (Need.MOUNTS.isMet()) {
             Program.shell("mount -t tmpfs -o size=48m none $1", data).output();
             mounts.add(data);
         }
-        (kind == Node.Kind.SERVER ? servers : sentinels).add(node);
         return node;
     }
 
     /** Starts the node with an empty disk and a new configuration file. */
     void startEmpty(Node node, String... directives) throws IOException {
         Program.of("find", node.file("data"), "-mindepth", 1, "-delete").output();
-        List<String> lines = new ArrayList<>(installed.directives("node"));
-        lines.addAll(List.of(
-                "dir " + node.file("data"),
-                "tls-port " + tlsPort(node),
-                "tls-replication yes",
-                "tls-auto-reload-interval 1"));
+        List<String> lines = new ArrayList<>(List.of("dir " + node.file("data"), "tls-auto-reload-interval 1"));
         lines.addAll(
                 node.kind() == Node.Kind.SERVER
                         ? List.of(
@@ -78,7 +66,7 @@ final class Fleet implements AutoCloseable {
                                 "write-quorum 2")
                         : List.of("user default on >" + password + " &* +@all", "sentinel sentinel-pass " + password));
         lines.addAll(List.of(directives));
-        node.configure(lines);
+        deployment.configure(node, lines);
         node.start();
     }
 
@@ -92,17 +80,14 @@ final class Fleet implements AutoCloseable {
     }
 
     void remove(Node node) throws IOException {
-        servers.remove(node);
-        sentinels.remove(node);
-        stop(List.of(node));
-    }
-
-    List<Node> all() {
-        return Stream.concat(servers.stream(), sentinels.stream()).toList();
+        try (node) {
+            deployment.remove(node);
+            stop(List.of(node));
+        }
     }
 
     String tlsPort(Node node) {
-        return String.valueOf(tlsPorts.get(node));
+        return String.valueOf(deployment.announcedPort(node));
     }
 
     String address(Node node) {
@@ -131,7 +116,7 @@ final class Fleet implements AutoCloseable {
 
     List<Node> masters() throws IOException {
         List<Node> masters = new ArrayList<>();
-        for (Node server : servers) {
+        for (Node server : deployment.servers()) {
             if (server.isAlive() && info(server).text("role").equals("master")) {
                 masters.add(server);
             }
@@ -164,26 +149,26 @@ final class Fleet implements AutoCloseable {
     void rotatePassword() throws IOException {
         String old = password;
         String next = old + "+";
-        for (Node node : all()) {
+        for (Node node : deployment.nodes()) {
             call(node, "ACL", "SETUSER", "default", ">" + next);
         }
         password = next;
-        for (Node server : servers) {
+        for (Node server : deployment.servers()) {
             call(server, "CONFIG", "SET", "masterauth", next);
         }
-        for (Node sentinel : sentinels) {
+        for (Node sentinel : deployment.sentinels()) {
             call(sentinel, "SENTINEL", "SET", "mymaster", "auth-pass", next);
             call(sentinel, "SENTINEL", "CONFIG", "SET", "sentinel-pass", next);
         }
-        for (Node server : servers) {
+        for (Node server : deployment.servers()) {
             call(server, "CONFIG", "SET", "requirepass", next);
             call(server, "CONFIG", "REWRITE");
         }
-        for (Node sentinel : sentinels) {
+        for (Node sentinel : deployment.sentinels()) {
             call(sentinel, "ACL", "SETUSER", "default", "<" + old);
             call(sentinel, "SENTINEL", "FLUSHCONFIG");
         }
-        for (Node node : all()) {
+        for (Node node : deployment.nodes()) {
             assertTrue(send(node, "AUTH", old).isError());
         }
         reconnect();
@@ -213,7 +198,7 @@ final class Fleet implements AutoCloseable {
     }
 
     private void awaitHandshakes(String description, boolean succeed, List<Object> options) {
-        for (Node node : all()) {
+        for (Node node : deployment.nodes()) {
             Eventually.match(
                     description + " on " + node,
                     () -> Program.of("redis-cli", options, "-p", tlsPort(node), "PING")
@@ -225,14 +210,14 @@ final class Fleet implements AutoCloseable {
 
     /** Established connections would hide wrong credentials. */
     private void reconnect() throws IOException {
-        for (Node node : all()) {
+        for (Node node : deployment.nodes()) {
             call(node, "CLIENT", "KILL", "LADDR", address(node));
         }
     }
 
     @Override
     public void close() throws IOException {
-        tlsPorts.keySet().forEach(Node::close);
+        deployment.kill();
         for (Path mount : mounts) {
             Program.of("umount", "--lazy", mount).run();
         }

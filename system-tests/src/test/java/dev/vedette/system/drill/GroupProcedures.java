@@ -20,7 +20,7 @@ record GroupProcedures(Fleet fleet) implements Procedures {
         start(fleet.add(Node.Kind.SERVER), master);
         start(fleet.add(Node.Kind.SERVER), master);
         Node first = fleet.add(Node.Kind.SENTINEL);
-        fleet.servers.forEach(Node::awaitServing);
+        fleet.deployment.servers().forEach(Node::awaitServing);
         start(first, master);
         first.awaitServing();
         assertEquals(1, fleet.probe(first).status(), "a sentinel that does not vote is not ready");
@@ -44,8 +44,8 @@ record GroupProcedures(Fleet fleet) implements Procedures {
 
     @Override
     public void checkVoters() throws IOException {
-        int count = fleet.sentinels.size();
-        for (Node sentinel : fleet.sentinels) {
+        int count = fleet.deployment.sentinels().size();
+        for (Node sentinel : fleet.deployment.sentinels()) {
             String status = fleet.call(sentinel, "SENTINEL", "QUORUM", "STATUS", "mymaster");
             assertTrue(
                     Stream.of("|state|ok|", "|voters|" + count + "|", "|voters-reachable|" + count + "|")
@@ -56,7 +56,7 @@ record GroupProcedures(Fleet fleet) implements Procedures {
 
     @Override
     public void requestFailover(Node master) throws IOException {
-        fleet.send(fleet.sentinels.getFirst(), "SENTINEL", "FAILOVER", "mymaster");
+        fleet.send(fleet.deployment.sentinels().getFirst(), "SENTINEL", "FAILOVER", "mymaster");
     }
 
     @Override
@@ -73,14 +73,14 @@ record GroupProcedures(Fleet fleet) implements Procedures {
         Eventually.holds(
                 node + " is forgotten",
                 () -> fleet.call(
-                        fleet.sentinels.getFirst(),
+                        fleet.deployment.sentinels().getFirst(),
                         "SENTINEL",
                         "QUORUM",
                         "FORGET",
                         "mymaster",
                         "127.0.0.1",
                         fleet.tlsPort(node)));
-        for (Node sentinel : fleet.sentinels) {
+        for (Node sentinel : fleet.deployment.sentinels()) {
             fleet.call(sentinel, "SENTINEL", "RESET", "mymaster");
         }
     }
@@ -92,7 +92,7 @@ record GroupProcedures(Fleet fleet) implements Procedures {
 
     @Override
     public void shrink() throws IOException {
-        remove(fleet.sentinels.getFirst());
+        remove(fleet.deployment.sentinels().getFirst());
     }
 
     @Override
@@ -104,7 +104,7 @@ record GroupProcedures(Fleet fleet) implements Procedures {
     public List<String> target() {
         return List.of(
                 "--sentinel",
-                fleet.address(fleet.sentinels.getFirst()),
+                fleet.address(fleet.deployment.sentinels().getFirst()),
                 "--master-name",
                 "mymaster",
                 "--sentinel-password",

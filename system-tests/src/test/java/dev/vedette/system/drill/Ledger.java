@@ -40,7 +40,7 @@ final class Ledger implements AutoCloseable {
 
     private void write() {
         long next = number.incrementAndGet();
-        for (Node server : Stream.concat(Stream.ofNullable(last), fleet.servers.stream())
+        for (Node server : Stream.concat(Stream.ofNullable(last), fleet.deployment.servers().stream())
                 .distinct()
                 .toList()) {
             try {

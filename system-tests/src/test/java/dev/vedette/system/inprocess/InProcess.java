@@ -2,6 +2,7 @@ package dev.vedette.system.inprocess;
 
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -12,15 +13,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The test kit's fixtures, with Vedette's servers inside the test JVM. They have real sockets, files and logs, but share
+ * The test kit's fixtures, with Vedette's nodes inside the test JVM. They have real sockets, files and logs, but share
  * the loaded and compiled code, so a start takes little CPU time. Redis still runs as a process.
  *
- * <p>SHUTDOWN, TERM and KILL work. Use processes for SIGSTOP, cluster mode, fatal configuration errors, process IDs, memory
- * and CPU metrics, and for durability under a real {@code kill -9}.
+ * <p>SHUTDOWN, TERM and KILL work, and STOP blocks only the event loop. Use processes to freeze all threads, for Hazelcast,
+ * fatal configuration errors, process IDs, memory and CPU metrics, and for durability under a real {@code kill -9}.
  */
 public final class InProcess {
 
-    public static final Runner RUNNER = ServerRun::start;
+    public static final Runner RUNNER = NodeRun::start;
 
     /** Beside other tests, a master that runs cold code can be unresponsive for longer than the test library's default. */
     private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
@@ -30,6 +31,11 @@ public final class InProcess {
     /** Starts a deployment of the test library, with time limits for a busy machine. */
     public static VedetteDeployment deployment(VedetteOptions options) {
         return VedetteDeployment.start(options.setDownAfter(DOWN_AFTER).setTimeout(Eventually.LIMIT));
+    }
+
+    /** Like {@link Deployment#Deployment(Path)}. */
+    public static Deployment deployment(Path directory) {
+        return new Deployment(directory).withRunner(RUNNER);
     }
 
     /** Like {@link Servers#Servers(Path)}. */

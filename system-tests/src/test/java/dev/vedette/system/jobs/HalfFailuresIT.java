@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
@@ -22,9 +24,8 @@ class HalfFailuresIT {
     @ParameterizedTest
     @EnumSource
     void writesContinueWithoutTheAffectedServer(Deployment.Mode mode, @TempDir Path home) throws IOException {
-        try (Deployment deployment = new Deployment(mode, home)) {
-            deployment.start();
-            deployment.awaitHealthy();
+        try (Deployment deployment = InProcess.deployment(home)) {
+            deployment.start(mode, "appendonly yes");
             write(deployment.master(), "kept");
             if (deployment.hasWriteQuorum()) {
                 slowReplica(deployment);
@@ -101,7 +102,7 @@ class HalfFailuresIT {
         send(master, "CONFIG SET maxmemory 1");
         send(master, "PING");
         assertEquals(healthy, awaitSuccessor(deployment, master));
-        deployment.servers.forEach(server -> send(server, "CONFIG SET maxmemory 0 replica-priority 100"));
+        deployment.servers().forEach(server -> send(server, "CONFIG SET maxmemory 0 replica-priority 100"));
         deployment.awaitHealthy();
     }
 
@@ -131,12 +132,7 @@ class HalfFailuresIT {
     private static Node awaitSuccessor(Deployment deployment, Node old) {
         Node successor = Eventually.match(
                         "a new master",
-                        () -> deployment.servers.stream()
-                                .filter(server -> !server.equals(old)
-                                        && "master"
-                                                .equals(TestClient.info(server.port(), "replication")
-                                                        .get("role")))
-                                .toList(),
+                        () -> Deployment.mastersAmong(deployment.serversExcept(old)),
                         masters -> !masters.isEmpty())
                 .getFirst();
         write(successor, "probe");

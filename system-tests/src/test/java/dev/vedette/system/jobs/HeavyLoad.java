@@ -2,6 +2,7 @@ package dev.vedette.system.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import java.io.IOException;
@@ -28,9 +29,8 @@ class HeavyLoad {
     }
 
     private void load(Deployment.Mode mode) throws IOException {
-        try (Deployment deployment = new Deployment(mode, home)) {
-            deployment.start();
-            deployment.awaitHealthy();
+        try (Deployment deployment = new Deployment(home)) {
+            deployment.start(mode, "appendonly yes");
             deployment.setFailureTimeout(3000);
             Node master = deployment.master();
             String epoch = master.info("replication", "quorum_epoch");

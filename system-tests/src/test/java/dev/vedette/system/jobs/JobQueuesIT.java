@@ -1,14 +1,18 @@
 package dev.vedette.system.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +34,9 @@ class JobQueuesIT {
 
     private static final boolean LONG = Boolean.getBoolean("vedette.jobs.long");
 
+    /** Longer than a planned failover tries. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(12);
+
     private static final Pattern QUEUE_COMMAND =
             Pattern.compile(" cmd=(lpush|brpop|bzpopmin|eval|evalsha|p?subscribe) ");
 
@@ -44,16 +51,15 @@ class JobQueuesIT {
     @ParameterizedTest
     @MethodSource("modes")
     void noJobIsLostAndNoClientStaysBehind(Deployment.Mode mode, @TempDir Path directory) throws Exception {
-        try (Deployment deployment = new Deployment(mode, directory);
+        try (Deployment deployment = InProcess.deployment(directory);
                 AutoCloseable _ = () -> queues.forEach(JobQueue::close)) {
-            deployment.start();
-            deployment.awaitHealthy();
+            deployment.start(mode, "appendonly yes");
             queues.add(LettuceQueue.start(deployment));
             if (Need.NODE.isMet()) {
-                queues.add(ScriptQueue.bullMq(deployment));
+                queues.add(ScriptQueue.bullMq(deployment, directory));
             }
             if (LONG && !deployment.isCluster()) {
-                queues.add(ScriptQueue.celery(deployment));
+                queues.add(ScriptQueue.celery(deployment, directory));
             }
             awaitWork(deployment);
             failOver(deployment);
@@ -66,29 +72,57 @@ class JobQueuesIT {
 
     private void failOver(Deployment deployment) throws IOException {
         for (int i = 0; i < (LONG ? 5 : 2); i++) {
-            deployment.failOver();
+            handOver(deployment);
             awaitWork(deployment);
         }
         if (!deployment.isCluster()) {
             // The clients query this sentinel first, and it replies before it has caught up.
-            Node lagging = deployment.sentinels.getFirst();
+            Node lagging = deployment.sentinels().getFirst();
             lagging.signal("STOP");
-            deployment.failOver();
+            handOver(deployment);
             lagging.signal("CONT");
             awaitWork(deployment);
         }
     }
 
+    /** Runs a planned failover while one replica lags briefly, so that the master holds replies. */
+    private static void handOver(Deployment deployment) {
+        Node old = deployment.master();
+        List<Node> replicas = deployment.replicas();
+        Eventually.holds("a planned failover", () -> {
+            try (TestClient lagging = replicas.getLast().connect();
+                    TestClient operator = (deployment.isCluster()
+                                    ? replicas.getFirst()
+                                    : deployment.sentinels().getLast())
+                            .connect()) {
+                lagging.send("DEBUG", "SLEEP", "0.3");
+                var reply = deployment.isCluster()
+                        ? operator.call("CLUSTER", "FAILOVER")
+                        : operator.call("SENTINEL", "FAILOVER", Deployment.MASTER);
+                lagging.read();
+                assertFalse(reply.isError() && old.equals(deployment.master()), reply::toString);
+            }
+            Eventually.holds(ATTEMPT, "the demotion", () -> assertEquals("slave", old.info("replication", "role")));
+        });
+    }
+
+    private static void restart(Node node) throws IOException {
+        node.signal("TERM");
+        assertEquals(0, node.awaitExit());
+        node.start();
+        node.awaitServing();
+    }
+
     private void restartAll(Deployment deployment) throws IOException {
         Node master = deployment.master();
-        for (Node node : Stream.concat(deployment.sentinels.stream(), deployment.replicas().stream())
+        for (Node node : Stream.concat(deployment.sentinels().stream(), deployment.replicas().stream())
                 .toList()) {
-            deployment.restart(node);
+            restart(node);
             awaitWork(deployment);
         }
-        deployment.failOver();
+        handOver(deployment);
         awaitWork(deployment);
-        deployment.restart(master);
+        restart(master);
         awaitWork(deployment);
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.system.jobs;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.KeyValue;

@@ -1,6 +1,7 @@
 package dev.vedette.system.jobs;
 
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.NpmProject;
 import dev.vedette.testkit.Program;
@@ -16,18 +17,23 @@ import java.util.List;
  */
 record ScriptQueue(String name, RunningProgram process, Path stopFile) implements JobQueue {
 
-    static JobQueue bullMq(Deployment deployment) throws Exception {
-        return start("BullMQ", "node", NpmProject.install("bullmq", "jobs.js"), deployment);
+    static JobQueue bullMq(Deployment deployment, Path directory) throws Exception {
+        return start("BullMQ", "node", NpmProject.install("bullmq", "jobs.js"), deployment, directory);
     }
 
     /** Needs Debian's python3-celery and python3-redis. */
-    static JobQueue celery(Deployment deployment) throws IOException {
-        return start("Celery", "/usr/bin/python3", Checkout.file("system-tests/src/test/celery/jobs.py"), deployment);
+    static JobQueue celery(Deployment deployment, Path directory) throws IOException {
+        return start(
+                "Celery",
+                "/usr/bin/python3",
+                Checkout.file("system-tests/src/test/celery/jobs.py"),
+                deployment,
+                directory);
     }
 
-    private static JobQueue start(String name, String interpreter, Path script, Deployment deployment)
+    private static JobQueue start(String name, String interpreter, Path script, Deployment deployment, Path directory)
             throws IOException {
-        Path home = Files.createDirectory(deployment.directory.resolve(name));
+        Path home = Files.createDirectory(directory.resolve(name));
         Path stopFile = home.resolve("stop");
         Program program = Program.of(
                 interpreter, script, deployment.isCluster() ? "cluster" : "sentinel", stopFile, deployment.seedPorts());

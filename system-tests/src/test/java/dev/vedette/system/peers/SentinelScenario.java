@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -32,14 +33,17 @@ final class SentinelScenario {
     /** The writes that a master accepted in time, and those that the group has at the end. */
     record Outcome(Set<String> accepted, Set<String> kept) {}
 
+    static final String PASSWORD = "secret";
+    static final int DOWN_AFTER_SECONDS = 2;
+
     private static final Duration OUTAGE_MAX = Duration.ofSeconds(40);
 
-    private final SentinelGroup group;
+    private final Deployment group;
     private final Random random;
     private final Set<String> accepted = new TreeSet<>();
     private String step = "";
 
-    SentinelScenario(SentinelGroup group, long seed) {
+    SentinelScenario(Deployment group, long seed) {
         this.group = group;
         this.random = new Random(seed);
     }
@@ -47,19 +51,19 @@ final class SentinelScenario {
     Outcome play(List<Fault> faults) throws IOException {
         for (int i = 0; i < faults.size(); i++) {
             step = i + " " + faults.get(i);
-            group.awaitSettled();
+            awaitSettled();
             write("before", null);
-            inject(faults.get(i), group.awaitSettled());
-            for (Node server : group.servers) {
+            inject(faults.get(i), awaitSettled());
+            for (Node server : group.servers()) {
                 if (!server.isAlive()) {
                     server.start();
                 }
                 server.awaitServing();
-                setPassword(server, SentinelGroup.PASSWORD);
+                setPassword(server, PASSWORD);
             }
         }
         return new Outcome(
-                accepted, new TreeSet<>(TestClient.list(group.awaitSettled().port(), "KEYS", "*")));
+                accepted, new TreeSet<>(TestClient.list(awaitSettled().port(), "KEYS", "*")));
     }
 
     private void inject(Fault fault, Node master) throws IOException {
@@ -80,13 +84,13 @@ final class SentinelScenario {
                 requestFailover(sentinel);
                 Eventually.match(
                         "the failover has ended",
-                        () -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", SentinelGroup.NAME),
+                        () -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", Deployment.MASTER),
                         view -> !view.containsKey("failover-state"));
                 write("during", null);
             }
             case REPEATED_FAILOVER -> {
                 // A paused replica does not apply its master's stream.
-                group.without(master)
+                group.serversExcept(master)
                         .forEach(replica -> TestClient.text(replica.port(), "CLIENT", "PAUSE", "1500", "WRITE"));
                 write("lagging", null);
                 for (int i = 0; i < 3; i++) {
@@ -101,24 +105,25 @@ final class SentinelScenario {
     }
 
     private void stopWithStaleReplicas(Node master) throws IOException {
-        group.without(master).forEach(replica -> setPassword(replica, "outdated"));
+        group.serversExcept(master).forEach(replica -> setPassword(replica, "outdated"));
         TestClient.text(master.port(), "CLIENT", "KILL", "TYPE", "replica");
-        for (Node replica : group.without(master)) {
+        for (Node replica : group.serversExcept(master)) {
             Eventually.match(
                     "the link has long been down",
                     () -> replica.info("replication", "master_link_down_since_seconds"),
-                    seconds -> Integer.parseInt(seconds) > 11 * SentinelGroup.DOWN_AFTER_SECONDS);
+                    seconds -> Integer.parseInt(seconds) > 11 * DOWN_AFTER_SECONDS);
         }
         write("unreplicated", null);
-        long refusals = group.refusals();
+        long refusals = refusals();
         stop(master);
         Eventually.holds(
                 "the sentinels have decided",
-                () -> assertTrue(group.refusals() > refusals || !group.master().equals(master)));
+                () -> assertTrue(
+                        refusals() > refusals || !group.announcedMaster().equals(master)));
     }
 
     private void restartAll() throws IOException {
-        List<Node> order = new ArrayList<>(group.servers);
+        List<Node> order = new ArrayList<>(group.servers());
         Collections.shuffle(order, random);
         for (Node server : order) {
             stop(server);
@@ -135,15 +140,49 @@ final class SentinelScenario {
         String key = step + " " + moment;
         try {
             Eventually.holds(OUTAGE_MAX, "a master accepts " + key, () -> {
-                Node master = group.master();
+                Node master = group.announcedMaster();
                 assertNotEquals(failed, master);
                 assertEquals("master", master.info("replication", "role"));
                 assertEquals("OK", TestClient.text(master.port(), "SET", key, "v"));
             });
             accepted.add(key);
         } catch (AssertionError outage) {
-            System.out.println(group.servers.getFirst().maker() + ": " + outage.getMessage());
+            System.out.println(group.servers().getFirst().maker() + ": " + outage.getMessage());
         }
+    }
+
+    /** Waits until no failover runs, and all replicas have the master's data. Returns the master. */
+    private Node awaitSettled() {
+        return Eventually.match("the " + group.first().maker() + " group has settled", this::settledMaster, _ -> true);
+    }
+
+    private Node settledMaster() throws IOException {
+        Node master = group.announcedMaster();
+        group.assertLedBy(master);
+        for (Node sentinel : group.sentinels()) {
+            var replicas = TestClient.fieldsOfEach(sentinel.port(), "SENTINEL", "REPLICAS", Deployment.MASTER);
+            assertEquals(group.servers().size() - 1, replicas.size());
+            replicas.forEach(replica ->
+                    assertEquals("slave ok", replica.get("flags") + " " + replica.get("master-link-status")));
+        }
+        assertEquals("no-failover", master.info("replication", "master_failover_state"));
+        for (Node replica : group.serversExcept(master)) {
+            assertEquals("0", replica.info("persistence", "aof_rewrite_in_progress"));
+            assertEquals(TestClient.text(master.port(), "DBSIZE"), TestClient.text(replica.port(), "DBSIZE"));
+        }
+        return master;
+    }
+
+    /** Returns how often the sentinels have logged that no replica can be promoted. */
+    private long refusals() throws IOException {
+        long count = 0;
+        for (Node sentinel : group.sentinels()) {
+            count += sentinel.log()
+                    .lines()
+                    .filter(line -> line.contains("no-good-slave"))
+                    .count();
+        }
+        return count;
     }
 
     private void stop(Node server) throws IOException {
@@ -152,12 +191,12 @@ final class SentinelScenario {
     }
 
     private Node anySentinel() {
-        return group.sentinels.get(random.nextInt(group.sentinels.size()));
+        return group.sentinels().get(random.nextInt(group.sentinels().size()));
     }
 
     private static void requestFailover(Node sentinel) throws IOException {
         try (TestClient client = sentinel.connect()) {
-            client.call("SENTINEL", "FAILOVER", SentinelGroup.NAME); // a refusal is a valid outcome
+            client.call("SENTINEL", "FAILOVER", Deployment.MASTER); // a refusal is a valid outcome
         }
     }
 

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.system.peers.SentinelScenario.Fault;
 import dev.vedette.system.peers.SentinelScenario.Outcome;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Peer;
 import dev.vedette.testkit.Round;
+import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,8 +59,25 @@ class SentinelScenariosLive {
     }
 
     private static Outcome play(Maker maker, long seed, Path directory) throws IOException {
-        try (SentinelGroup group = new SentinelGroup(maker, directory)) {
-            group.start(2 + Math.floorMod(seed, 2));
+        try (Deployment group = new Deployment(directory.resolve(maker.name()))) {
+            group.withPeer(maker == Maker.REDIS ? Peer.REDIS8 : null);
+            // Replicas log in with the minimal permissions.
+            group.startGroup(
+                    1 + Math.floorMod(seed, 2),
+                    "appendonly yes",
+                    "appendfsync always",
+                    "shutdown-timeout 1",
+                    "user copier on >" + SentinelScenario.PASSWORD + " +psync +replconf +ping",
+                    "masteruser copier",
+                    "masterauth " + SentinelScenario.PASSWORD);
+            group.startSentinels(
+                    3,
+                    2,
+                    "sentinel down-after-milliseconds mymaster " + SentinelScenario.DOWN_AFTER_SECONDS * 1000,
+                    "sentinel failover-timeout mymaster 6000");
+            for (Node sentinel : group.sentinels()) {
+                TestClient.text(sentinel.port(), "SENTINEL", "DEBUG", "info-period", "1000", "publish-period", "500");
+            }
             return new SentinelScenario(group, seed).play(faults(seed));
         }
     }

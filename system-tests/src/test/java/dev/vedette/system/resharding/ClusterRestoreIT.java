@@ -3,6 +3,8 @@ package dev.vedette.system.resharding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +24,9 @@ class ClusterRestoreIT {
 
     @Test
     void replaysTheCommandsAfterAPreambleAndRefusesASearchIndex() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            Node node = cluster.start(1).getFirst();
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            Node node = deployment.startClusterNodes(1).getFirst();
             cluster.expect(0, "Created", "create", "--replicas", 0, node);
 
             Path indexed = write("indexed.rdb", "REDIS0009" + INDEX_RECORD + KEY_AND_END);

@@ -1,12 +1,13 @@
 package dev.vedette.system.resharding;
 
-import static dev.vedette.system.resharding.ManagedCluster.address;
-import static dev.vedette.system.resharding.ManagedCluster.assertFilled;
-import static dev.vedette.system.resharding.ManagedCluster.fill;
+import static dev.vedette.system.resharding.ClusterTool.assertFilled;
+import static dev.vedette.system.resharding.ClusterTool.fill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
@@ -35,8 +36,9 @@ class ClusterToolIT {
 
     @Test
     void growsShrinksAndRestoresAClusterWhileAClientWrites() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, "secret")) {
-            List<Node> nodes = cluster.start(4);
+        ClusterTool cluster = new ClusterTool("secret");
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(4, "requirepass secret", "masterauth secret");
             Node seed = nodes.getFirst();
             cluster.expect(0, "Created a cluster of 2 shards", "create", "--replicas", 0, nodes.subList(0, 2));
             Path backup = directory.resolve("backup");
@@ -90,8 +92,10 @@ class ClusterToolIT {
 
     @Test
     void slotsMoveAtTheCostOfKeysOnlyInACacheOrOnRequest() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(2, "maxmemory-policy allkeys-lru", "repl-backlog-size 16kb");
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes =
+                    deployment.startClusterNodes(2, "maxmemory-policy allkeys-lru", "repl-backlog-size 16kb");
             Node target = nodes.getFirst();
             Node source = nodes.getLast();
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
@@ -103,12 +107,12 @@ class ClusterToolIT {
             assertEquals("OK", cluster.text(target, "CONFIG", "SET", "maxmemory", Long.toString(limit)));
 
             cluster.expect(4, "or pass --allow-eviction", "remove-shard", target, source);
-            cluster.expect(4, "or pass --allow-eviction", "rebalance", "--weight", address(source) + "=0", target);
+            cluster.expect(4, "or pass --allow-eviction", "rebalance", "--weight", source.address() + "=0", target);
             cluster.expect(0, "would evict keys", "remove-shard", "--allow-eviction", "--dry-run", target, source);
             assertEquals(KEYS + 60, cluster.keys(nodes));
 
             // Half of the source's keys fit by the estimate, but this half has all the large ones.
-            cluster.expect(3, "during the moves", "rebalance", "--weight", address(target) + "=3", target);
+            cluster.expect(3, "during the moves", "rebalance", "--weight", target.address() + "=3", target);
             // The target is now a cache that evicts.
             cluster.expect(0, "during the moves", "remove-shard", "--batch", 2048, target, source);
         }
@@ -120,8 +124,9 @@ class ClusterToolIT {
 
     @Test
     void reportsAWriteQuorumWithoutASpareCopy() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(2, "write-quorum majority");
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(2, "write-quorum majority");
             Node master = nodes.getFirst();
             cluster.expect(0, "Warning: write-quorum majority needs 2 copies", "create", nodes);
             cluster.expect(0, "its writes stop when one node fails", "status", master);
@@ -136,10 +141,12 @@ class ClusterToolIT {
     @Test
     @LongRound("LiveCopyIT, InterruptedTransfersIT")
     void importsARedisClusterAndASingleServerWhileTheyAreWritten() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory);
+                Deployment peers = new Deployment(directory.resolve("peers")).withMaker(Maker.REDIS)) {
+            List<Node> redis = peers.startClusterNodes(2);
             cluster.expect(0, "Created", "create", "--replicas", 0, redis);
-            List<Node> nodes = cluster.start(2);
+            List<Node> nodes = deployment.startClusterNodes(2);
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
 
             try (RedisClusterClient source = cluster.client(redis.getFirst())) {
@@ -152,7 +159,7 @@ class ClusterToolIT {
                 cluster.call(node, "FLUSHALL");
             }
 
-            Node single = cluster.servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+            Node single = peers.startServer();
             try (RedisClient source = RedisClient.create("127.0.0.1", single.port())) {
                 IntStream.range(0, KEYS).forEach(i -> source.set("key:" + i, Integer.toString(i)));
                 source.zadd("{a}zset", 1, "x");
@@ -169,10 +176,10 @@ class ClusterToolIT {
         }
     }
 
-    private void follow(ManagedCluster cluster, Node source, List<Node> target, Counters counters, Runnable lateWrites)
+    private void follow(ClusterTool cluster, Node source, List<Node> target, Counters counters, Runnable lateWrites)
             throws Exception {
         long increments;
-        try (RunningProgram tool = cluster.tool("import", "--follow", "--from", address(source), target.getFirst())
+        try (RunningProgram tool = cluster.tool("import", "--follow", "--from", source.address(), target.getFirst())
                 .in(directory)
                 .start()) {
             tool.awaitOutput("In sync");
@@ -196,8 +203,9 @@ class ClusterToolIT {
 
     @Test
     void reconcileFinishesAndExtendsAClusterAndFunctionsFollowTheSlots() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(4);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(4);
             Node seed = nodes.getFirst();
             cluster.call(seed, "CLUSTER", "ADDSLOTSRANGE", "0", "100");
             cluster.expect(0, "1 shard on 1 node", "reconcile", "--replicas", 0, seed);
@@ -223,10 +231,12 @@ class ClusterToolIT {
     @Test
     @LongRound("LiveCopyIT, InterruptedTransfersIT")
     void anImportContinuesAfterFailoversAndAnExportBringsTheDataBack() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory);
+                Deployment peers = new Deployment(directory.resolve("peers")).withMaker(Maker.REDIS)) {
+            List<Node> redis = peers.startClusterNodes(2);
             cluster.expect(0, "Created", "create", redis);
-            List<Node> nodes = cluster.start(2);
+            List<Node> nodes = deployment.startClusterNodes(2);
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
             Node first = redis.getFirst();
             Node second = redis.getLast();
@@ -238,7 +248,7 @@ class ClusterToolIT {
                     .start()) {
                 tool.awaitOutput("In sync");
                 cluster.call(second, "CLUSTER", "FAILOVER");
-                tool.awaitOutput(address(second) + " with a partial resync");
+                tool.awaitOutput(second.address() + " with a partial resync");
                 cluster.call(second, "RPUSH", "list", "2");
                 first.awaitSynced(second);
 
@@ -251,7 +261,7 @@ class ClusterToolIT {
                 second.signal("KILL");
                 cluster.call(first, "CLUSTER", "FAILOVER", "TAKEOVER");
                 cluster.call(first, "CLUSTER", "FORGET", killed);
-                tool.awaitOutput(address(first) + " with a full sync");
+                tool.awaitOutput(first.address() + " with a full sync");
                 Eventually.equal("a write", "3", () -> cluster.text(first, "RPUSH", "list", "3"));
                 finish(tool);
             }

@@ -1,18 +1,17 @@
 package dev.vedette.system.resharding;
 
-import static dev.vedette.system.resharding.ManagedCluster.address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
-import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.shards.ClusterCommand;
 import java.io.IOException;
@@ -38,23 +37,21 @@ class FenceIT {
     private static final Pattern UNDO = Pattern.compile("-p (\\d+)[^;&]*? ((?:CONFIG|CLIENT) [^;&]+)");
 
     private static Path directory;
-    private static ManagedCluster cluster;
-    private static Servers servers;
+    private static final ClusterTool cluster = new ClusterTool();
+    private static Deployment deployment;
     private static Node target;
 
     @BeforeAll
     static void startTarget(@TempDir Path temporary) throws Exception {
         directory = temporary;
-        cluster = new ManagedCluster(temporary, null);
-        servers = InProcess.servers(temporary);
-        target = cluster.start(1).getFirst();
+        deployment = InProcess.deployment(temporary);
+        target = deployment.startClusterNodes(1).getFirst();
         cluster.expect(0, "Created", "create", "--replicas", 0, target);
     }
 
     @AfterAll
     static void stop() throws IOException {
-        servers.close();
-        cluster.close();
+        deployment.close();
     }
 
     @ParameterizedTest
@@ -75,7 +72,7 @@ class FenceIT {
 
         // A later run keeps the fence if it fails, and still knows the original settings.
         assertContains(importFrom(master, 1, () -> run(target, "DEL a")), "still fenced");
-        String refusal = transfer(4, () -> {}, "export", "--merge", "--to", address(master));
+        String refusal = transfer(4, () -> {}, "export", "--merge", "--to", master.address());
 
         master.signal("KILL");
         master.awaitExit();
@@ -138,7 +135,7 @@ class FenceIT {
     @Test
     void comparesABusySourceAtAnExactOffset() throws Exception {
         Node master = source(Maker.REDIS);
-        String[] unfenced = {"import", "--replace", "--from", address(master)};
+        String[] unfenced = {"import", "--replace", "--from", master.address()};
         try (RunningProgram _ = Program.of("redis-benchmark", "-p", master.port(), "-c", 1, "-l", "incr", "hot")
                 .in(directory)
                 .start()) {
@@ -154,7 +151,7 @@ class FenceIT {
     @Test
     void theUndoCommandSurvivesTheLossOfStandardOutput() throws Exception {
         Node master = source(Maker.REDIS);
-        String[] fenced = {"import", "--replace", "--fence", "--from", address(master)};
+        String[] fenced = {"import", "--replace", "--fence", "--from", master.address()};
         String output = transfer(0, () -> {}, fenced);
         undo(output.substring(0, output.indexOf("[2/5]")));
         assertUnfenced(master);
@@ -165,7 +162,7 @@ class FenceIT {
                         "cluster",
                         fenced,
                         "--no-backup",
-                        address(target))
+                        target.address())
                 .in(directory)
                 .run();
         assertEquals(0, result.status(), result.err());
@@ -175,13 +172,13 @@ class FenceIT {
     }
 
     private static Node source(Maker maker, String... config) throws IOException {
-        Node node = servers.start(maker, config);
+        Node node = deployment.withMaker(maker).startServer(config);
         assertEquals("OK", run(node, "SET a 1"));
         return node;
     }
 
     private static Node replicaOf(Node master) throws IOException {
-        Node replica = servers.start(master.maker());
+        Node replica = deployment.withMaker(master.maker()).startServer();
         replica.follow(master);
         replica.awaitSynced(master);
         return replica;
@@ -189,12 +186,12 @@ class FenceIT {
 
     private static String importFrom(Node source, int status, Runnable beforeVerify) {
         run(target, "FLUSHALL");
-        return transfer(status, beforeVerify, "import", "--pause-source", "1", "--from", address(source));
+        return transfer(status, beforeVerify, "import", "--pause-source", "1", "--from", source.address());
     }
 
     private static String transfer(int status, Runnable beforeVerify, String... start) {
         List<String> arguments = new ArrayList<>(List.of(start));
-        arguments.addAll(List.of("--no-backup", "--spool-dir", directory.toString(), address(target)));
+        arguments.addAll(List.of("--no-backup", "--spool-dir", directory.toString(), target.address()));
         StringWriter output = new StringWriter();
         PrintWriter watcher = new PrintWriter(output) {
             @Override

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.shards.ClusterCommand;
 import dev.vedette.wire.resp.Reply;
@@ -55,23 +58,27 @@ class LiveCopyIT {
     @TempDir
     Path directory;
 
-    private ManagedCluster cluster;
+    private Deployment deployment;
+    private Servers servers;
+    private final ClusterTool cluster = new ClusterTool();
 
     @BeforeEach
     void open() {
-        cluster = new ManagedCluster(directory, null);
+        deployment = InProcess.deployment(directory.resolve("shards"));
+        servers = new Servers(directory);
     }
 
     @AfterEach
     void close() throws IOException {
-        cluster.close();
+        deployment.kill();
+        servers.close();
     }
 
     @Test
     void commandsThatSpanSlotsHaveTheirEffectOnceEvenIfConnectionsBreak() throws Exception {
         long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
-        List<Node> target = create(cluster.start(2));
+        List<Node> target = create(deployment.startClusterNodes(2));
         Node source = redis();
         try (RunningProgram tool = follow("import", "--from", source, target.getFirst())) {
             run(source, "CONFIG RESETSTAT;" + randomCommands(random, 300));
@@ -105,7 +112,7 @@ class LiveCopyIT {
 
     @Test
     void onlyASourceThatHasItsHistoryReplacesTheCopyWithoutABackup() throws Exception {
-        List<Node> target = create(cluster.start(1));
+        List<Node> target = create(deployment.startClusterNodes(1));
         Node source = redis("repl-backlog-size 16kb");
         Node replica = replicaOf(source);
         run(source, "SET kept 1;SET deleted 1");
@@ -139,7 +146,7 @@ class LiveCopyIT {
     @Test
     @LongRound("the other methods, InterruptedTransfersIT")
     void anExportFollowsATargetThatHangsRestartsAndRefusesCommandsAndLargeValues() throws Exception {
-        List<Node> shards = create(cluster.start(1));
+        List<Node> shards = create(deployment.startClusterNodes(1));
         Node source = shards.getFirst();
         Node target = redis("proto-max-bulk-len 1mb", "rename-command LINSERT \"\"");
         Node replica = replicaOf(target);
@@ -182,11 +189,11 @@ class LiveCopyIT {
     @Test
     @LongRound("the other methods, InterruptedTransfersIT")
     void bothSidesAreReshardedAndOneShardIsFlushed() throws Exception {
-        List<Node> source = create(cluster.start(2));
-        List<Node> target = create(cluster.start(2));
+        List<Node> source = create(deployment.startClusterNodes(2));
+        List<Node> target = create(deployment.startClusterNodes(2));
         try (RedisClusterClient client = cluster.client(source.getFirst());
                 RunningProgram tool = follow("import", "--from", source.getFirst(), target.getFirst())) {
-            ManagedCluster.fill(client, 300, 0);
+            ClusterTool.fill(client, 300, 0);
             client.functionLoad(LIBRARY);
             Counters counters = new Counters(client::incr);
             moveSlots(target);
@@ -200,7 +207,7 @@ class LiveCopyIT {
             run(source.getFirst(), "FUNCTION DELETE lib");
 
             moveSlots(source);
-            ManagedCluster.fill(client, 200, 1);
+            ClusterTool.fill(client, 200, 1);
             finish(tool);
             assertEquals(digests(source), digests(target));
             assertEquals(
@@ -211,7 +218,7 @@ class LiveCopyIT {
 
     @Test
     void theTargetIsEmptiedOnlyAfterTheSnapshotHasArrived() throws Exception {
-        Node target = create(cluster.start(1)).getFirst();
+        Node target = create(deployment.startClusterNodes(1)).getFirst();
         Node source = redis();
         run(target, "SET old 1");
         StringWriter output = new StringWriter();
@@ -229,8 +236,8 @@ class LiveCopyIT {
                 "--replace",
                 "--no-backup",
                 "--spool-dir=" + directory,
-                "--from=" + ManagedCluster.address(source),
-                ManagedCluster.address(target));
+                "--from=" + source.address(),
+                target.address());
 
         assertEquals(3, ClusterCommand.execute(arguments, watcher), output::toString);
         assertTrue(output.toString().contains("Target: unchanged."), output::toString);
@@ -268,7 +275,7 @@ class LiveCopyIT {
     }
 
     private Node redis(String... config) throws IOException {
-        return cluster.servers.start(
+        return servers.start(
                 Maker.REDIS,
                 Stream.concat(
                                 Stream.of("save \"\"", "repl-diskless-sync-delay 0", "enable-debug-command yes"),

@@ -1,24 +1,23 @@
 package dev.vedette.system.resharding;
 
-import static dev.vedette.system.resharding.ManagedCluster.address;
-import static dev.vedette.system.resharding.ManagedCluster.assertFilled;
-import static dev.vedette.system.resharding.ManagedCluster.fill;
+import static dev.vedette.system.resharding.ClusterTool.assertFilled;
+import static dev.vedette.system.resharding.ClusterTool.fill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,8 +37,9 @@ class ReshardingFaults {
     @ParameterizedTest(name = "the {0} is killed")
     @ValueSource(strings = {"source", "target"})
     void aCrashLeavesNoHalfMovedSlotAndTheToolContinues(String victim) throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 4, "appendonly yes", "cluster-node-timeout 3000");
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = new Deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(4, "appendonly yes", "cluster-node-timeout 3000");
             cluster.expect(0, "Created", "create", nodes);
             Node source = nodes.get(0);
             Node target = nodes.get(1);
@@ -53,7 +53,7 @@ class ReshardingFaults {
 
             Node killed = victim.equals("source") ? source : target;
             try (RunningProgram tool = cluster.tool(
-                            "rebalance", "--weight", address(source) + "=0", "--batch", 16384, source)
+                            "rebalance", "--weight", source.address() + "=0", "--batch", 16384, source)
                     .in(directory)
                     .start()) {
                 Eventually.match(
@@ -86,8 +86,9 @@ class ReshardingFaults {
 
     @Test
     void mastersThatRestartFromTheirAofDuringAMigrationKeepEverySlotWhole() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 3, "appendonly yes");
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = new Deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(3, "appendonly yes");
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
             try (RedisClusterClient client = cluster.client(nodes.getFirst())) {
                 fill(client, KEYS, 200);
@@ -113,7 +114,7 @@ class ReshardingFaults {
         }
     }
 
-    private static void restart(ManagedCluster cluster, List<Node> killed, List<Node> all) throws IOException {
+    private static void restart(ClusterTool cluster, List<Node> killed, List<Node> all) throws IOException {
         for (Node node : killed) {
             node.signal("KILL");
         }
@@ -124,7 +125,7 @@ class ReshardingFaults {
         awaitUp(cluster, all);
     }
 
-    private static void awaitUp(ManagedCluster cluster, List<Node> nodes) {
+    private static void awaitUp(ClusterTool cluster, List<Node> nodes) {
         for (Node node : nodes) {
             Eventually.holds(
                     node + " serves",
@@ -134,15 +135,16 @@ class ReshardingFaults {
 
     @Test
     void aKeyOf500MbMovesWithItsReplica() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 3);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = new Deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(3);
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes.getFirst());
             assertEquals("500000000", cluster.text(nodes.getFirst(), "SETRANGE", "large", "499999997", "end"));
             cluster.call(nodes.getFirst(), "SETRANGE", "large", "123456789", "middle");
             String digest = cluster.text(nodes.getFirst(), "DEBUG", "DIGEST");
             cluster.expect(0, "Added", "add-shard", "--no-rebalance", nodes);
             cluster.expect(
-                    0, "Moved 16384", "rebalance", "--weight", address(nodes.getFirst()) + "=0", nodes.getFirst());
+                    0, "Moved 16384", "rebalance", "--weight", nodes.getFirst().address() + "=0", nodes.getFirst());
             assertEquals(digest, cluster.text(nodes.get(1), "DEBUG", "DIGEST"));
             assertEquals(digest, cluster.text(nodes.get(2), "DEBUG", "DIGEST"));
             assertEquals("1", nodes.get(1).info("stats", "sync_full"));
@@ -152,17 +154,13 @@ class ReshardingFaults {
     @Test
     void worksWithAWriteQuorumTlsAndPasswords() throws Exception {
         Certificates certificates = Certificates.in(directory).issue("node");
-        try (ManagedCluster cluster = new ManagedCluster(directory, "secret")) {
-            List<Node> nodes = new ArrayList<>();
-            List<String> secure = new ArrayList<>();
-            for (int i = 0; i < 4; i++) {
-                int port = Ports.reserve();
-                List<String> config = new ArrayList<>(certificates.directives("node"));
-                config.addAll(
-                        List.of("tls-port " + port, "tls-cluster yes", "tls-replication yes", "write-quorum majority"));
-                nodes.addAll(cluster.start(1, config.toArray(String[]::new)));
-                secure.add("127.0.0.1:" + port);
-            }
+        ClusterTool cluster = new ClusterTool("secret");
+        try (Deployment deployment = InProcess.deployment(directory).withTls(certificates)) {
+            List<Node> nodes = deployment.startClusterNodes(
+                    4, "requirepass secret", "masterauth secret", "tls-cluster yes", "write-quorum majority");
+            List<String> secure = nodes.stream()
+                    .map(node -> "127.0.0.1:" + deployment.announcedPort(node))
+                    .toList();
             List<Object> tls = List.of(
                     "--tls",
                     "--cacert",
@@ -187,15 +185,16 @@ class ReshardingFaults {
     @Test
     void createFindsTheServersThroughHazelcast() throws Exception {
         Path file = Checkout.clusterConfig(directory, "resharding");
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 2);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = new Deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(2);
             for (Node node : nodes) {
                 node.signal("TERM");
                 node.awaitExit();
                 node.start("--cluster-config", file.toString());
             }
             nodes.forEach(Node::awaitServing);
-            cluster.expect(0, address(nodes.getLast()), "create", "--dry-run", "--expect", 2, nodes.getFirst());
+            cluster.expect(0, nodes.getLast().address(), "create", "--dry-run", "--expect", 2, nodes.getFirst());
             String output = cluster.tool("create", "--expect", 2, "--cluster-config", file)
                     .output();
             assertTrue(output.contains("1 shard on 2 nodes"), output);
@@ -204,10 +203,12 @@ class ReshardingFaults {
 
     @Test
     void refusesWhatWouldLoseData() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(2);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory);
+                Deployment peers = new Deployment(directory.resolve("peers")).withMaker(Maker.REDIS)) {
+            List<Node> nodes = deployment.startClusterNodes(2);
             Node seed = nodes.getFirst();
-            Node single = cluster.servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+            Node single = peers.startServer();
             cluster.expect(4, "not in cluster mode", "create", seed, single);
             cluster.expect(2, "the same node", "create", seed, seed);
             cluster.expect(0, "Created", "create", nodes);

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
@@ -46,10 +47,11 @@ class ZonesAndShrinkingIT {
     @Test
     @LongRound("QuorumOperationsIT, ControllerSimulationTest")
     void aClusterLosesAZoneWithItsVolumesAndThenShrinks() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> a = cluster.startProcesses(Maker.VEDETTE, SHARDS, inZone("a"));
-            List<Node> b = cluster.start(SHARDS, inZone("b"));
-            List<Node> c = cluster.start(SHARDS, inZone("c"));
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> a = deployment.startClusterNodes(SHARDS, inZone("a"));
+            List<Node> b = deployment.startClusterNodes(SHARDS, inZone("b"));
+            List<Node> c = deployment.startClusterNodes(SHARDS, inZone("c"));
             Node seed = b.getFirst();
             cluster.expect(0, "would prevent failovers", "create", "--dry-run", a, b);
             // Without zones, this order would put two nodes of zone a in the first shard, and make all of them voters.
@@ -58,7 +60,7 @@ class ZonesAndShrinkingIT {
             Collections.swap(all, SHARDS - 1, SHARDS);
             cluster.expect(0, SHARDS + " shards", "create", "--replicas", 2, all);
             try (RedisClusterClient client = cluster.client(seed)) {
-                ManagedCluster.fill(client, KEYS, 0);
+                ClusterTool.fill(client, KEYS, 0);
             }
             awaitHealthy(cluster, all);
             assertEquals("b", TestClient.fields(seed.port(), "HELLO").get("availability_zone"));
@@ -99,21 +101,22 @@ class ZonesAndShrinkingIT {
 
     @Test
     void slotsMoveOnlyWhenTheNumberOfShardsChanges() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(4);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(4);
             Node seed = nodes.getFirst();
             Path state = directory.resolve("state");
             List<Object> reconcile = List.of("reconcile", "--rebalance-if-grown", "--state-file", state);
             cluster.expect(0, "1 shard on 2", reconcile, nodes.subList(0, 2));
             try (RedisClusterClient client = cluster.client(seed)) {
-                ManagedCluster.fill(client, KEYS, 4000);
+                ClusterTool.fill(client, KEYS, 4000);
             }
             cluster.call(nodes.get(2), "CONFIG", "SET", "maxmemory", "1");
             cluster.expect(3, "Run the command again", reconcile, nodes);
             cluster.call(nodes.get(2), "CONFIG", "SET", "maxmemory", "0");
             cluster.expect(0, "Moved 8192", reconcile, nodes);
             assertFalse(Files.exists(state));
-            cluster.expect(0, "Moved 4096", "rebalance", "--weight", ManagedCluster.address(seed) + "=3", seed);
+            cluster.expect(0, "Moved 4096", "rebalance", "--weight", seed.address() + "=3", seed);
             cluster.expect(0, "no slots move", reconcile, nodes);
             cluster.expect(0, "2 shards on 4", "shrink", "--replicas", 1, nodes);
             assertEquals("12288", seed.info("cluster", "cluster_my_slots"));
@@ -147,7 +150,7 @@ class ZonesAndShrinkingIT {
                 : elements.stream().flatMap(ZonesAndShrinkingIT::zones);
     }
 
-    private static void awaitHealthy(ManagedCluster cluster, List<Node> nodes) {
+    private static void awaitHealthy(ClusterTool cluster, List<Node> nodes) {
         Eventually.holds("any zone may fail", () -> {
             for (Node node : nodes) {
                 assertEquals(String.valueOf(nodes.size()), node.info("cluster", "cluster_known_nodes"));

@@ -7,8 +7,9 @@ import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.system.inprocess.InProcess;
-import dev.vedette.system.resharding.ManagedCluster;
+import dev.vedette.system.resharding.ClusterTool;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -122,8 +123,9 @@ class SearchOracleIT {
 
     @Test
     void everyShardServesQueriesWhileSlotsMigrate(@TempDir Path directory) throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(2, CONFIG);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(2, CONFIG);
             Node first = nodes.getFirst();
             List<Integer> ports = nodes.stream().map(Node::port).toList();
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes);

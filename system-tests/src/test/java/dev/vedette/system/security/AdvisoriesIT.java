@@ -1,10 +1,11 @@
 package dev.vedette.system.security;
 
-import static dev.vedette.system.security.Nodes.assertRefused;
+import static dev.vedette.system.security.Refusals.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -29,19 +30,19 @@ class AdvisoriesIT {
     private static final String MAX = Long.toString(Long.MAX_VALUE);
     private static final String MIN = Long.toString(Long.MIN_VALUE);
 
-    private Nodes nodes;
+    private Deployment nodes;
     private Node server;
     private TestClient client;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        nodes = new Nodes(directory);
-        server = nodes.server("enable-debug-command yes", "save \"\"");
+        nodes = new Deployment(directory);
+        server = nodes.start(Node.Kind.SERVER, "enable-debug-command yes", "save \"\"");
     }
 
     @AfterAll
     void stop() {
-        nodes.close();
+        nodes.kill();
     }
 
     @BeforeEach

@@ -1,6 +1,6 @@
 package dev.vedette.system.security;
 
-import static dev.vedette.system.security.Nodes.assertRefused;
+import static dev.vedette.system.security.Refusals.assertRefused;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -48,21 +49,21 @@ class RestrictionsIT {
     @TempDir
     Path directory;
 
-    private Nodes nodes;
+    private Deployment nodes;
 
     @BeforeEach
     void open() {
-        nodes = new Nodes(directory);
+        nodes = new Deployment(directory);
     }
 
     @AfterEach
     void close() {
-        nodes.close();
+        nodes.kill();
     }
 
     @Test
     void dangerousCommandsAndDirectivesAreOffByDefault() throws Exception {
-        try (TestClient connection = nodes.server().connect()) {
+        try (TestClient connection = nodes.start(Kind.SERVER).connect()) {
             assertRefused("DEBUG command not allowed", connection, "DEBUG SLEEP 0");
             assertRefused("MODULE command not allowed", connection, "MODULE LOAD none.so");
             assertRefused("protected config", connection, "CONFIG SET dir " + directory);
@@ -121,7 +122,7 @@ class RestrictionsIT {
             }
         }
         Files.writeString(users, "user default on >secret +nonsense\n");
-        Node broken = nodes.configured(kind, "aclfile " + users);
+        Node broken = nodes.add(kind, "aclfile " + users);
         broken.start();
         assertEquals(1, broken.awaitExit(), "an invalid ACL file must not leave the node open");
     }
@@ -201,9 +202,12 @@ class RestrictionsIT {
 
     @Test
     void replicasNeedTheMastersPasswordAndRefuseWrites() throws Exception {
-        Node master = nodes.server(
-                "requirepass secret", "user sync on >other +ping +replconf +info", "repl-diskless-sync-delay 0");
-        Node replica = nodes.server("replicaof 127.0.0.1 " + master.port(), "masterauth wrong");
+        Node master = nodes.start(
+                Kind.SERVER,
+                "requirepass secret",
+                "user sync on >other +ping +replconf +info",
+                "repl-diskless-sync-delay 0");
+        Node replica = nodes.start(Kind.SERVER, "replicaof 127.0.0.1 " + master.port(), "masterauth wrong");
         replica.awaitLog("WRONGPASS");
         try (TestClient connection = replica.connect();
                 TestClient admin = master.connect()) {
@@ -243,7 +247,7 @@ class RestrictionsIT {
     @Needs(Need.LINUX)
     void metricsBind() throws Exception {
         int port = Ports.reserve();
-        nodes.server("metrics-port " + port, "metrics-bind 127.0.0.2");
+        nodes.start(Kind.SERVER, "metrics-port " + port, "metrics-bind 127.0.0.2");
         Eventually.holds(
                 "the metrics port is open", () -> new Socket(InetAddress.ofLiteral("127.0.0.2"), port).close());
         Ports.assertClosed(port);
@@ -257,7 +261,8 @@ class RestrictionsIT {
         Path socket = sockets.resolve("redis.sock");
         try (WatchService watcher = sockets.getFileSystem().newWatchService()) {
             WatchKey events = sockets.register(watcher, ENTRY_CREATE, ENTRY_MODIFY);
-            nodes.server("unixsocket " + socket, "unixsocketperm 600").awaitLog("Ready to accept");
+            nodes.start(Kind.SERVER, "unixsocket " + socket, "unixsocketperm 600")
+                    .awaitLog("Ready to accept");
             assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
             try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket));
                     Stream<Path> files = Files.list(sockets)) {
@@ -271,8 +276,7 @@ class RestrictionsIT {
                             .map(WatchEvent::kind)
                             .toList());
         }
-        Node node = nodes.configured(
-                Kind.SERVER, "unixsocket " + sockets.resolve("other"), "unixsocketgroup no-such-group");
+        Node node = nodes.add(Kind.SERVER, "unixsocket " + sockets.resolve("other"), "unixsocketgroup no-such-group");
         node.start();
         assertEquals(1, node.awaitExit());
         assertTrue(node.log().contains("'no-such-group' does not exist"), node.log());
@@ -281,7 +285,8 @@ class RestrictionsIT {
 
     @Test
     void passwordsStayOutOfLogs() throws Exception {
-        Node node = nodes.server("slowlog-log-slower-than 0", "loglevel debug", "hide-user-data-from-log yes");
+        Node node =
+                nodes.start(Kind.SERVER, "slowlog-log-slower-than 0", "loglevel debug", "hide-user-data-from-log yes");
         try (TestClient connection = node.connect()) {
             connection.text("CONFIG", "SET", "masterauth", "hunter2");
             connection.text("CONFIG", "SET", "tls-key-file-pass", "hunter2");

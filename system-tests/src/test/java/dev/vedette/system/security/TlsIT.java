@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -48,29 +49,25 @@ class TlsIT {
     Path folder;
 
     private Certificates certificates;
-    private final List<Node> nodes = new ArrayList<>();
+    private Deployment nodes;
 
     @BeforeEach
     void makeCertificates() throws Exception {
+        nodes = new Deployment(folder);
         certificates = Certificates.in(folder.resolve("certificates")).issue("node");
     }
 
     @AfterEach
     void stop() {
-        nodes.forEach(Node::close);
+        nodes.kill();
     }
 
     /** A node with both a TLS port and a plain-text port. */
     private Node start(Maker maker, Node.Kind kind, int tlsPort, String... lines) throws IOException {
-        Node node = new Node(maker, kind, folder.resolve("node" + nodes.size()), Ports.reserve());
-        nodes.add(node);
         List<String> all = new ArrayList<>(certificates.directives("node"));
         all.add("tls-port " + tlsPort);
         all.addAll(List.of(lines));
-        node.configure(all);
-        node.start();
-        node.awaitServing();
-        return node;
+        return nodes.withMaker(maker).start(kind, all.toArray(String[]::new));
     }
 
     private String redisCli(int port, String... words) throws Exception {

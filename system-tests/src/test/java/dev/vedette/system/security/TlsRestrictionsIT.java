@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -41,12 +42,12 @@ class TlsRestrictionsIT {
     Path directory;
 
     private final int port = Ports.reserve();
-    private Nodes nodes;
+    private Deployment nodes;
     private OpenSslTool openssl;
 
     @BeforeEach
     void makeCertificates() throws Exception {
-        nodes = new Nodes(directory);
+        nodes = new Deployment(directory);
         openssl = new OpenSslTool(directory);
         openssl.authority("ca");
         openssl.key("node", "-algorithm rsa");
@@ -56,7 +57,7 @@ class TlsRestrictionsIT {
 
     @AfterEach
     void close() {
-        nodes.close();
+        nodes.kill();
     }
 
     private String[] config(String... more) {
@@ -115,7 +116,7 @@ class TlsRestrictionsIT {
     @ValueSource(strings = {"jdk", "boringssl"})
     void legacyProtocolsAndSessionResumption(String library) throws Exception {
         String tls11 = "-tls1_1 -cipher DEFAULT:@SECLEVEL=0";
-        Node node = nodes.server(config("tls-library " + library, "tls-auth-clients no"));
+        Node node = nodes.start(Kind.SERVER, config("tls-library " + library, "tls-auth-clients no"));
         assertServed(false, tls11);
         assertServed(false, "-tls1_2 -cipher kRSA");
         try (TestClient connection = node.connect()) {
@@ -190,7 +191,7 @@ class TlsRestrictionsIT {
     @Test
     void theEventBusRequiresAClientCertificate() throws Exception {
         Path cluster = Checkout.clusterConfig(directory, "tls-" + port);
-        Node node = nodes.configured(Kind.SERVER);
+        Node node = nodes.add(Kind.SERVER);
         node.setVariable(
                 "VEDETTE_CLUSTER_CERT_FILE", directory.resolve("node.crt").toString());
         node.setVariable(
@@ -212,26 +213,27 @@ class TlsRestrictionsIT {
 
     @Test
     void migrateWithTlsClusterRefusesAPlainOrUntrustedTarget() throws Exception {
-        Node target = nodes.server(config());
+        Node target = nodes.start(Kind.SERVER, config());
         openssl.authority("other");
-        Node source = nodes.server(
+        Node source = nodes.start(
+                Kind.SERVER,
                 config("tls-port 0", "tls-cluster yes", "tls-ca-cert-file " + directory.resolve("other.crt")));
         try (TestClient connection = source.connect()) {
             connection.text("SET", "key", "value");
-            Nodes.assertRefused("IOERR", connection, "MIGRATE 127.0.0.1 " + port + " key 0 20000");
+            Refusals.assertRefused("IOERR", connection, "MIGRATE 127.0.0.1 " + port + " key 0 20000");
             connection.text(
                     "CONFIG",
                     "SET",
                     "tls-ca-cert-file",
                     directory.resolve("ca.crt").toString());
-            Nodes.assertRefused("IOERR", connection, "MIGRATE 127.0.0.1 " + target.port() + " key 0 500");
+            Refusals.assertRefused("IOERR", connection, "MIGRATE 127.0.0.1 " + target.port() + " key 0 500");
             assertEquals("OK", connection.text("MIGRATE", "127.0.0.1", Integer.toString(port), "key", "0", "20000"));
         }
     }
 
     @Test
     void boringSslLoadsFromTheInstallationAndBouncyCastleOnlyOnDemand() throws Exception {
-        Node node = nodes.configured(Kind.SERVER, config("tls-auth-clients no", "tls-ciphers HIGH:!aNULL"));
+        Node node = nodes.add(Kind.SERVER, config("tls-auth-clients no", "tls-ciphers HIGH:!aNULL"));
         Path classes = directory.resolve("classes.log");
         node.setVariable("VEDETTE_JAVA_OPTS", "-Djava.io.tmpdir=/proc/none -Xlog:class+load:file=" + classes);
         node.start();

@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,21 +33,20 @@ class LargeQuorumIT {
     private static final boolean LONG_ROUND = MEGABYTES > SHORT_MEGABYTES;
     private static final int WRITERS = 2;
 
-    @TempDir
-    Path directory;
-
-    private final List<Node> servers = new ArrayList<>();
-    private final List<Node> sentinels = new ArrayList<>();
+    private final Deployment group;
     private final List<LargeValueWriter> writers = new ArrayList<>();
     private final List<Future<Long>> running = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    LargeQuorumIT(@TempDir Path directory) {
+        group = new Deployment(directory);
+    }
 
     @AfterEach
     void stop() {
         writers.forEach(LargeValueWriter::stop);
         threads.shutdownNow();
-        sentinels.forEach(Node::close);
-        servers.forEach(Node::close);
+        group.kill();
     }
 
     @Test
@@ -56,11 +54,13 @@ class LargeQuorumIT {
         Node first = startServer();
         String follow = "replicaof 127.0.0.1 " + first.port();
         startServer(follow).awaitUp();
-        startSentinels(first);
+        // The short round shares the CPU with other tests.
+        group.startSentinels(3, 2, "sentinel down-after-milliseconds mymaster " + (LONG_ROUND ? 5000 : 60_000));
+        group.awaitHealthy();
         assertEquals("OK", TestClient.text(first.port(), "CONFIG", "SET", "write-quorum", "majority"));
         first.awaitInfo("replication", "quorum_status", "ok");
         for (int i = 0; i < WRITERS; i++) {
-            writers.add(new LargeValueWriter("writer" + i, sentinels.getFirst(), (MEGABYTES << 20) / WRITERS));
+            writers.add(new LargeValueWriter("writer" + i, group.sentinels().getFirst(), (MEGABYTES << 20) / WRITERS));
             running.add(threads.submit(writers.getLast()));
         }
         underWrites("filling", () -> assertTrue(writers.stream().allMatch(LargeValueWriter::hasFilled)));
@@ -80,7 +80,7 @@ class LargeQuorumIT {
         }
         verifyData(second);
         assertEquals(syncs, fullSyncs());
-        for (Node sentinel : sentinels) {
+        for (Node sentinel : group.sentinels()) {
             sentinel.awaitLog("+switch-master");
             assertEquals(
                     1,
@@ -108,12 +108,12 @@ class LargeQuorumIT {
     }
 
     private Node failOver(Node master) {
-        Node sentinel = sentinels.getFirst();
+        Node sentinel = group.sentinels().getFirst();
         assertEquals(master.port(), LargeValueWriter.masterPort(sentinel));
-        assertEquals("OK", TestClient.text(sentinel.port(), "SENTINEL", "FAILOVER", "group"));
+        assertEquals("OK", TestClient.text(sentinel.port(), "SENTINEL", "FAILOVER", Deployment.MASTER));
         underWrites("the failover", () -> assertNotEquals(master.port(), LargeValueWriter.masterPort(sentinel)));
         int port = LargeValueWriter.masterPort(sentinel);
-        Node promoted = servers.stream()
+        Node promoted = group.servers().stream()
                 .filter(server -> server.port() == port)
                 .findAny()
                 .orElseThrow();
@@ -130,7 +130,7 @@ class LargeQuorumIT {
         }
         String digest = TestClient.text(master.port(), "DEBUG", "DIGEST");
         assertTrue(digest.matches("[0-9a-f]{40}"), digest);
-        for (Node server : servers) {
+        for (Node server : group.servers()) {
             if (server != master) {
                 server.awaitSynced(master);
                 assertEquals(digest, TestClient.text(server.port(), "DEBUG", "DIGEST"));
@@ -160,16 +160,14 @@ class LargeQuorumIT {
 
     private long fullSyncs() throws IOException {
         long total = 0;
-        for (Node server : servers) {
+        for (Node server : group.servers()) {
             total += Long.parseLong(server.info("stats", "sync_full"));
         }
         return total;
     }
 
     private Node startServer(String... more) throws IOException {
-        Node server = new Node(
-                Maker.VEDETTE, Node.Kind.SERVER, directory.resolve("server" + servers.size()), Ports.reserve());
-        servers.add(server);
+        Node server = group.add(Node.Kind.SERVER);
         List<String> lines = new ArrayList<>(List.of("appendonly yes", "enable-debug-command local"));
         lines.addAll(List.of(more));
         if (LONG_ROUND) {
@@ -180,25 +178,5 @@ class LargeQuorumIT {
         server.configure(lines);
         server.start();
         return server;
-    }
-
-    private void startSentinels(Node master) throws IOException {
-        for (int i = 0; i < 3; i++) {
-            Node sentinel =
-                    new Node(Maker.VEDETTE, Node.Kind.SENTINEL, directory.resolve("sentinel" + i), Ports.reserve());
-            sentinels.add(sentinel);
-            // The short round shares the CPU with other tests.
-            sentinel.configure(List.of(
-                    "sentinel monitor group 127.0.0.1 " + master.port() + " 2",
-                    "sentinel down-after-milliseconds group " + (LONG_ROUND ? 5000 : 60_000)));
-            sentinel.start();
-        }
-        for (Node sentinel : sentinels) {
-            Eventually.equal(
-                    "the other sentinels",
-                    "2",
-                    () -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", "group")
-                            .getOrDefault("num-other-sentinels", ""));
-        }
     }
 }

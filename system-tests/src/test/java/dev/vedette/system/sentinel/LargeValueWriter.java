@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -38,8 +39,9 @@ final class LargeValueWriter implements Callable<Long> {
     }
 
     static int masterPort(Node sentinel) {
-        return Integer.parseInt(TestClient.list(sentinel.port(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "group")
-                .getLast());
+        return Integer.parseInt(
+                TestClient.list(sentinel.port(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", Deployment.MASTER)
+                        .getLast());
     }
 
     boolean hasFilled() {

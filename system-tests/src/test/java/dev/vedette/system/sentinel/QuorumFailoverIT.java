@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
-import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,24 +29,15 @@ class QuorumFailoverIT {
     @TempDir
     Path directory;
 
-    private final List<Node> sentinels = new ArrayList<>();
-
-    @AfterEach
-    void stop() {
-        sentinels.forEach(Node::close);
-    }
-
     @Test
     void noWriteIsLostWhenTheMasterAndTheRaftLeaderDieTogether() throws IOException {
-        try (Servers servers = new Servers(directory)) {
-            Node master = servers.start(Maker.VEDETTE);
+        try (Deployment group = new Deployment(directory)) {
+            Node master = group.startGroup(2);
             String follow = "replicaof 127.0.0.1 " + master.port();
-            servers.start(Maker.VEDETTE, follow).awaitUp();
-            servers.start(Maker.VEDETTE, follow).awaitUp();
-            Node redisReplica = servers.start(Maker.REDIS, follow, "replica-priority 1");
+            Node redisReplica = group.withMaker(Maker.REDIS).startServer(follow, "replica-priority 1");
             redisReplica.awaitUp();
-            List<Node> voters = startVoters(master);
-            Node redisSentinel = sentinel(Maker.REDIS, master);
+            List<Node> voters = startVoters(group.withMaker(Maker.VEDETTE));
+            Node redisSentinel = sentinel(group.withMaker(Maker.REDIS));
             redisSentinel.start();
             for (Node voter : voters) {
                 Eventually.equal(
@@ -79,7 +68,7 @@ class QuorumFailoverIT {
                                     .toList(),
                             leaders -> leaders.size() == 1)
                     .getFirst();
-            for (Node sentinel : sentinels) {
+            for (Node sentinel : group.sentinels()) {
                 assertEquals(
                         "OK",
                         TestClient.text(
@@ -108,7 +97,7 @@ class QuorumFailoverIT {
         }
     }
 
-    private List<Node> startVoters(Node master) throws IOException {
+    private List<Node> startVoters(Deployment group) throws IOException {
         Path cluster = Checkout.clusterConfig(
                 directory, "quorum-" + ProcessHandle.current().pid());
         Path secret = Files.writeString(directory.resolve("secret"), "a secret that only this test's members have");
@@ -118,8 +107,7 @@ class QuorumFailoverIT {
         List<Node> voters = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             Node voter = sentinel(
-                    Maker.VEDETTE,
-                    master,
+                    group,
                     "sentinel client-reconfig-script group " + script,
                     "user default on nopass &* +@all -sentinel|voter -sentinel|is-master-down-by-addr");
             voter.setVariable("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=classes");
@@ -129,17 +117,13 @@ class QuorumFailoverIT {
         return voters;
     }
 
-    private Node sentinel(Maker maker, Node master, String... more) throws IOException {
-        Node sentinel =
-                new Node(maker, Node.Kind.SENTINEL, directory.resolve("sentinel" + sentinels.size()), Ports.reserve());
+    private static Node sentinel(Deployment group, String... more) throws IOException {
         List<String> lines = new ArrayList<>(List.of(
-                "sentinel monitor group 127.0.0.1 " + master.port() + " 2",
+                "sentinel monitor group 127.0.0.1 " + group.first().port() + " 2",
                 // Lowered just before the kill, so that a master which is short of CPU is not replaced earlier.
                 "sentinel down-after-milliseconds group 60000"));
         lines.addAll(List.of(more));
-        sentinel.configure(lines);
-        sentinels.add(sentinel);
-        return sentinel;
+        return group.add(Node.Kind.SENTINEL, lines.toArray(String[]::new));
     }
 
     private static boolean loadedRaft(Node sentinel) throws IOException {

@@ -105,17 +105,17 @@ class NewAddressesIT {
                     "sentinel monitor m " + address + " 2"));
         }
         moveAll();
-        awaitGroup();
+        awaitHealthy();
         Eventually.equal("a write", "OK", () -> sendToMaster("SET k kept"));
 
         moveAll();
 
-        awaitGroup();
+        awaitHealthy();
         Eventually.equal("a write", "OK", () -> sendToMaster("SET other x"));
         assertEquals("kept", sendToMaster("GET k"));
     }
 
-    private void awaitGroup() {
+    private void awaitHealthy() {
         Eventually.holds("all sentinels vote, and the master can commit", () -> {
             for (Node sentinel : nodes.subList(2, 5)) {
                 String status = send(sentinel, "SENTINEL QUORUM STATUS m");

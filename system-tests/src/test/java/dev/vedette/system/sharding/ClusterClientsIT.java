@@ -1,12 +1,12 @@
 package dev.vedette.system.sharding;
 
-import static dev.vedette.system.sharding.ShardedCluster.address;
-import static dev.vedette.system.sharding.ShardedCluster.awaitAgreement;
+import static dev.vedette.testkit.Deployment.awaitAgreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
-import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
@@ -33,8 +33,8 @@ class ClusterClientsIT {
 
     @Test
     void clientsFollowAFailoverAndEveryMoveOfSlots(@TempDir Path directory) throws Exception {
-        try (ShardedCluster cluster = new ShardedCluster(directory, Maker.VEDETTE)) {
-            List<Node> nodes = new ArrayList<>(cluster.create(3, 1));
+        try (Deployment cluster = InProcess.deployment(directory)) {
+            List<Node> nodes = new ArrayList<>(RedisCli.create(cluster.startClusterNodes(6), 3));
             Node seed = nodes.getFirst();
             writers.add(new VerifyingWriter(ClusterClient.jedis(seed.port())));
             writers.add(new VerifyingWriter(ClusterClient.lettuce(seed.port())));
@@ -43,29 +43,33 @@ class ClusterClientsIT {
             writers.forEach(VerifyingWriter::awaitProgress);
 
             Node killed = nodes.get(1);
-            ShardedCluster.setNodeTimeout(nodes, 5000);
+            cluster.setFailureTimeout(5000);
             killed.signal("KILL");
             killed.awaitExit();
             writers.forEach(VerifyingWriter::awaitProgress);
             killed.start();
             killed.awaitServing();
-            ShardedCluster.setNodeTimeout(nodes, 15_000);
+            cluster.setFailureTimeout(15_000);
             killed.awaitUp();
             writers.forEach(VerifyingWriter::awaitProgress);
 
-            List<Node> added = cluster.start(2);
+            List<Node> added = cluster.startClusterNodes(2);
             nodes.addAll(added);
-            manage("add-shard", address(seed), address(added.getFirst()), address(added.getLast()));
+            manage(
+                    "add-shard",
+                    seed.address(),
+                    added.getFirst().address(),
+                    added.getLast().address());
             awaitAgreement(nodes);
             String share = slotsOf(added.getFirst());
             assertNotEquals("0", share);
             expectNoErrors("adding a shard");
 
-            manage("rebalance", address(seed), "--weight", address(added.getFirst()) + "=2");
+            manage("rebalance", seed.address(), "--weight", added.getFirst().address() + "=2");
             assertNotEquals(share, slotsOf(added.getFirst()));
             expectNoErrors("rebalancing");
 
-            manage("remove-shard", address(seed), address(nodes.get(2)));
+            manage("remove-shard", seed.address(), nodes.get(2).address());
             assertEquals("0", slotsOf(nodes.get(2)));
             expectNoErrors("removing a shard");
 
@@ -76,9 +80,7 @@ class ClusterClientsIT {
     }
 
     private static void manage(Object... arguments) throws IOException {
-        List<Object> line = new ArrayList<>(List.of(arguments));
-        line.addFirst("cluster");
-        Program.bin("vedette", line.toArray()).output();
+        Program.bin("vedette", "cluster", arguments).output();
     }
 
     private static String slotsOf(Node node) throws IOException {

@@ -3,11 +3,12 @@ package dev.vedette.system.sharding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
@@ -32,8 +33,8 @@ class ClusterFailoverIT {
     @Test
     void aKilledMasterIsReplacedAndTheClusterSurvivesAPlannedFailoverAndARestart(@TempDir Path home)
             throws IOException {
-        try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, "appendonly yes")) {
-            List<Node> nodes = cluster.create(3, 1);
+        try (Deployment cluster = new Deployment(home)) {
+            List<Node> nodes = RedisCli.create(cluster.startClusterNodes(6, "appendonly yes"), 3);
             Node master = nodes.getFirst();
             Node replica = replicaOf(master, nodes);
             nodes.getLast().awaitInfo("cluster", "cluster_voters", "5");
@@ -44,7 +45,7 @@ class ClusterFailoverIT {
 
             try (TestClient subscriber = replica.connect()) {
                 subscriber.call("SUBSCRIBE", "news");
-                ShardedCluster.setNodeTimeout(nodes, 5000);
+                cluster.setFailureTimeout(5000);
                 master.signal("KILL");
                 reply(nodes.get(1), "PUBLISH", "news", "before the failover");
                 assertEquals(
@@ -72,7 +73,7 @@ class ClusterFailoverIT {
             for (Node node : nodes) {
                 node.start();
             }
-            ShardedCluster.awaitAgreement(nodes);
+            Deployment.awaitAgreement(nodes);
             Eventually.equal(
                     "the value after the restart",
                     "ab",
@@ -89,14 +90,14 @@ class ClusterFailoverIT {
     @Test
     void withAWriteQuorumAConfirmedWriteSurvivesAndAShardWithoutACopyWaitsForRecovery(@TempDir Path home)
             throws IOException {
-        try (ShardedCluster cluster = new ShardedCluster(
-                home, Maker.VEDETTE, "cluster-node-timeout 5000", "write-quorum majority", "save \"\"")) {
-            List<Node> nodes = cluster.start(3);
+        try (Deployment cluster = InProcess.deployment(home)) {
+            List<Node> nodes =
+                    cluster.startClusterNodes(3, "cluster-node-timeout 5000", "write-quorum majority", "save \"\"");
             Node master = nodes.getFirst();
             assertEquals("OK", reply(master, "CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
             for (Node other : nodes.subList(1, 3)) {
                 assertEquals("OK", meet(other, master));
-                assertEquals("OK", reply(other, "CLUSTER", "REPLICATE", ShardedCluster.id(master)));
+                assertEquals("OK", reply(other, "CLUSTER", "REPLICATE", RedisCli.id(master)));
             }
             awaitVoters(master, 3);
             master.awaitInfo("replication", "quorum_in_sync_count", "3");
@@ -131,7 +132,7 @@ class ClusterFailoverIT {
                     "the recovery",
                     () -> reply(master, "CLUSTER", "RECOVER-SHARD"),
                     reply -> reply.startsWith("Promoted"));
-            ShardedCluster.awaitAgreement(nodes);
+            Deployment.awaitAgreement(nodes);
         }
     }
 
@@ -139,8 +140,8 @@ class ClusterFailoverIT {
     @LongRound("the other methods, ControllerSimulationTest")
     void forceNeedsNoMasterTakeoverNeedsNoMajorityAndALoadingNodeIsNotOnline(@TempDir Path home) throws IOException {
         // The timeout is so long that no automatic failover can explain a promotion.
-        try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, "cluster-node-timeout 900000")) {
-            List<Node> nodes = cluster.start(3);
+        try (Deployment cluster = new Deployment(home)) {
+            List<Node> nodes = cluster.startClusterNodes(3, "cluster-node-timeout 900000");
             Node first = nodes.get(0);
             Node second = nodes.get(1);
             Node third = nodes.get(2);
@@ -150,7 +151,7 @@ class ClusterFailoverIT {
                             "create",
                             "--replicas",
                             2,
-                            nodes.stream().map(ShardedCluster::address).toList())
+                            nodes.stream().map(Node::address).toList())
                     .output();
             // At 30 ms per key, the load outlasts any wait, until the test removes the delay.
             String fill = "for i = 1, 10000 do redis.call('SET', '{filler}' .. i, i) end return redis.call('PING')";
@@ -214,8 +215,8 @@ class ClusterFailoverIT {
                 .issue("node")
                 .directives("node"));
         config.addAll(List.of("tls-cluster yes", "requirepass secret"));
-        try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, config.toArray(String[]::new))) {
-            List<Node> nodes = cluster.start(2);
+        try (Deployment cluster = InProcess.deployment(home)) {
+            List<Node> nodes = cluster.startClusterNodes(2, config.toArray(String[]::new));
             try (TestClient first = nodes.getFirst().connect();
                     TestClient second = nodes.getLast().connect()) {
                 first.call("AUTH", "secret");
@@ -282,6 +283,6 @@ class ClusterFailoverIT {
     }
 
     private static void awaitRedirect(Node from, Node to) {
-        Eventually.equal("the redirection", "MOVED 0 " + ShardedCluster.address(to), () -> reply(from, "GET", KEY));
+        Eventually.equal("the redirection", "MOVED 0 " + to.address(), () -> reply(from, "GET", KEY));
     }
 }

@@ -1,8 +1,10 @@
 package dev.vedette.system.sharding;
 
-import static dev.vedette.system.sharding.ShardedCluster.id;
+import static dev.vedette.system.sharding.RedisCli.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -35,8 +37,8 @@ class ClusterRepliesIT {
     }
 
     private static List<String> replies(Path directory, Maker maker) throws IOException {
-        try (ShardedCluster cluster = new ShardedCluster(directory, maker)) {
-            List<Node> nodes = cluster.start(2);
+        try (Deployment cluster = InProcess.deployment(directory).withMaker(maker)) {
+            List<Node> nodes = cluster.startClusterNodes(2);
             Node a = nodes.getFirst();
             Node b = nodes.getLast();
             TestClient.text(a.port(), "CLUSTER", "ADDSLOTSRANGE", "0", "8191");
@@ -44,7 +46,7 @@ class ClusterRepliesIT {
             String clusterPort =
                     TestClient.list(b.port(), "CONFIG", "GET", "cluster-port").getLast();
             assertEquals("OK", TestClient.text(a.port(), "CLUSTER", "MEET", "127.0.0.1", "" + b.port(), clusterPort));
-            ShardedCluster.awaitAgreement(nodes);
+            Deployment.awaitAgreement(nodes);
             String idOfA = id(a);
             String idOfB = id(b);
             // Leaves out the cluster port, and the times and the epoch in the lines of CLUSTER NODES.

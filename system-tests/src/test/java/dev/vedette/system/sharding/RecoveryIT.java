@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
-import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,10 +41,6 @@ class RecoveryIT {
             String reply = send(node, command);
             assertTrue(reply.contains(part), reply);
         });
-    }
-
-    private Node sentinel(String name) throws IOException {
-        return new Node(Maker.VEDETTE, Node.Kind.SENTINEL, home.resolve(name), Ports.reserve());
     }
 
     /** Stops all servers. The last lacks the key "paid", and the others lose the end of their AOFs. */
@@ -101,42 +95,24 @@ class RecoveryIT {
 
     /** Checks that the outdated copy ranks last, and then promotes it by name. */
     private static void promoteOutdated(Node voter, String command, Node outdated) {
-        await(
-                voter,
-                command + " DRYRUN",
-                "copy2:address=" + ShardedCluster.address(outdated) + ",in_sync=no,evidence=history");
+        await(voter, command + " DRYRUN", "copy2:address=" + outdated.address() + ",in_sync=no,evidence=history");
         await(voter, command + " 127.0.0.1 1", "That server is not ready");
-        await(voter, command + " 127.0.0.1 " + outdated.port(), "Promoted " + ShardedCluster.address(outdated));
+        await(voter, command + " 127.0.0.1 " + outdated.port(), "Promoted " + outdated.address());
         Eventually.holds("the named copy serves", () -> assertEquals("0", send(outdated, "EXISTS paid")));
     }
 
     @Test
     void aGroupRanksTruncatedCopiesFirstAndKeepsThemIfAnotherIsNamed() throws IOException {
-        try (Servers servers = InProcess.servers(home);
-                Node a = sentinel("a");
-                Node b = sentinel("b");
-                Node c = sentinel("c")) {
-            Node master = servers.start(Maker.VEDETTE, "write-quorum majority", "appendonly yes");
-            List<Node> nodes = new ArrayList<>(List.of(master));
-            List<Node> sentinels = List.of(a, b, c);
-            for (int i = 0; i < 2; i++) {
-                nodes.add(servers.start(
-                        Maker.VEDETTE,
-                        "write-quorum majority",
-                        "appendonly yes",
-                        "replicaof 127.0.0.1 " + master.port()));
-                nodes.getLast().awaitUp();
-            }
-            for (Node sentinel : sentinels) {
-                sentinel.configure(List.of("sentinel monitor m 127.0.0.1 " + master.port() + " 2"));
-            }
-            start(sentinels);
+        try (Deployment group = InProcess.deployment(home)) {
+            Node master = group.startGroup(2, "write-quorum majority", "appendonly yes");
+            List<Node> nodes = group.servers();
+            List<Node> sentinels = group.startSentinels(3, 2);
             master.awaitInfo("replication", "quorum_in_sync_count", "3");
             cutPower(nodes);
             start(nodes);
 
             // The evidence survives a second restart.
-            await(sentinels.getFirst(), "SENTINEL QUORUM RECOVER-SHARD m DRYRUN", "refusal:\r\n");
+            await(sentinels.getFirst(), "SENTINEL QUORUM RECOVER-SHARD mymaster DRYRUN", "refusal:\r\n");
             master.signal("KILL");
             master.start();
 
@@ -146,7 +122,7 @@ class RecoveryIT {
             Path obstacle = Files.createDirectory(blocked.file(
                     "replaced-" + position.get("master_replid") + "-" + position.get("master_repl_offset") + ".rdb"));
             Node outdated = nodes.getLast();
-            promoteOutdated(sentinels.getFirst(), "SENTINEL QUORUM RECOVER-SHARD m", outdated);
+            promoteOutdated(sentinels.getFirst(), "SENTINEL QUORUM RECOVER-SHARD mymaster", outdated);
             await(blocked, "INFO replication", "replaced_data_error:Full resync refused");
             await(blocked, "INFO keyspace", "keys=2");
             Files.delete(obstacle);
@@ -162,16 +138,15 @@ class RecoveryIT {
     @Test
     @LongRound("the same for a group, ClusterFailoverIT")
     void aClusterDoesTheSameAndNeedsNoOperatorWithoutAWriteQuorum() throws IOException {
-        try (ShardedCluster cluster =
-                new ShardedCluster(home, Maker.VEDETTE, "appendonly yes", "cluster-node-timeout 120000")) {
-            List<Node> nodes = cluster.start(3);
+        try (Deployment cluster = new Deployment(home)) {
+            List<Node> nodes = cluster.startClusterNodes(3, "appendonly yes", "cluster-node-timeout 120000");
             Node first = nodes.getFirst();
             assertEquals("OK", send(first, "CLUSTER ADDSLOTSRANGE 0 16383"));
             String clusterPort = TestClient.list(first.port(), "CONFIG", "GET", "cluster-port")
                     .getLast();
             for (Node other : nodes.subList(1, 3)) {
                 assertEquals("OK", send(other, "CLUSTER MEET 127.0.0.1 " + first.port() + " " + clusterPort));
-                await(other, "CLUSTER REPLICATE " + ShardedCluster.id(first), "OK");
+                await(other, "CLUSTER REPLICATE " + RedisCli.id(first), "OK");
             }
             first.awaitInfo("cluster", "cluster_voters", "3");
             cutPower(nodes);
@@ -188,15 +163,15 @@ class RecoveryIT {
 
             Path scratch = Files.createDirectory(home.resolve("scratch"));
             Files.copy(keptFile(first), scratch.resolve("dump.rdb"));
-            ShardedCluster.awaitAgreement(nodes);
+            Deployment.awaitAgreement(nodes);
             nodes.get(1).awaitUp();
             try (Node source = InProcess.server(Maker.VEDETTE, scratch)) {
                 await(source, "GET paid", "value");
-                ShardedCluster.redisCli(
+                RedisCli.redisCli(
                         "import",
-                        ShardedCluster.address(outdated),
+                        outdated.address(),
                         "--cluster-from",
-                        ShardedCluster.address(source),
+                        source.address(),
                         "--cluster-copy",
                         "--cluster-replace");
             }

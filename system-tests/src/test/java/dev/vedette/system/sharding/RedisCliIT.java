@@ -1,16 +1,15 @@
 package dev.vedette.system.sharding;
 
-import static dev.vedette.system.sharding.ShardedCluster.address;
-import static dev.vedette.system.sharding.ShardedCluster.awaitAgreement;
-import static dev.vedette.system.sharding.ShardedCluster.id;
-import static dev.vedette.system.sharding.ShardedCluster.redisCli;
+import static dev.vedette.system.sharding.RedisCli.id;
+import static dev.vedette.system.sharding.RedisCli.redisCli;
+import static dev.vedette.testkit.Deployment.awaitAgreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -34,18 +33,18 @@ class RedisCliIT {
 
     @Test
     void everySubcommandWorksAndKeepsTheKeys(@TempDir Path directory) throws IOException {
-        try (ShardedCluster cluster = new ShardedCluster(directory, Maker.VEDETTE, "appendonly yes")) {
-            List<Node> nodes = new ArrayList<>(cluster.create(3, 0));
+        try (Deployment cluster = new Deployment(directory)) {
+            List<Node> nodes = new ArrayList<>(RedisCli.create(cluster.startClusterNodes(3, "appendonly yes"), 3));
             Node first = nodes.getFirst();
-            String seed = address(first);
+            String seed = first.address();
             try (RedisClusterClient client = RedisClusterClient.create(HostAndPort.from(seed))) {
                 for (int i = 0; i < KEYS; i++) {
                     client.set(key(i), "value" + i);
                 }
                 assertTrue(redisCli("info", seed).contains(KEYS + " keys in 3 masters"));
 
-                Node added = cluster.start(1).getFirst();
-                redisCli("add-node", address(added), seed);
+                Node added = cluster.startClusterNodes(1, "appendonly yes").getFirst();
+                redisCli("add-node", added.address(), seed);
                 nodes.add(added);
                 awaitAgreement(nodes);
                 reshard(first, added, 20);
@@ -81,7 +80,7 @@ class RedisCliIT {
         int slots = Integer.parseInt(to.info("cluster", "cluster_my_slots")) + 30;
         redisCli(
                 "reshard",
-                address(to),
+                to.address(),
                 "--cluster-from",
                 id(nodes.getFirst()),
                 "--cluster-to",
@@ -104,13 +103,20 @@ class RedisCliIT {
 
     private static String check(Node node) {
         return Eventually.match(
-                "the check passes", () -> redisCli("check", address(node)), output -> !output.contains("[ERR]"));
+                "the check passes", () -> redisCli("check", node.address()), output -> !output.contains("[ERR]"));
     }
 
     private static void reshard(Node from, Node to, int slots) throws IOException {
         check(from);
         redisCli(
-                "reshard", address(from), "--cluster-from", id(from), "--cluster-to", id(to), "--cluster-slots", slots);
+                "reshard",
+                from.address(),
+                "--cluster-from",
+                id(from),
+                "--cluster-to",
+                id(to),
+                "--cluster-slots",
+                slots);
         check(from);
     }
 
@@ -123,7 +129,7 @@ class RedisCliIT {
             assertEquals(
                     "OK", TestClient.text(from.port(), "MIGRATE", "127.0.0.1", "" + to.port(), key(i), "0", "60000"));
         }
-        redisCli("fix", address(from));
+        redisCli("fix", from.address());
         assertFalse(check(from).contains("[WARNING]"));
         Node withMostKeys = moved > 5 ? to : from;
         assertEquals("10", TestClient.text(withMostKeys.port(), "CLUSTER", "COUNTKEYSINSLOT", SLOT));
@@ -137,10 +143,10 @@ class RedisCliIT {
             subscribers.getLast().call("SUBSCRIBE", "news");
         }
         for (Node node : nodes) {
-            assertEquals("1", TestClient.text(node.port(), "PUBLISH", "news", address(node)));
+            assertEquals("1", TestClient.text(node.port(), "PUBLISH", "news", node.address()));
             for (TestClient subscriber : subscribers) {
                 assertEquals(
-                        Reply.Bulk.of(address(node)),
+                        Reply.Bulk.of(node.address()),
                         subscriber.read().elements().get(2));
             }
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The data of a {@link Deployment} as text, which does not depend on its product or its number of shards. */
+/** The data of a {@link Side} as text, which does not depend on its product or its number of shards. */
 record Contents(Map<String, String> entries) {
     private static final int DIFFERENCES_SHOWN = 5;
 
@@ -35,7 +35,7 @@ record Contents(Map<String, String> entries) {
     }
 
     /** Asserts that the deployment has exactly this data. */
-    void assertHeldBy(Deployment deployment, String message) throws IOException {
+    void assertHeldBy(Side deployment, String message) throws IOException {
         Contents found = deployment.contents();
         List<String> differences = with(found).entries.keySet().stream()
                 .filter(name -> !Objects.equals(entries.get(name), found.entries.get(name)))

@@ -2,23 +2,17 @@ package dev.vedette.system.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.vedette.system.resharding.ManagedCluster;
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
-import dev.vedette.testkit.Ports;
-import dev.vedette.testkit.Program;
-import dev.vedette.testkit.RunningProgram;
-import dev.vedette.testkit.Servers;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -38,37 +32,32 @@ class CutOverLive {
     @TempDir
     Path directory;
 
-    private final List<RunningProgram> sentinels = new ArrayList<>();
-
-    @AfterEach
-    void stopSentinels() {
-        sentinels.forEach(RunningProgram::close);
-    }
-
     @Test
     void fromRedisWithSentinelAndBack() throws Exception {
-        try (Servers servers = new Servers(directory)) {
-            moveInAndBack(sentinelGroup(servers), sentinelGroup(servers));
-            for (RunningProgram sentinel : sentinels) {
-                assertFalse(sentinel.out().contains("+sdown master"), sentinel.out());
+        try (Deployment origin = new Deployment(directory.resolve("origin"));
+                Deployment back = new Deployment(directory.resolve("back"))) {
+            moveInAndBack(sentinelGroup(origin), sentinelGroup(back));
+            for (Deployment group : List.of(origin, back)) {
+                String log = group.sentinels().getFirst().log();
+                assertFalse(log.contains("+sdown master"), log);
             }
         }
     }
 
     @Test
     void fromAValkeyClusterAndBack() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Deployment servers = new Deployment(directory)) {
             moveInAndBack(valkeyCluster(servers), valkeyCluster(servers));
         }
     }
 
     /** The way back leads to a second deployment, so that the first one can stay fenced meanwhile. */
     private void moveInAndBack(List<Node> originNodes, List<Node> returnNodes) throws Exception {
-        try (ManagedCluster managed = new ManagedCluster(directory, null)) {
-            List<Node> vedetteNodes = managed.start(4, "appendonly yes");
-            Deployment vedette = Deployment.cluster(vedetteNodes, 1);
-            Deployment origin = Deployment.mastersAmong(originNodes);
-            Deployment back = Deployment.mastersAmong(returnNodes);
+        try (Deployment managed = InProcess.deployment(directory.resolve("vedette"))) {
+            List<Node> vedetteNodes = managed.startClusterNodes(4, "appendonly yes");
+            Side vedette = Side.cluster(vedetteNodes, 1);
+            Side origin = Side.mastersAmong(originNodes);
+            Side back = Side.mastersAmong(returnNodes);
             origin.fill("initial", 5000, new Random(Long.getLong("vedette.peers.seed", 1)));
             Contents expected = origin.contents();
 
@@ -81,8 +70,8 @@ class CutOverLive {
                             .dontCatchUncaughtExceptions()
                             .during(AFTER_CUT_OVER)
                             .atMost(AFTER_CUT_OVER.plus(Eventually.LIMIT))
-                            .until(() -> origin.equals(Deployment.mastersAmong(originNodes))
-                                    && vedette.equals(Deployment.mastersAmong(vedetteNodes)));
+                            .until(() -> origin.equals(Side.mastersAmong(originNodes))
+                                    && vedette.equals(Side.mastersAmong(vedetteNodes)));
                     expected = expected.withIncremented(first.stop()).withIncremented(second.stop());
                 }
             }
@@ -116,32 +105,17 @@ class CutOverLive {
     }
 
     /** Starts a master, a replica and a sentinel, and returns the two servers. */
-    private List<Node> sentinelGroup(Servers servers) throws IOException {
-        Node master = servers.start(Peer.REDIS8);
-        Node replica = servers.start(Peer.REDIS8, "replicaof 127.0.0.1 " + master.port());
-        replica.awaitUp();
-        int port = Ports.reserve();
-        Path home = Files.createDirectory(directory.resolve("sentinel" + port));
-        Path config = Files.write(
-                home.resolve("sentinel.conf"),
-                List.of(
-                        "port " + port,
-                        "bind 127.0.0.1",
-                        "sentinel monitor m 127.0.0.1 " + master.port() + " 1",
-                        "sentinel down-after-milliseconds m " + FAILURE_TIMEOUT_MILLIS));
-        sentinels.add(
-                Program.of(Peer.REDIS8.program(), config, "--sentinel").in(home).start());
-        sentinels.getLast().awaitOutput("+slave");
-        return List.of(master, replica);
+    private static List<Node> sentinelGroup(Deployment group) throws IOException {
+        group.withPeer(Peer.REDIS8).startGroup(1);
+        group.startSentinels(1, 1, "sentinel down-after-milliseconds mymaster " + FAILURE_TIMEOUT_MILLIS);
+        group.awaitHealthy();
+        return group.servers();
     }
 
-    private static List<Node> valkeyCluster(Servers servers) throws IOException {
-        List<Node> nodes = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            nodes.add(servers.start(
-                    Peer.VALKEY9, Deployment.clusterNode("cluster-node-timeout " + FAILURE_TIMEOUT_MILLIS)));
-        }
-        Deployment.cluster(nodes, 1).awaitServing();
+    private static List<Node> valkeyCluster(Deployment servers) throws IOException {
+        List<Node> nodes =
+                servers.withPeer(Peer.VALKEY9).startClusterNodes(6, "cluster-node-timeout " + FAILURE_TIMEOUT_MILLIS);
+        Side.cluster(nodes, 1).awaitServing();
         return nodes;
     }
 }

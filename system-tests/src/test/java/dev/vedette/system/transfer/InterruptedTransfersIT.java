@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Servers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ class InterruptedTransfersIT {
         Iterator<Interruption> remaining = cases(route).iterator();
         for (int i = 0; i < FAILURES_MAX && remaining.hasNext(); i++) {
             Path home = directory.resolve(route + "-" + i);
-            try (Servers servers = route.isClusterCommand() ? new Servers(home) : InProcess.servers(home)) {
+            try (Deployment servers = route.isClusterCommand() ? new Deployment(home) : InProcess.deployment(home)) {
                 runUntilFailure(remaining, route.startSource(servers), route.startTarget(servers), home);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
@@ -86,7 +86,7 @@ class InterruptedTransfersIT {
         }
     }
 
-    private void runUntilFailure(Iterator<Interruption> remaining, Deployment source, Deployment target, Path home)
+    private void runUntilFailure(Iterator<Interruption> remaining, Side source, Side target, Path home)
             throws IOException {
         while (remaining.hasNext()) {
             Interruption interruption = remaining.next();

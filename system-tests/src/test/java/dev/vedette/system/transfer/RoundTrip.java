@@ -3,11 +3,11 @@ package dev.vedette.system.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
-import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,10 +38,10 @@ final class RoundTrip {
 
     /** Returns each tool's peak resident memory in MiB. */
     Map<String, Long> run(int keys, String keyPrefix) throws IOException {
-        try (Servers servers = new Servers(directory)) {
+        try (Deployment redis = new Deployment(directory).withMaker(Maker.REDIS)) {
             // The tools are the subject, so both sides are Redis, which leaves them more CPU time.
-            Deployment single = Deployment.of(servers.start(Maker.REDIS, "rdbcompression no"));
-            Deployment cluster = Deployment.of(servers.start(Maker.REDIS, Deployment.clusterNode("rdbcompression no")));
+            Side single = Side.of(redis.startServer("rdbcompression no"));
+            Side cluster = new Side(redis.startClusterNodes(1, "rdbcompression no"));
             cluster.sendToAll("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             single.sendToAll("EVAL", POPULATE, "0", Integer.toString(keys), keyPrefix);
             cluster.awaitServing();

@@ -1,8 +1,7 @@
 package dev.vedette.system.transfer;
 
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Maker;
-import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,28 +29,26 @@ enum Route {
         return isLive() || this == CLUSTER_RESTORE;
     }
 
-    Deployment startSource(Servers servers) throws IOException {
+    Side startSource(Deployment servers) throws IOException {
         return this == EXPORT
                 ? twoShards(servers, "appendonly yes")
-                : Deployment.of(servers.start(Maker.REDIS, "appendonly yes", "appendfsync no", "hz 100"));
+                : Side.of(servers.withMaker(Maker.REDIS).startServer("appendonly yes", "appendfsync no", "hz 100"));
     }
 
-    Deployment startTarget(Servers servers) throws IOException {
+    Side startTarget(Deployment servers) throws IOException {
         return switch (this) {
-            case STAGED_RESTORE -> Deployment.of(servers.start(Maker.VEDETTE, SAVE_POINTS));
+            case STAGED_RESTORE -> Side.of(servers.withMaker(Maker.VEDETTE).startServer(SAVE_POINTS));
             case RESTORE_IN_PLACE, EXPORT ->
-                Deployment.of(servers.start(Maker.REDIS, SAVE_POINTS, "databases 1", "hz 100"));
+                Side.of(servers.withMaker(Maker.REDIS).startServer(SAVE_POINTS, "databases 1", "hz 100"));
             case CLUSTER_RESTORE, IMPORT -> twoShards(servers, SAVE_POINTS);
         };
     }
 
-    private static Deployment twoShards(Servers servers, String persistence) throws IOException {
-        Node first = servers.start(Maker.VEDETTE, Deployment.clusterNode(persistence));
-        Node second = servers.start(Maker.VEDETTE, Deployment.clusterNode(persistence));
-        return Deployment.cluster(List.of(first, second), 0);
+    private static Side twoShards(Deployment servers, String persistence) throws IOException {
+        return Side.cluster(servers.withMaker(Maker.VEDETTE).startClusterNodes(2, persistence), 0);
     }
 
-    List<Object> command(Deployment source, Path backup, Deployment target) {
+    List<Object> command(Side source, Path backup, Side target) {
         return switch (this) {
             case STAGED_RESTORE, RESTORE_IN_PLACE -> List.of("restore", backup, "--yes", "-p", target.port());
             case CLUSTER_RESTORE -> List.of("cluster", "restore", target.address(), backup);

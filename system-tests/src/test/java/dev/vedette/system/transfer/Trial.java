@@ -40,8 +40,8 @@ final class Trial {
 
     private final Interruption interruption;
     private final Route route;
-    private final Deployment source;
-    private final Deployment target;
+    private final Side source;
+    private final Side target;
     private final Path directory;
     private final Random random;
     private final OldData oldData;
@@ -52,7 +52,7 @@ final class Trial {
     private final List<String> acknowledged = new ArrayList<>();
     private volatile CompletableFuture<?> injection = CompletableFuture.completedFuture(null);
 
-    Trial(Interruption interruption, Deployment source, Deployment target, Path directory) {
+    Trial(Interruption interruption, Side source, Side target, Path directory) {
         this.interruption = interruption;
         this.source = source;
         this.target = target;
@@ -215,7 +215,7 @@ final class Trial {
             case SIGNAL, PROCESS_SIGNAL -> tool.signal(oneOf(List.of("INT", "TERM", "HUP")));
             case PROCESS_KILL -> tool.signal("KILL");
             case LOST_CONNECTIONS -> {
-                for (Deployment side : List.of(source, target)) {
+                for (Side side : List.of(source, target)) {
                     side.sendToAll("CLIENT", "KILL", "TYPE", "normal");
                     side.sendToAll("CLIENT", "KILL", "TYPE", "replica");
                 }
@@ -242,7 +242,7 @@ final class Trial {
         }
     }
 
-    private void crashAndRestart(Deployment side) throws IOException {
+    private void crashAndRestart(Side side) throws IOException {
         victim.signal("KILL");
         victim.start();
         side.awaitServing();

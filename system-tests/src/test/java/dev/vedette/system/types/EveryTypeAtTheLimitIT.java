@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.type.RegisteredTypes;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.system.resharding.ManagedCluster;
+import dev.vedette.system.resharding.ClusterTool;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -71,9 +71,7 @@ class EveryTypeAtTheLimitIT {
                 start(directory, HEAP_BYTES, "cluster-enabled yes", "cluster-port " + Ports.reserve()),
                 start(directory, HEAP_BYTES, "cluster-enabled yes", "cluster-port " + Ports.reserve()));
         nodes.forEach(Node::awaitServing);
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            cluster.expect(0, "Created", "create", "--replicas", 0, shards);
-        }
+        new ClusterTool().expect(0, "Created", "create", "--replicas", 0, shards);
     }
 
     private Node start(Path directory, int heapBytes, String... more) throws IOException {

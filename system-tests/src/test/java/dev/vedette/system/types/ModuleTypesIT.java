@@ -14,7 +14,8 @@ import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.inprocess.Tools;
-import dev.vedette.system.resharding.ManagedCluster;
+import dev.vedette.system.resharding.ClusterTool;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -310,8 +311,9 @@ class ModuleTypesIT {
 
     @Test
     void valuesMoveWithTheirSlot() throws Exception {
-        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
-            List<Node> nodes = cluster.start(2);
+        ClusterTool cluster = new ClusterTool();
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(2);
             cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
             // The tag "a" is in the second shard.
             try (TestClient source = nodes.getLast().connect();

@@ -1,15 +1,23 @@
 package dev.vedette.system.inprocess;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.log.LogWriter;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.launcher.node.ServerNode;
+import dev.vedette.sentinel.config.ConfigFile;
+import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Runner;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,50 +34,67 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One run of a server inside the test JVM, with its own event loop and thread group. */
-final class ServerRun implements Runner.Run {
+/** One run of a server or sentinel inside the test JVM, with its own event loop and thread group. */
+final class NodeRun implements Runner.Run {
 
     private static final int KILLED = 128 + 9;
 
     /** The threads that may write a server's files. Its group also has the threads that it has started for shared pools. */
-    private static final Pattern FILE_THREADS = Pattern.compile("vert.*|vedette-(dump|unlink)");
+    private static final Pattern FILE_THREADS = Pattern.compile("vert.*|vedette-(dump|unlink|sentinel.*)");
 
-    private final ThreadGroup threads;
+    /** The life cycle of either kind of node. */
+private record Verticles(Supplier<Future<Void>> start, Supplier<Future<Void>> shutdown, Supplier<Future<Void>> halt) {}
+
+private final ThreadGroup threads;
     private final AtomicBoolean exiting;
     private final NodeLog log = new NodeLog("server");
     private final Vertx vertx;
-    private final ServerNode node;
+    private final Verticles verticles;
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
     private final int port;
+/** Blocks the event loop from SIGSTOP until SIGCONT. */
+private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
     /** False once the port is closed, or if the start failed, perhaps because another server has the port. */
     private volatile boolean mayListen = true;
 
-    private ServerRun(Path home, List<String> arguments, AtomicBoolean exiting)
+    private NodeRun(Node node, List<String> arguments, AtomicBoolean exiting)
             throws IOException, FatalConfigException {
         this.threads = Thread.currentThread().getThreadGroup();
         this.exiting = exiting;
         CommandLine commandLine = CommandLine.of(arguments.toArray(String[]::new));
-        Path file = home.resolve(Objects.requireNonNull(commandLine.file()));
-        ServerConfig config = ServerConfig.parse(file, commandLine.directives(log), home, false);
-        if (config.getBool("cluster-enabled")) {
-            throw new IllegalArgumentException("A cluster node needs a process");
-        }
-        port = config.getInt("port");
-        log.configure(config::getString);
-        log.writeTo(home.resolve("log"));
-        vertx = NodeVertx.start(1, log)
-                .exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
-        node = ServerNode.of(vertx, config, log, this::exit);
-    }
+        Path home = node.file("");
+Path file = node.file(Objects.requireNonNull(commandLine.file()));
+String directives = commandLine.directives(log);
+log.writeTo(node.file("log"));
+if (node.kind() == Node.Kind.SERVER) {
+ServerConfig config = ServerConfig.parse(file, directives, home, false);
+port = config.getInt("port");
+log.configure(config::getString);
+vertx = NodeVertx.start(1, log);
+ServerNode server = ServerNode.of(vertx, config, log, this::exit);
+verticles = new Verticles(server::start, () -> server.shutdown("TERM"), server::halt);
+} else {
+var outcome = SentinelConfigReader.read(new ConfigFile(file).read(), directives, home);
+SentinelConfig config = assertInstanceOf(SentinelConfigReader.Outcome.Read.class, outcome, outcome::toString).config();
+port = config.anyPort();
+log.setLevel(config.logLevel());
+vertx = NodeVertx.start(1, log);
+SentinelNode sentinel = new SentinelNode(vertx, config, file, log, this::exit);
+verticles = new Verticles(sentinel::start, sentinel::shutdown, Future::succeededFuture);
+}
+vertx.exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
+}
 
-    static ServerRun start(Path home, List<String> arguments) throws IOException {
+    static NodeRun start(Node node, List<String> arguments) throws IOException {
+        Path home = node.file("");
         append(home.resolve("log"), "");
         append(home.resolve("stderr"), "");
         AtomicBoolean exiting = new AtomicBoolean();
-        FutureTask<ServerRun> starting = new FutureTask<>(() -> new ServerRun(home, arguments, exiting).deploy());
+        FutureTask<NodeRun> starting = new FutureTask<>(() -> new NodeRun(node, arguments, exiting).deploy());
         // All threads of the server descend from this one, and so inherit its group.
         new Thread(threadGroup(home.resolve("stderr"), exiting), starting, "start").start();
         try {
@@ -101,9 +126,9 @@ final class ServerRun implements Runner.Run {
         }
     }
 
-    private ServerRun deploy() {
+    private NodeRun deploy() {
         // Starts the event loop's thread from this one.
-        vertx.runOnContext(_ -> node.start().onFailure(cause -> {
+        vertx.runOnContext(_ -> verticles.start.get().onFailure(cause -> {
             if (!exiting.get()) {
                 mayListen = false;
                 log.log(Level.WARNING, "The server cannot start", cause);
@@ -119,10 +144,10 @@ final class ServerRun implements Runner.Run {
             return;
         }
         log.setLevel("nothing");
-        node.halt();
+        Future<Void> halted = verticles.halt.get();
         // Vert.x warns about messages for a verticle that has stopped, so drop new ones and drain the rest.
         vertx.eventBus().addOutboundInterceptor(_ -> {});
-        vertx.setTimer(1, _ -> vertx.close().onComplete(_ -> status.complete(exitStatus)));
+        halted.onComplete(_ -> vertx.setTimer(1, _ -> vertx.close().onComplete(_ -> status.complete(exitStatus))));
     }
 
     @Override
@@ -133,14 +158,24 @@ final class ServerRun implements Runner.Run {
     @Override
     public void signal(String name) {
         switch (name) {
-            case "KILL" -> vertx.runOnContext(_ -> exit(KILLED));
-            case "TERM" -> node.shutdown(name).onSuccess(_ -> vertx.runOnContext(_ -> exit(0)));
+            case "KILL" -> { vertx.runOnContext(_ -> exit(KILLED)); resumed.complete(true); }
+case "STOP" -> pause();
+case "CONT" -> resumed.complete(true);
+            case "TERM" -> verticles.shutdown.get().onSuccess(_ -> vertx.runOnContext(_ -> exit(0)));
             default -> throw new IllegalArgumentException("SIG" + name + " needs a process");
         }
     }
 
-    @Override
-    public int awaitExit() {
+    private void pause() {
+CompletableFuture<Boolean> pause = new CompletableFuture<>();
+AtomicBoolean blocked = new AtomicBoolean();
+resumed = pause;
+vertx.runOnContext(_ -> { blocked.set(true); pause.join(); });
+Eventually.equal("the node's pause", true, blocked::get);
+}
+
+@Override
+public int awaitExit() {
         int exitStatus = awaitThreads();
         if (mayListen && port != 0) {
             // The kernel tears an io_uring down in the background, and keeps its listening socket until then.

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -20,46 +20,30 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The masters on one side of a transfer. Each method opens new connections, so it also works after a fault. */
-record Deployment(List<Node> masters) {
+record Side(List<Node> masters) {
     private static final long DISTANT_EXPIRY_MILLIS = 4_000_000_000_000L;
 
-    static Deployment of(Node master) {
-        return new Deployment(List.of(master));
+    static Side of(Node master) {
+        return new Side(List.of(master));
     }
 
     /** Forms a cluster of these empty nodes. */
-    static Deployment cluster(List<Node> nodes, int replicasPerShard) throws IOException {
+    static Side cluster(List<Node> nodes, int replicasPerShard) throws IOException {
         ToolRun.succeed(
                 "cluster",
                 "create",
                 "--replicas",
                 replicasPerShard,
-                nodes.stream().map(Deployment::address).toList());
+                nodes.stream().map(Node::address).toList());
         return mastersAmong(nodes);
     }
 
-    static Deployment mastersAmong(List<Node> nodes) throws IOException {
-        List<Node> masters = new ArrayList<>();
-        for (Node node : nodes) {
-            if (node.info("replication", "role").equals("master")) {
-                masters.add(node);
-            }
-        }
-        return new Deployment(masters);
-    }
-
-    /** Returns the directives for one cluster node, followed by {@code more}. */
-    static String[] clusterNode(String... more) {
-        return Stream.concat(Stream.of("cluster-enabled yes", "cluster-port " + Ports.reserve()), Stream.of(more))
-                .toArray(String[]::new);
-    }
-
-    private static String address(Node node) {
-        return "127.0.0.1:" + node.port();
+    static Side mastersAmong(List<Node> nodes) {
+        return new Side(Deployment.mastersAmong(nodes));
     }
 
     String address() {
-        return address(masters.getFirst());
+        return masters.getFirst().address();
     }
 
     int port() {

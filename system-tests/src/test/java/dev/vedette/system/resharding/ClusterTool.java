@@ -3,24 +3,14 @@ package dev.vedette.system.resharding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.ServerNode;
-import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.config.ServerConfig;
-import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
-import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.shards.ClusterCommand;
 import dev.vedette.wire.resp.Reply;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,66 +20,15 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Starts cluster-mode servers, and runs {@code vedette cluster} and test clients against them. */
-public final class ManagedCluster implements AutoCloseable {
+/**
+ * Runs {@code vedette cluster} and test clients against a cluster.
+ *
+ * @param password the password that the servers require, or null
+ */
+public record ClusterTool(@Nullable String password) {
 
-    final Servers servers;
-
-    private final Path directory;
-    private final List<Runnable> stops = new ArrayList<>();
-
-    /** The password that the servers require, or null. */
-    private final @Nullable String password;
-
-    public ManagedCluster(Path directory, @Nullable String password) {
-        this.servers = new Servers(directory);
-        this.directory = directory;
-        this.password = password;
-    }
-
-    private String[] configuration(String... more) {
-        List<String> lines = new ArrayList<>(List.of(
-                "cluster-enabled yes",
-                "cluster-port " + Ports.reserve(),
-                "save \"\"",
-                "repl-diskless-sync-delay 0",
-                "enable-debug-command yes"));
-        if (password != null) {
-            lines.addAll(List.of("requirepass " + password, "masterauth " + password));
-        }
-        lines.addAll(List.of(more));
-        return lines.toArray(String[]::new);
-    }
-
-    List<Node> startProcesses(Maker maker, int count, String... config) throws IOException {
-        List<Node> nodes = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            nodes.add(servers.start(maker, configuration(config)));
-        }
-        return nodes;
-    }
-
-    /** Starts servers in this JVM, which is faster. The nodes returned have no process to signal or to wait for. */
-    public List<Node> start(int count, String... config) throws IOException, FatalConfigException {
-        List<Node> nodes = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            Path home = directory.resolve("embedded" + stops.size());
-            Node node = new Node(Maker.VEDETTE, Node.Kind.SERVER, home, Ports.reserve());
-            node.configure(List.of(configuration(config)));
-            NodeLog log = new NodeLog("server");
-            log.writeTo(node.file("log"));
-            Vertx vertx = Vertx.vertx(NodeVertx.options(1));
-            ServerConfig parsed =
-                    ServerConfig.parse(node.file("node.conf"), "shutdown-on-sigint nosave now force", home, false);
-            ServerNode server = ServerNode.of(vertx, parsed, log, status -> {});
-            stops.add(() -> {
-                server.shutdown("INT").otherwiseEmpty().await();
-                vertx.close().await();
-            });
-            server.start().await();
-            nodes.add(node);
-        }
-        return nodes;
+    public ClusterTool() {
+        this(null);
     }
 
     /** Prepares {@code vedette cluster} as a process. */
@@ -108,12 +47,8 @@ public final class ManagedCluster implements AutoCloseable {
     private List<String> words(Object... arguments) {
         return Stream.concat(Stream.of(arguments), password == null ? Stream.empty() : Stream.of("-a", password))
                 .flatMap(argument -> argument instanceof List<?> list ? list.stream() : Stream.of(argument))
-                .map(argument -> argument instanceof Node node ? address(node) : String.valueOf(argument))
+                .map(argument -> argument instanceof Node node ? node.address() : String.valueOf(argument))
                 .toList();
-    }
-
-    static String address(Node node) {
-        return "127.0.0.1:" + node.port();
     }
 
     Reply call(Node node, String... command) throws IOException {
@@ -167,11 +102,5 @@ public final class ManagedCluster implements AutoCloseable {
             assertEquals(
                     Integer.toString(i), String.valueOf(values.get(i).get()).strip(), "key:" + i);
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        stops.forEach(Runnable::run);
-        servers.close();
     }
 }
