@@ -161,10 +161,11 @@ public final class Deployment implements AutoCloseable {
     /** Starts cluster-mode servers that do not know each other. */
     public List<Node> startClusterNodes(int count, String... config) throws IOException {
         List<String> shared = List.of(join(SERVER_DEFAULTS, config));
-        List<Node> started = start(count, Node.Kind.SERVER, () -> join(shared, "cluster-enabled yes", "cluster-port " + Ports.reserve()));
-// A node may reply to PING before its cluster port is open.
-started.forEach(node -> node.awaitLog("Ready to accept connections"));
-return started;
+        List<Node> started = start(
+                count, Node.Kind.SERVER, () -> join(shared, "cluster-enabled yes", "cluster-port " + Ports.reserve()));
+        // A node may reply to PING before its cluster port is open.
+        started.forEach(node -> node.awaitLog("Ready to accept connections"));
+        return started;
     }
 
     private static String[] join(List<String> lines, String... more) {

@@ -47,47 +47,49 @@ final class NodeRun implements Runner.Run {
     private static final Pattern FILE_THREADS = Pattern.compile("vert.*|vedette-(dump|unlink|sentinel.*)");
 
     /** The life cycle of either kind of node. */
-private record Verticles(Supplier<Future<Void>> start, Supplier<Future<Void>> shutdown, Supplier<Future<Void>> halt) {}
+    private record Verticles(
+            Supplier<Future<Void>> start, Supplier<Future<Void>> shutdown, Supplier<Future<Void>> halt) {}
 
-private final ThreadGroup threads;
+    private final ThreadGroup threads;
     private final AtomicBoolean exiting;
     private final NodeLog log = new NodeLog("server");
     private final Vertx vertx;
     private final Verticles verticles;
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
     private final int port;
-/** Blocks the event loop from SIGSTOP until SIGCONT. */
-private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
+    /** Blocks the event loop from SIGSTOP until SIGCONT. */
+    private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
     /** False once the port is closed, or if the start failed, perhaps because another server has the port. */
     private volatile boolean mayListen = true;
 
-    private NodeRun(Node node, List<String> arguments, AtomicBoolean exiting)
-            throws IOException, FatalConfigException {
+    private NodeRun(Node node, List<String> arguments, AtomicBoolean exiting) throws IOException, FatalConfigException {
         this.threads = Thread.currentThread().getThreadGroup();
         this.exiting = exiting;
         CommandLine commandLine = CommandLine.of(arguments.toArray(String[]::new));
         Path home = node.file("");
-Path file = node.file(Objects.requireNonNull(commandLine.file()));
-String directives = commandLine.directives(log);
-log.writeTo(node.file("log"));
-if (node.kind() == Node.Kind.SERVER) {
-ServerConfig config = ServerConfig.parse(file, directives, home, false);
-port = config.getInt("port");
-log.configure(config::getString);
-vertx = NodeVertx.start(1, log);
-ServerNode server = ServerNode.of(vertx, config, log, this::exit);
-verticles = new Verticles(server::start, () -> server.shutdown("TERM"), server::halt);
-} else {
-var outcome = SentinelConfigReader.read(new ConfigFile(file).read(), directives, home);
-SentinelConfig config = assertInstanceOf(SentinelConfigReader.Outcome.Read.class, outcome, outcome::toString).config();
-port = config.anyPort();
-log.setLevel(config.logLevel());
-vertx = NodeVertx.start(1, log);
-SentinelNode sentinel = new SentinelNode(vertx, config, file, log, this::exit);
-verticles = new Verticles(sentinel::start, sentinel::shutdown, Future::succeededFuture);
-}
-vertx.exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
-}
+        Path file = node.file(Objects.requireNonNull(commandLine.file()));
+        String directives = commandLine.directives(log);
+        log.writeTo(node.file("log"));
+        if (node.kind() == Node.Kind.SERVER) {
+            ServerConfig config = ServerConfig.parse(file, directives, home, false);
+            port = config.getInt("port");
+            log.configure(config::getString);
+            vertx = NodeVertx.start(1, log);
+            ServerNode server = ServerNode.of(vertx, config, log, this::exit);
+            verticles = new Verticles(server::start, () -> server.shutdown("TERM"), server::halt);
+        } else {
+            var outcome = SentinelConfigReader.read(new ConfigFile(file).read(), directives, home);
+            SentinelConfig config = assertInstanceOf(
+                            SentinelConfigReader.Outcome.Read.class, outcome, outcome::toString)
+                    .config();
+            port = config.anyPort();
+            log.setLevel(config.logLevel());
+            vertx = NodeVertx.start(1, log);
+            SentinelNode sentinel = new SentinelNode(vertx, config, file, log, this::exit);
+            verticles = new Verticles(sentinel::start, sentinel::shutdown, Future::succeededFuture);
+        }
+        vertx.exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
+    }
 
     static NodeRun start(Node node, List<String> arguments) throws IOException {
         Path home = node.file("");
@@ -158,24 +160,30 @@ vertx.exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", fa
     @Override
     public void signal(String name) {
         switch (name) {
-            case "KILL" -> { vertx.runOnContext(_ -> exit(KILLED)); resumed.complete(true); }
-case "STOP" -> pause();
-case "CONT" -> resumed.complete(true);
+            case "KILL" -> {
+                vertx.runOnContext(_ -> exit(KILLED));
+                resumed.complete(true);
+            }
+            case "STOP" -> pause();
+            case "CONT" -> resumed.complete(true);
             case "TERM" -> verticles.shutdown.get().onSuccess(_ -> vertx.runOnContext(_ -> exit(0)));
             default -> throw new IllegalArgumentException("SIG" + name + " needs a process");
         }
     }
 
     private void pause() {
-CompletableFuture<Boolean> pause = new CompletableFuture<>();
-AtomicBoolean blocked = new AtomicBoolean();
-resumed = pause;
-vertx.runOnContext(_ -> { blocked.set(true); pause.join(); });
-Eventually.equal("the node's pause", true, blocked::get);
-}
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        AtomicBoolean blocked = new AtomicBoolean();
+        resumed = pause;
+        vertx.runOnContext(_ -> {
+            blocked.set(true);
+            pause.join();
+        });
+        Eventually.equal("the node's pause", true, blocked::get);
+    }
 
-@Override
-public int awaitExit() {
+    @Override
+    public int awaitExit() {
         int exitStatus = awaitThreads();
         if (mayListen && port != 0) {
             // The kernel tears an io_uring down in the background, and keeps its listening socket until then.

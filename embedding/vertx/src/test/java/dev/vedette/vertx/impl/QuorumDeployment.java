@@ -40,9 +40,13 @@ final class QuorumDeployment implements AutoCloseable {
     private final Map<DeployedNode, String> configs = new HashMap<>();
     private int confirmedWrites;
 
+    QuorumDeployment(Path directory) {
+        this.directory = directory;
+    }
+
     /** Starts three servers and three sentinels, with these lines in their configuration. */
     QuorumDeployment(Path directory, String serverLine, String sentinelLines) throws IOException {
-        this.directory = directory;
+        this(directory);
         DeployedNode master = addServer(serverLine);
         for (int i = 0; i < 2; i++) {
             addServer(serverLine + "\nreplicaof 127.0.0.1 " + master.port());
@@ -93,8 +97,14 @@ final class QuorumDeployment implements AutoCloseable {
                 Files.delete(file);
             }
         }
-        node.writeConfig("bind 127.0.0.1\nport " + node.port() + "\nloglevel verbose\n" + configs.get(node) + "\n");
+        configure(node, "");
         start(node);
+    }
+
+    /** Restores a node's original configuration, followed by these lines. */
+    void configure(DeployedNode node, String lines) throws IOException {
+        node.writeConfig(
+                "bind 127.0.0.1\nport " + node.port() + "\nloglevel verbose\n" + configs.get(node) + "\n" + lines);
     }
 
     static List<Path> files(Path directory) throws IOException {

@@ -2,9 +2,7 @@ package dev.vedette.vertx.impl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
@@ -15,11 +13,7 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Outcome;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,65 +28,51 @@ final class QuorumGroup implements AutoCloseable {
     final Server b;
     final Server c;
 
-    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(16));
-    private final Path directory;
-    private final List<Server> servers = new ArrayList<>();
+    private final QuorumDeployment deployment;
     private final List<TestClient> clients = new ArrayList<>();
     private @Nullable ClusterMap map;
 
     /** Starts {@code a} as the master of {@code b} and {@code c}, all with these directives. */
     QuorumGroup(Path directory, String... directives) throws IOException {
-        this.directory = directory;
+        deployment = new QuorumDeployment(directory);
         a = add(null, directives);
         b = add(a, directives);
         c = add(a, directives);
     }
 
     Server add(@Nullable Server master, String... directives) throws IOException {
-        Server server = new Server(Ports.reserve(), Files.createDirectory(directory.resolve("n" + servers.size())));
-        server.lines.addAll(
-                List.of("port " + server.port, "bind 127.0.0.1", "save \"\"", "repl-diskless-sync-delay 0"));
-        server.lines.addAll(List.of(directives));
-        if (master != null) {
-            server.lines.add("replicaof 127.0.0.1 " + master.port);
-        }
-        servers.add(server);
-        server.start();
-        return server;
+        String role = master == null ? "" : "\nreplicaof 127.0.0.1 " + master.port;
+        return new Server(deployment.addServer(String.join("\n", directives) + role));
     }
 
     final class Server {
         final int port;
         final Path home;
-        private final List<String> lines = new ArrayList<>();
-        private volatile @Nullable EmbeddedServer running;
+        final DeployedNode node;
 
-        private Server(int port, Path home) {
-            this.port = port;
-            this.home = home;
+        private Server(DeployedNode node) {
+            this.node = node;
+            port = node.port();
+            home = node.directory();
         }
 
-        void start() {
-            begin().await();
+        void start() throws IOException {
+            begin("");
+            node.awaitStarted(QuorumDeployment.deadline());
         }
 
-        /** Starts the server. The future completes when it has loaded its data. */
-        Future<?> begin(String... directives) {
-            lines.addAll(List.of(directives));
-            EmbeddedServer server = new EmbeddedServer(
-                    () -> ServerConfig.of(home, lines.toArray(String[]::new)), System::getLogger, () -> 0, () -> {});
-            return vertx.deployVerticle(server).andThen(deployed -> running = deployed.succeeded() ? server : null);
+        /** Starts the server without waiting until it has loaded its data. */
+        void begin(String directive) throws IOException {
+            deployment.configure(node, directive);
+            node.start();
         }
 
-        /** Shuts down as on SIGTERM. */
-        void stop() {
-            vertx.undeploy(Objects.requireNonNull(running).deploymentID()).await();
-            running = null;
+        void stop() throws IOException {
+            deployment.stop(node);
         }
 
-        void kill() {
-            Objects.requireNonNull(running).markKilled();
-            stop();
+        void kill() throws IOException {
+            deployment.kill(node);
         }
 
         TestClient client() throws IOException {
@@ -199,7 +179,6 @@ final class QuorumGroup implements AutoCloseable {
         for (TestClient client : clients) {
             client.close();
         }
-        servers.reversed().stream().filter(server -> server.running != null).forEach(Server::kill);
-        vertx.close().await();
+        deployment.close();
     }
 }

@@ -17,7 +17,6 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.vertx.impl.QuorumGroup.Server;
 import dev.vedette.wire.resp.Reply;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -325,22 +324,30 @@ class QuorumNodeIT {
             a.call("SAVE");
             a.kill();
             assertTrue(group.promote(group.b).accepted());
-            Future<?> loaded = a.begin("key-load-delay 1500000");
+            a.begin("key-load-delay 1500000");
             a.awaitInfo("loading", "1");
             TestClient client = a.client();
             assertEquals("master", client.info("replication", "role"));
             a.put();
-            loaded.await();
+            a.node.awaitStarted(QuorumDeployment.deadline());
             assertEquals("slave", a.info("role"));
             assertEquals("", client.readToEnd());
         }
     }
 
     /** Restarts all three servers and returns whether the voters may promote each of them. */
-    private static List<Boolean> restartAll(QuorumGroup group, boolean cleanly) {
+    private static List<Boolean> restartAll(QuorumGroup group, boolean cleanly) throws IOException {
         List<Server> all = List.of(group.a, group.b, group.c);
-        all.forEach(cleanly ? Server::stop : Server::kill);
-        all.forEach(Server::start);
+        for (Server server : all) {
+            if (cleanly) {
+                server.stop();
+            } else {
+                server.kill();
+            }
+        }
+        for (Server server : all) {
+            server.start();
+        }
         group.vote(group.a, group.b, group.c);
         return all.stream()
                 .map(server -> group.shard().inSync().contains(server.report().copy()))
@@ -459,7 +466,9 @@ class QuorumNodeIT {
             }
             Path claim = claimOf(group.b);
             Files.writeString(claim, Files.readString(claim).replace("\"bootId\":\"", "\"bootId\":\"earlier"));
-            replicas.forEach(Server::start);
+            for (Server server : replicas) {
+                server.start();
+            }
             assertTrue(group.shard().inSync().contains(group.b.report().copy()));
             assertFalse(group.shard().inSync().contains(group.c.report().copy()));
 
