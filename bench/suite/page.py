@@ -96,7 +96,8 @@ def worst_large(results: Results, metric: str) -> Row | None:
         ours, theirs = row.median(OURS), row.median(row.best_peer())
         return theirs / ours if row.higher_is_better else ours / theirs
 
-    return max((row for row in results.section("large") if row.metric == metric), key=shortfall, default=None)
+    ranked = sorted((row for row in results.section("large") if row.metric == metric), key=shortfall)
+    return ranked[-1] if ranked else None
 
 
 def headline(results: Results) -> str:
