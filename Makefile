@@ -121,9 +121,9 @@ clean: ## Delete the build output.
 
 ##@ Packaging
 
-# The packages contain no AOT caches of the build machine. The quick profile deletes those of the previous jars.
+# The packages contain no AOT caches of the build machine.
 jars:
-	$(MVN) -T 2 -DskipTests -P '!distribution,quick' -pl launcher -am package
+	$(MVN) -T 2 -DskipTests -P '!distribution' -pl launcher -am package
 
 packages: jars ## Build the archive and a Debian package. JDK=/path selects another architecture's runtime.
 	packaging/deb.sh $(JDK)

@@ -11,6 +11,8 @@ fi
 vedette_lib=$vedette_dist/lib
 # Touched by every build of a checkout, and whenever the build is found current.
 vedette_stamp=$vedette_home/launcher/target/up-to-date
+# Touched when an automatic build fails.
+vedette_failure=$vedette_home/target/build-failed
 
 # True when the directory $1 holds a JDK or JRE of Java 25 or newer; looks at its release file, starts nothing.
 vedette_is_java25() {
@@ -72,16 +74,34 @@ vedette_git_changed() {
   [ -e "$vedette_git/index" ] && [ ! "$vedette_stamp" -nt "$vedette_git/index" ]
 }
 
-# True if a source is newer than the build. A deleted file shows in the time of its directory.
+# True if a source is newer than the file $1. A deleted file shows in the time of its directory.
+vedette_changed_since() {
+  [ -n "$(cd "$vedette_home" > /dev/null && find pom.xml cluster.xml ./*/pom.xml ./*/src/main ./*/*/pom.xml ./*/*/src/main \
+    launcher/src/dist -newer "${1#"$vedette_home"/}" 2> /dev/null)" ]
+}
+
+# True if a source is newer than the build.
 vedette_outdated() {
   vedette_built=$vedette_lib/launcher.jar
   [ ! "$vedette_stamp" -nt "$vedette_built" ] || vedette_built=$vedette_stamp
-  [ -n "$(cd "$vedette_home" > /dev/null && find pom.xml cluster.xml ./*/pom.xml ./*/src/main ./*/*/pom.xml ./*/*/src/main \
-    launcher/src/dist -newer "${vedette_built#"$vedette_home"/}" 2> /dev/null)" ]
+  vedette_changed_since "$vedette_built"
+}
+
+# True if the directory $1 occurs in the command line or the open files of a process, or if the processes cannot be listed.
+vedette_in_use() {
+  if [ -r /proc/1/cmdline ]; then
+    vedette_uses=$({ cat /proc/[0-9]*/cmdline || true; ls -ln /proc/[0-9]*/fd; } 2> /dev/null | tr '\0' ' ')
+  else
+    vedette_uses=$(ps -p 1 && ps -A -ww -o args=) || return 0
+  fi
+  case $vedette_uses in
+    *"$1"/*) return 0 ;;
+    *) return 1 ;;
+  esac
 }
 
 # Builds a checkout: what newcomers need of it, without checks, tests, AOT caches and archive. Progress goes to standard error, all
-# that Maven says to target/first-build.log.
+# that Maven says to target/first-build.log. The current build stays intact: see scripts/switch-build.sh. $1 is the subcommand.
 vedette_build() {
   if [ ! -f "$vedette_home/pom.xml" ] || [ -n "${VEDETTE_NO_BUILD:-}" ]; then
     echo "No jars in $vedette_lib: this installation is not complete." >&2
@@ -97,20 +117,28 @@ vedette_build() {
     exec 9< "$vedette_home"
     flock -n 9 || { echo "Waiting for another build or test run in this checkout." >&2; flock 9; }
   fi
+  vedette_log=$vedette_home/target/first-build.log
   if [ -f "$vedette_lib/launcher.jar" ]; then
     vedette_outdated || return 0
+    # Otherwise every health check would run Maven.
+    if [ "$1" != demo ] && [ -e "$vedette_failure" ] && ! vedette_changed_since "$vedette_failure"; then
+      echo "The build failed at an earlier start; see $vedette_log" >&2
+      return 1
+    fi
+    # Earlier releases built into this directory itself, so its processes would load the new jars.
+    if [ ! -h "$vedette_lib" ] && vedette_in_use "$(cd "$vedette_lib" > /dev/null && pwd -P)"; then
+      echo "Cannot rebuild while programs run from $vedette_lib. Stop them first." >&2
+      return 1
+    fi
     echo "The sources have changed; rebuilding Vedette. Set VEDETTE_NO_BUILD=1 to prevent rebuilds." >&2
-    # Maven would keep deleted resources and jars, and the JVM would load old classes from the AOT caches.
-    rm -rf "$vedette_dist" "$vedette_home"/*/target/classes "$vedette_home"/*/*/target/classes
+    # Maven would keep deleted resources.
+    rm -rf "$vedette_home"/*/target/classes "$vedette_home"/*/*/target/classes
   else
     echo "Vedette is not built yet; building it (once, in about half a minute, plus Maven's downloads)." >&2
   fi
   # Maven compiles in its own JVM if that is a JDK 25, which is much faster than one javac per module.
   [ ! -x "${vedette_java}c" ] || export JAVA_HOME="${vedette_java%/bin/java}"
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms384m ${MAVEN_OPTS:-}"
-  # This directory enables vedette_make_cache.
-  mkdir -p "$vedette_lib/aot"
-  vedette_log=$vedette_home/target/first-build.log
   vedette_live=0
   [ -t 2 ] && vedette_live=1
   (cd "$vedette_home" && mvn -B -T 1C -P '!strict,!format,!distribution,!archive' -pl launcher -am -Dmaven.test.skip package 2>&1) \
@@ -125,7 +153,13 @@ vedette_build() {
       }
       /^\[ERROR\]/ && errors++ < 20 { show($0) }
       /BUILD SUCCESS/ { built = 1 }
-      END { if (!built) show("The build failed; see " log_file); exit !built }'
+      END { if (!built) show("The build failed; see " log_file); exit !built }' || {
+    rm -rf "$vedette_home/launcher/target/staged"
+    touch "$vedette_failure"
+    return 1
+  }
+  # This directory enables vedette_make_cache.
+  mkdir -p "$vedette_lib/aot"
 }
 
 # True if missing AOT caches are built on demand: in an unpacked archive, and in a checkout that has a cache directory.
@@ -149,7 +183,7 @@ vedette_make_cache() {
 # Builds if necessary. Comparing the sources delays the start, so only the demo always does; the others do after a git command.
 vedette_update() {
   if [ ! -f "$vedette_lib/launcher.jar" ]; then
-    (vedette_build)
+    (vedette_build "$1")
   elif [ "$vedette_dist" = "$vedette_home" ] || [ -n "${VEDETTE_NO_BUILD:-}" ]; then
     return 0
   elif [ "$1" != demo ] && ! vedette_git_changed; then
@@ -157,10 +191,23 @@ vedette_update() {
   elif ! vedette_outdated; then
     touch "$vedette_stamp" 2> /dev/null || true
   elif [ -w "$vedette_lib" ] && [ -x "${vedette_java}c" ] && command -v mvn > /dev/null; then
-    (vedette_build)
+    (vedette_build "$1") || echo "Warning: running the previous build, which is older than its sources. 'make build' updates it." >&2
   else
     echo "Warning: this build is older than its sources. Rebuilding needs a JDK, Maven and write access; run 'make build'." >&2
   fi
+}
+
+# Replaces the link in vedette_lib by the directory of one build: that of the parent process, or else the current one.
+vedette_pin_build() {
+  if [ -f "$vedette_dist/builds/${VEDETTE_PINNED_BUILD:-}/lib/launcher.jar" ]; then
+    vedette_lib=$vedette_dist/builds/$VEDETTE_PINNED_BUILD/lib
+  fi
+  for vedette_candidate in "$vedette_dist"/builds/*; do
+    if [ "$vedette_candidate/lib" -ef "$vedette_lib" ]; then
+      vedette_lib=$vedette_candidate/lib
+      export VEDETTE_PINNED_BUILD="${vedette_candidate##*/}"
+    fi
+  done
 }
 
 vedette_find_java || exit 1
@@ -168,6 +215,7 @@ if [ -z "${vedette_only_java:-}" ]; then
   vedette_update "${1:-}" || exit 1
   # Child processes, such as the demo's servers, run the same build.
   export VEDETTE_NO_BUILD=1
+  vedette_pin_build
 fi
 
 # The JVM names files by the locale. Where that knows ASCII only (services, cron, containers) it is given characters, and

@@ -71,7 +71,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- Builds the unpacked distribution in launcher/target/dist, which bin/ runs in a checkout. -->
+      <!-- Assembles the build in target/staged. Once it is complete, a copy becomes target/dist/lib, which bin/ runs in a checkout. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -80,8 +80,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <stripVersion>true</stripVersion>
-              <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${project.build.directory}/staged/lib</outputDirectory>
             </configuration>
           </execution>
           <!-- Otherwise Netty searches every jar for them and extracts them to the temporary directory. -->
@@ -92,7 +91,7 @@
               <includes>META-INF/native/*.so,liblua51*64.so,liblua51*64.dylib</includes>
               <overWriteReleases>true</overWriteReleases>
               <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers>
-              <outputDirectory>${project.build.directory}/dist/lib/native</outputDirectory>
+              <outputDirectory>${project.build.directory}/staged/lib/native</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -107,11 +106,10 @@
               <resources><resource><directory>..</directory><includes><include>cluster.xml</include></includes></resource></resources>
             </configuration>
           </execution>
-          <!-- Last, because bin/ treats the build as complete once launcher.jar exists. -->
           <execution>
             <id>dist</id><phase>package</phase><goals><goal>copy-resources</goal></goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
+              <outputDirectory>${project.build.directory}/staged/lib</outputDirectory>
               <resources>
                 <resource><directory>src/dist</directory></resource>
                 <resource><directory>${project.build.directory}</directory><includes><include>launcher.jar</include></includes></resource>
@@ -120,13 +118,16 @@
           </execution>
         </executions>
       </plugin>
-      <!-- bin/ compares the sources with this file, because a jar whose content is unchanged keeps its time. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>up-to-date</id><phase>package</phase><goals><goal>exec</goal></goals>
-            <configuration><executable>touch</executable><commandlineArgs>target/up-to-date</commandlineArgs></configuration>
+            <id>clear-staged-build</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
+            <configuration><executable>rm</executable><commandlineArgs>-rf target/staged</commandlineArgs></configuration>
+          </execution>
+          <execution>
+            <id>switch-build</id><phase>package</phase><goals><goal>exec</goal></goals>
+            <configuration><executable>sh</executable><commandlineArgs>../scripts/switch-build.sh</commandlineArgs></configuration>
           </execution>
         </executions>
       </plugin>
@@ -135,27 +136,6 @@
   </build>
 
   <profiles>
-    <!-- Deletes stale AOT caches. The JVM does not detect changed jars and would run the old classes. -->
-    <profile>
-      <id>quick</id>
-      <activation><property><name>quick</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>no-start-up-caches</id><phase>package</phase><goals><goal>clean</goal></goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets><fileset><directory>${project.build.directory}/dist/lib/aot</directory></fileset></filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Builds the AOT caches, then the archive, which omits them because they are specific to one JVM.
          -Dquick and the automatic first build skip both steps. -->
     <profile>

@@ -13,10 +13,7 @@
         <include>packaging/compose/**</include><include>packaging/helm/**</include><include>packaging/kubernetes/*.yaml</include>
       </includes>
     </fileSet>
-    <!-- AOT caches are specific to one JVM, so they are built where the archive is unpacked. -->
-    <fileSet>
-      <directory>${project.build.directory}/dist/lib</directory><outputDirectory>lib</outputDirectory>
-      <excludes><exclude>aot/**</exclude></excludes>
-    </fileSet>
+    <!-- Not dist/lib, which would be archived as a link. AOT caches are specific to one JVM, so they are built after unpacking. -->
+    <fileSet><directory>${project.build.directory}/staged/lib</directory><outputDirectory>lib</outputDirectory></fileSet>
   </fileSets>
 </assembly>
