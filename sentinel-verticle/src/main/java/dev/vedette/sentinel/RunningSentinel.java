@@ -2,6 +2,7 @@ package dev.vedette.sentinel;
 
 import com.hazelcast.core.HazelcastInstance;
 import dev.vedette.config.AdjustableLog;
+import dev.vedette.net.FailureClock;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.act.Reports;
@@ -43,7 +44,7 @@ final class RunningSentinel {
 
     /** @param encryption the TLS setup, or null if TLS is off */
     RunningSentinel(Vertx vertx, SentinelOptions options, @Nullable Encryption encryption, Logger log) {
-        RuntimeState known = new RuntimeState(options.config());
+        RuntimeState known = new RuntimeState(options.config(), FailureClock.of(vertx.getOrCreateContext()));
         Reports reports = new Reports(log);
         this.options = options;
         this.log = log;

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel;
 
+import dev.vedette.net.FailureClock;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Persisted;
@@ -13,9 +14,8 @@ import java.util.function.Consumer;
  */
 final class RuntimeState {
 
-    private static final long NANOS_PER_MS = 1_000_000;
-
-    private final long originNanos = System.nanoTime();
+    private final FailureClock clock;
+    private final long originMs;
     private Consumer<String> logLevelListener = level -> {};
     private SentinelConfig config;
     private SentinelSettings settings;
@@ -23,7 +23,9 @@ final class RuntimeState {
     private State state;
 
     /** Starts with an empty state. The masters are restored later, once their host names are resolved. */
-    RuntimeState(SentinelConfig config) {
+    RuntimeState(SentinelConfig config, FailureClock clock) {
+        this.clock = clock;
+        this.originMs = clock.nowMs();
         this.config = config;
         this.settings = config.settings();
         this.rules = announcing(Rules.defaults(config.announcedPort()), settings, config.announcedPort());
@@ -57,7 +59,7 @@ final class RuntimeState {
 
     /** Returns the monotonic time in milliseconds that the state's timestamps use. */
     long nowMs() {
-        return (System.nanoTime() - originNanos) / NANOS_PER_MS;
+        return clock.nowMs() - originMs;
     }
 
     void use(SentinelSettings newSettings) {

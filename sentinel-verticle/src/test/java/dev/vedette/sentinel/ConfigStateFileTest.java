@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.net.FailureClock;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.sentinel.decide.Effect;
@@ -54,7 +55,7 @@ class ConfigStateFileTest {
                 SentinelConfigReader.Outcome.Read.class,
                 SentinelConfigReader.read("port 0\nbind 127.0.0.1\n", "", directory));
         System.Logger log = System.getLogger("test");
-        RuntimeState runtime = new RuntimeState(read.config());
+        RuntimeState runtime = new RuntimeState(read.config(), FailureClock.SYSTEM);
         Decider decider = new Decider(runtime, log);
         ConfigStateFile file = new ConfigStateFile(vertx, path, runtime, () -> List.of(), decider, log);
         vertx.runOnContext(v -> {

@@ -1,6 +1,7 @@
 package dev.vedette.store;
 
 import dev.vedette.bus.local.ToReplication;
+import dev.vedette.net.FailureClock;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.family.persistence.ShutdownPort;
 import dev.vedette.store.sharding.ControlPlane;
@@ -20,6 +21,11 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
 
     /** Returns the wall-clock time in milliseconds. */
     long nowMillis();
+
+    /** Returns the clock for the time limits of quorum mode and cluster mode. */
+    default FailureClock failureClock() {
+        return this::nowMillis;
+    }
 
     /** See {@link ServerProcess#dataClockOffsetMillis}. */
     default long dataClockOffsetMillis() {

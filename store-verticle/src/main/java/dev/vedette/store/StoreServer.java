@@ -268,7 +268,16 @@ public final class StoreServer {
                 fromMaster,
                 new TailClient(config, commands, environment.replicationPeers()));
         ControlledStore controlled = new ControlledStore(
-                instance, dataset, clients, dispatcher, roles, siblings, records, memory.usage, snapshotEnvironment);
+                instance,
+                dataset,
+                clients,
+                dispatcher,
+                roles,
+                siblings,
+                records,
+                memory.usage,
+                snapshotEnvironment,
+                environment.failureClock());
         control = controlled.agent;
         ConfigSaver configSaver =
                 new ConfigSaver(config, users::describeForRewrite, environment::aside, betweenCommands);

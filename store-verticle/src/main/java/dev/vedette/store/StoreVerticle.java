@@ -5,6 +5,7 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
+import dev.vedette.net.FailureClock;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
@@ -184,6 +185,11 @@ public final class StoreVerticle extends VerticleBase {
         @Override
         public long nowMillis() {
             return System.currentTimeMillis();
+        }
+
+        @Override
+        public FailureClock failureClock() {
+            return FailureClock.of(context);
         }
 
         @Override

@@ -129,7 +129,7 @@ class PlatformScenarios {
 
     @Test
     void aClusterFailsOverAndRestarts() {
-        failOver(options("appendonly yes").setShards(3).setReplicas(1).setDownAfter(Duration.ofSeconds(2)));
+        failOver(options("appendonly yes").setShards(3).setReplicas(1));
     }
 
     private static void failOver(VedetteOptions options) {

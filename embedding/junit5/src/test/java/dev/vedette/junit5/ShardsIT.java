@@ -16,7 +16,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-@VedetteTest(shards = 3, replicas = 1, downAfterMillis = 2000, timeoutMillis = 120_000)
+@VedetteTest(shards = 3, replicas = 1, timeoutMillis = 120_000)
 @QuickRound
 class ShardsIT {
 

@@ -4,6 +4,7 @@ import dev.vedette.controller.Clock;
 import dev.vedette.controller.Platform;
 import dev.vedette.file.Disk;
 import dev.vedette.file.LocalDisk;
+import dev.vedette.net.FailureClock;
 import io.vertx.core.Context;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
@@ -13,10 +14,12 @@ import java.util.function.BiConsumer;
 /** A Vert.x context as the controller's clock. After {@link #stop}, no timer runs. */
 public final class EventLoop implements Clock {
     private final Context context;
+    private final FailureClock clock;
     private boolean stopped;
 
     public EventLoop(Context context) {
         this.context = context;
+        this.clock = FailureClock.of(context);
     }
 
     /** Returns a platform that writes files on threads of their own, so that a hung disk blocks no shared pool. */
@@ -36,7 +39,7 @@ public final class EventLoop implements Clock {
 
     @Override
     public long nowMs() {
-        return monotonicMs();
+        return clock.nowMs();
     }
 
     static long monotonicMs() {

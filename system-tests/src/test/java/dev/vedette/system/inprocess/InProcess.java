@@ -10,7 +10,6 @@ import dev.vedette.testkit.Runner;
 import dev.vedette.testkit.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * The test kit's fixtures, with Vedette's nodes inside the test JVM. They have real sockets, files and logs, but share
@@ -23,14 +22,11 @@ public final class InProcess {
 
     public static final Runner RUNNER = NodeRun::start;
 
-    /** Beside other tests, a master that runs cold code can be unresponsive for longer than the test library's default. */
-    private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
-
     private InProcess() {}
 
-    /** Starts a deployment of the test library, with time limits for a busy machine. */
+    /** Starts a deployment of the test library, with a time limit for a busy machine. */
     public static VedetteDeployment deployment(VedetteOptions options) {
-        return VedetteDeployment.start(options.setDownAfter(DOWN_AFTER).setTimeout(Eventually.LIMIT));
+        return VedetteDeployment.start(options.setTimeout(Eventually.LIMIT));
     }
 
     /** Like {@link Deployment#Deployment(Path)}. */

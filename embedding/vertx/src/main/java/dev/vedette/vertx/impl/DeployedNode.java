@@ -19,7 +19,15 @@ final class DeployedNode {
     private static final int ID_BYTES = 20;
 
     /** The services that all nodes of a deployment share. */
-    record Shared(Partitions partitions, Function<String, System.Logger> loggers, LongSupplier clockOffsetMillis) {}
+    record Shared(
+            Partitions partitions,
+            Function<String, System.Logger> loggers,
+            LongSupplier clockOffsetMillis,
+            DeploymentClock failureClock) {
+        Shared(Partitions partitions, Function<String, System.Logger> loggers, LongSupplier clockOffsetMillis) {
+            this(partitions, loggers, clockOffsetMillis, new DeploymentClock());
+        }
+    }
 
     private final boolean sentinel;
     private final ReservedPort port;
@@ -87,7 +95,7 @@ final class DeployedNode {
         if (clusterPort != null) {
             clusterPort.beforeListening();
         }
-        process = NodeProcess.start(new NodeTransport(port(), shared.partitions), this::verticle);
+        process = NodeProcess.start(new NodeTransport(port(), shared.partitions), shared.failureClock, this::verticle);
     }
 
     private EmbeddedNode verticle(Runnable exited) {

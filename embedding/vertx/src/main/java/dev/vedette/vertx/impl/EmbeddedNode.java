@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.LocalMap;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /**
  * The life cycle that embedded servers and sentinels share. A node runs its verticles on its own context rather than as
@@ -23,6 +25,7 @@ abstract class EmbeddedNode extends VerticleBase {
     private final Runnable exited;
     private volatile boolean killed;
     private int claimedPort;
+    private Consumer<Context> preparation = _ -> {};
 
     /** @param exited called after the node has undeployed itself, as after SHUTDOWN */
     EmbeddedNode(Runnable exited) {
@@ -40,6 +43,11 @@ abstract class EmbeddedNode extends VerticleBase {
             // Reported as "dev", like a build that runs from class files.
         }
         return pom.getProperty("version", "dev");
+    }
+
+    /** Sets an action that runs on the node's event loop before the node starts. */
+    final void beforeStart(Consumer<Context> action) {
+        preparation = action;
     }
 
     abstract Future<?> startNode() throws Exception;
@@ -61,6 +69,7 @@ abstract class EmbeddedNode extends VerticleBase {
         if (!context.isEventLoopContext()) {
             return Future.failedFuture("Vedette's verticles need the threading model EVENT_LOOP");
         }
+        preparation.accept(context);
         return attempt(this::startNode).recover(failure -> {
             markKilled();
             return stop().transform(stopped -> Future.failedFuture(failure));

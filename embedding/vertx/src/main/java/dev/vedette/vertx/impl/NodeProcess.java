@@ -33,7 +33,7 @@ final class NodeProcess {
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final EmbeddedNode verticle;
     /** Blocks the event loop until it is completed. Null unless the node is paused. */
-    private @Nullable CompletableFuture<Boolean> pause;
+    private volatile @Nullable CompletableFuture<Boolean> pause;
 
     /** @param factory creates the verticle, given the callback for its exit */
     private NodeProcess(NodeTransport transport, Function<Runnable, EmbeddedNode> factory) {
@@ -45,8 +45,9 @@ final class NodeProcess {
     }
 
     /** Starts a node without waiting for it. */
-    static NodeProcess start(NodeTransport transport, Function<Runnable, EmbeddedNode> factory) {
+    static NodeProcess start(NodeTransport transport, DeploymentClock clock, Function<Runnable, EmbeddedNode> factory) {
         NodeProcess process = new NodeProcess(transport, factory);
+        process.verticle.beforeStart(context -> clock.join(context, () -> process.isRunning() && !process.isPaused()));
         // All threads of the node descend from this one, so they inherit its group and nothing from the application.
         Thread starter = new Thread(process.threads, process::deploy, "vedette-start", 0, false);
         starter.setContextClassLoader(NodeProcess.class.getClassLoader());

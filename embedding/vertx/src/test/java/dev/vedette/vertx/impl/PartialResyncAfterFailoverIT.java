@@ -54,7 +54,7 @@ class PartialResyncAfterFailoverIT {
                 0,
                 PASSWORD,
                 "group",
-                2000,
+                1000,
                 LIMIT.toMillis(),
                 "",
                 config,

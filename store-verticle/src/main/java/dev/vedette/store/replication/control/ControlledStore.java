@@ -8,6 +8,7 @@ import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.file.Disk;
 import dev.vedette.file.LocalDisk;
+import dev.vedette.net.FailureClock;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
@@ -30,7 +31,6 @@ import dev.vedette.topology.quorum.ReplicaLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The store as its {@link ControlAgent} sees it. */
@@ -51,10 +51,10 @@ public final class ControlledStore implements Store {
     private final ServerResources resources;
     private ReplicaLimits replicaLimits;
 
-    private record LoopClock(Instance instance, LongSupplier wallMillis) implements Clock {
+    private record LoopClock(Instance instance, FailureClock time) implements Clock {
         @Override
         public long nowMs() {
-            return wallMillis.getAsLong();
+            return time.nowMs();
         }
 
         @Override
@@ -73,7 +73,8 @@ public final class ControlledStore implements Store {
             Siblings siblings,
             ReplicationOutbox outbox,
             MemoryUse memory,
-            SnapshotEnvironment environment)
+            SnapshotEnvironment environment,
+            FailureClock time)
             throws FatalConfigException {
         this.instance = instance;
         this.config = instance.config;
@@ -87,7 +88,7 @@ public final class ControlledStore implements Store {
         commits = new Commits(instance, dataset, clients.commits, roles);
         resources = new ServerResources(instance, dataset, dispatcher, memory, environment);
         replicaLimits = readReplicaLimits(config);
-        Clock clock = new LoopClock(instance, environment.wallMillis());
+        Clock clock = new LoopClock(instance, time);
         Disk disk = new LocalDisk(environment.workers(), environment.loop());
         try {
             agent = new ControlAgent(new Platform(clock, disk, RANDOM, instance.log::log), this);
