@@ -14,6 +14,8 @@ import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.net.LocalPorts;
+import dev.vedette.net.NodeProcess;
+import dev.vedette.net.NodeProcess.Program;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
@@ -35,7 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,20 +64,9 @@ public final class VedetteFamily implements Family {
 
     private final FamilyPlan plan;
     private final NodeLog log;
-    private final Map<Node, Running> nodes = new ConcurrentHashMap<>();
+    private final Map<Node, NodeProcess> nodes = new ConcurrentHashMap<>();
     private final Promise<ClusterMember> member = Promise.promise();
     private final @Nullable Membership membership;
-
-    /** A started node. {@code shutdown} stops it and releases its event loop. */
-    private static final class Running {
-        final Supplier<Future<Void>> shutdown;
-        volatile @Nullable String end;
-        volatile boolean stopping;
-
-        Running(Supplier<Future<Void>> shutdown) {
-            this.shutdown = shutdown;
-        }
-    }
 
     /** Creates the deployment without starting any node. The plan's files must already exist. */
     VedetteFamily(FamilyPlan plan) throws IOException {
@@ -140,13 +131,16 @@ public final class VedetteFamily implements Family {
         if (isRunning(node)) {
             throw new IllegalStateException(node + " is already running");
         }
-        nodes.put(
-                node,
-                switch (node.kind()) {
-                    case SERVER -> startServer(node);
-                    case SENTINEL -> startSentinel(node);
-                    case CONSOLE -> startConsole(node);
-                });
+        NodeProcess process = new NodeProcess(node.port());
+        NodeLog nodeLog = new NodeLog(node.name());
+        Function<Vertx, Program> main = switch (node.kind()) {
+            case SERVER -> server(node, nodeLog, process);
+            case SENTINEL -> sentinel(node, nodeLog, process);
+            case CONSOLE -> _ -> console(node, nodeLog, process);
+        };
+        nodeLog.writeTo(node.log());
+        nodes.put(node, process);
+        process.start(() -> NodeVertx.start(1, nodeLog), main);
     }
 
     /** Stops a node gracefully. The other nodes only see its connections close, as they would after a crash. */
@@ -156,83 +150,70 @@ public final class VedetteFamily implements Family {
 
     private void stopAll(List<Node> stopping) {
         List<Node> listening = stopping.stream().filter(this::isRunning).toList();
-        await(stopping.stream().map(node -> end(nodes.remove(node))).toList());
+        await(stopping.stream().map(node -> terminate(nodes.remove(node))).toList());
         listening.forEach(node -> LocalPorts.awaitRelease("127.0.0.1", node.port()));
     }
 
     /** Returns true if the node was started and has not stopped. */
     public boolean isRunning(Node node) {
-        Running running = nodes.get(node);
-        return running != null && running.end == null;
+        NodeProcess process = nodes.get(node);
+        return process != null && !process.hasExited();
     }
 
-    private Running startServer(Node node) throws IOException {
+    private Function<Vertx, Program> server(Node node, NodeLog nodeLog, NodeProcess process) throws IOException {
         ServerConfig config;
         try {
             config = ServerConfig.parse(node.config(), "", node.directory(), false);
         } catch (FatalConfigException e) {
             throw new IOException(e.text(), e);
         }
-        NodeLog nodeLog = logOf(node, config.getString("loglevel"));
-        Vertx vertx = NodeVertx.start(1, nodeLog);
-        ServerNode server = ServerNode.of(vertx, config, nodeLog, status -> ended(node, status, vertx));
-        Running running = new Running(() -> thenClose(server.shutdown(""), vertx));
-        server.start()
-                .onSuccess(serves -> whenJoined(running, server::joined))
-                .onFailure(cause -> running.end = failed(node, cause));
-        return running;
+        nodeLog.setLevel(config.getString("loglevel"));
+        return vertx -> {
+            ServerNode server = ServerNode.of(vertx, config, nodeLog, process::exit);
+            process.started().onSuccess(_ -> whenJoined(process, server::joined));
+            return new Program(server.start(), () -> server.shutdown(""));
+        };
     }
 
-    private Running startSentinel(Node node) throws IOException {
+    private Function<Vertx, Program> sentinel(Node node, NodeLog nodeLog, NodeProcess process) throws IOException {
         SentinelConfig config =
                 switch (SentinelConfigReader.read(new ConfigFile(node.config()).read(), "", node.directory())) {
                     case SentinelConfigReader.Outcome.Read read -> read.config();
                     case SentinelConfigReader.Outcome.Refused refused ->
                         throw new IOException(refused.error().message());
                 };
-        NodeLog nodeLog = logOf(node, config.logLevel());
-        Vertx vertx = NodeVertx.start(1, nodeLog);
-        SentinelNode sentinel =
-                new SentinelNode(vertx, config, node.config(), nodeLog, status -> ended(node, status, vertx));
-        Running running = new Running(() -> thenClose(sentinel.shutdown(), vertx));
-        sentinel.start()
-                .onSuccess(watches -> whenJoined(running, sentinel::joined))
-                .onFailure(cause -> running.end = failed(node, cause));
-        return running;
+        nodeLog.setLevel(config.logLevel());
+        return vertx -> {
+            SentinelNode sentinel = new SentinelNode(vertx, config, node.config(), nodeLog, process::exit);
+            process.started().onSuccess(_ -> whenJoined(process, sentinel::joined));
+            return new Program(sentinel.start(), sentinel::shutdown);
+        };
+    }
+
+    /** The console runs on the Hazelcast member's Vert.x instance. */
+    private Program console(Node node, NodeLog nodeLog, NodeProcess process) {
+        nodeLog.setRole('W');
+        ConsoleVerticle console = new ConsoleVerticle(new ConsoleOptions().withPort(node.port()), nodeLog);
+        Promise<String> deployed = Promise.promise();
+        whenJoined(process, joined -> joined.vertx().deployVerticle(console).onComplete(deployed));
+        Future<String> id = deployed.future();
+        return new Program(
+                id,
+                () -> id.succeeded()
+                        ? member.future().result().vertx().undeploy(id.result())
+                        : Future.succeededFuture());
     }
 
     /** Passes the Hazelcast member to a node, unless the node has stopped by the time that the member has joined. */
-    private void whenJoined(Running running, Consumer<ClusterMember> use) {
+    private void whenJoined(NodeProcess process, Consumer<ClusterMember> use) {
         if (membership == null) {
             return; // A promise that never completes would retain the node after it stops.
         }
         member.future().onSuccess(joined -> {
-            if (!running.stopping && running.end == null) {
+            if (nodes.containsValue(process) && !process.hasExited()) {
                 use.accept(joined);
             }
         });
-    }
-
-    /** Closes Vert.x after the shutdown. {@code eventually} would deliver its result on the closed event loop. */
-    private static Future<Void> thenClose(Future<Void> shutdown, Vertx vertx) {
-        Promise<Void> closed = Promise.promise();
-        shutdown.onComplete(stopped -> vertx.close().onComplete(done -> closed.handle(stopped)));
-        return closed.future();
-    }
-
-    private Running startConsole(Node node) {
-        NodeLog nodeLog = logOf(node, "notice");
-        nodeLog.setRole('W');
-        Promise<Supplier<Future<Void>>> undeploy = Promise.promise();
-        Running running = new Running(() ->
-                undeploy.future().isComplete() ? undeploy.future().result().get() : Future.succeededFuture());
-        whenJoined(running, joined -> {
-            Vertx vertx = joined.vertx();
-            vertx.deployVerticle(new ConsoleVerticle(new ConsoleOptions().withPort(node.port()), nodeLog))
-                    .onSuccess(id -> undeploy.complete(() -> vertx.undeploy(id)))
-                    .onFailure(cause -> running.end = failed(node, cause));
-        });
-        return running;
     }
 
     /** Returns the log for messages that belong to no single node. */
@@ -242,29 +223,17 @@ public final class VedetteFamily implements Family {
         return familyLog;
     }
 
-    private static NodeLog logOf(Node node, String level) {
-        NodeLog nodeLog = new NodeLog(node.name());
-        nodeLog.setLevel(level);
-        nodeLog.writeTo(node.log());
-        return nodeLog;
-    }
-
-    private static String failed(Node node, Throwable cause) {
-        return "The " + node + " cannot start: " + cause.getMessage() + "\nIts log is " + node.log();
-    }
-
-    private void ended(Node node, int status, Vertx vertx) {
-        Running running = nodes.get(node);
-        if (running != null) {
-            running.end = "The " + node + " exited with status " + status + ".";
-        }
-        vertx.close();
-    }
-
     @Override
     public Optional<String> end(Node node) {
-        Running running = nodes.get(node);
-        return running == null ? Optional.empty() : Optional.ofNullable(running.end);
+        NodeProcess process = nodes.get(node);
+        if (process == null || !process.hasExited()) {
+            return Optional.empty();
+        }
+        Throwable failure = process.started().cause();
+        return Optional.of(
+                failure == null
+                        ? "The " + node + " exited with status " + process.exitStatus() + "."
+                        : "The " + node + " cannot start: " + failure.getMessage() + "\nIts log is " + node.log());
     }
 
     @Override
@@ -293,12 +262,11 @@ public final class VedetteFamily implements Family {
         }
     }
 
-    private static Future<Void> end(@Nullable Running running) {
-        if (running == null || running.end != null) {
+    private static Future<Void> terminate(@Nullable NodeProcess process) {
+        if (process == null || process.hasExited()) {
             return Future.succeededFuture();
         }
-        running.stopping = true;
-        return running.shutdown.get();
+        return process.shutdown().onComplete(_ -> process.exit(0)).eventually(process::closed);
     }
 
     private void await(List<Future<Void>> ends) {

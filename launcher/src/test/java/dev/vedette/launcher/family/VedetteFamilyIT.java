@@ -10,6 +10,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.ProcessChurn;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,24 @@ class VedetteFamilyIT {
                 Eventually.equal("role of " + server, "master", () -> role(server));
             }
         }
+    }
+
+    @Test
+    void reportsWhyAServerHasEndedAndFreesItsPort() throws Exception {
+        try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0));
+                TestClient client = new TestClient(family.master().port())) {
+            Node server = family.master();
+            client.send("SHUTDOWN", "NOSAVE");
+            awaitEnd(family, server, "exited with status 0");
+            Files.writeString(server.directory().resolve("dump.rdb"), "not a snapshot");
+            family.start(server);
+            awaitEnd(family, server, "cannot start");
+        }
+    }
+
+    private static void awaitEnd(VedetteFamily family, Node node, String reason) {
+        Eventually.match("end of " + node, () -> family.end(node).orElse(""), end -> end.contains(reason));
+        Eventually.equal("use of its port", false, () -> FamilyPlan.isTaken(node.port()));
     }
 
     @Test

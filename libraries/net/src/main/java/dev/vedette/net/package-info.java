@@ -1,6 +1,6 @@
 /**
- * Protocol-independent socket handling: pausing a listener that cannot accept, checks for free ports, and access to
- * Vert.x's internals. Each handler belongs to the event loop of its channel.
+ * Protocol-independent support for nodes on Vert.x: listeners, ports, the failure clock, runs inside another JVM, and
+ * access to Vert.x's internals. Each handler belongs to the event loop of its channel.
  */
 @ApiStatus.Internal
 @NullMarked

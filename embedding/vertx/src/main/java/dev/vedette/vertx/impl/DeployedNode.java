@@ -1,6 +1,8 @@
 package dev.vedette.vertx.impl;
 
 import dev.vedette.net.LocalPorts;
+import dev.vedette.net.NodeProcess;
+import dev.vedette.net.NodeProcess.Program;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -11,12 +13,19 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A server or sentinel of a deployment: its port and files, and its process while it runs. Not thread-safe. */
 final class DeployedNode {
 
     private static final int ID_BYTES = 20;
+
+    /** The threads that end with a node, unlike those that it starts for a shared pool or the application's logging. */
+    private static final Pattern OWN_THREADS =
+            Pattern.compile("vert.*|vedette-(start|dump|lua|unlink|names|sentinel).*");
+
+    record Run(NodeProcess process, NodeTransport transport, EmbeddedNode verticle) {}
 
     /** The services that all nodes of a deployment share. */
     record Shared(
@@ -35,7 +44,7 @@ final class DeployedNode {
     private final Shared shared;
     private final String sentinelId;
     private @Nullable ReservedPort clusterPort;
-    private @Nullable NodeProcess process;
+    private @Nullable Run run;
 
     DeployedNode(boolean sentinel, ReservedPort port, Path directory, Shared shared) {
         this.sentinel = sentinel;
@@ -95,7 +104,12 @@ final class DeployedNode {
         if (clusterPort != null) {
             clusterPort.beforeListening();
         }
-        process = NodeProcess.start(new NodeTransport(port(), shared.partitions), shared.failureClock, this::verticle);
+        NodeProcess process = new NodeProcess(port());
+        NodeTransport transport = new NodeTransport(port(), shared.partitions);
+        EmbeddedNode verticle = verticle(() -> process.exit(0));
+        verticle.use(shared.failureClock);
+        process.start(transport::newVertx, vertx -> new Program(vertx.deployVerticle(verticle), verticle::shutdown));
+        run = new Run(process, transport, verticle);
     }
 
     private EmbeddedNode verticle(Runnable exited) {
@@ -110,28 +124,28 @@ final class DeployedNode {
 
     void awaitStarted(Deadline deadline) throws IOException {
         try {
-            running().awaitStarted(deadline);
+            deadline.await(running().process.started());
         } catch (IOException e) {
             kill();
             throw new IOException("The " + this + " cannot start: " + e.getMessage(), e);
         }
     }
 
-    /** Returns the process, which may have exited in the meantime. */
-    NodeProcess running() throws IOException {
-        if (process == null) {
+    /** Returns the current run, which may have ended in the meantime. */
+    Run running() throws IOException {
+        if (run == null) {
             throw new IOException("it is not running");
         }
-        return process;
+        return run;
     }
 
     boolean isRunning() {
-        return process != null && process.isRunning();
+        return run != null && !run.verticle.isKilled();
     }
 
     /** Returns whether the node is running and not paused. */
     boolean isActive() {
-        return process != null && process.isRunning() && !process.isPaused();
+        return run != null && run.verticle.isActive();
     }
 
     void pause(Deadline deadline) throws IOException {
@@ -139,7 +153,7 @@ final class DeployedNode {
             throw new IllegalStateException("Cannot pause the " + this + " because it is not running");
         }
         try {
-            running().pause(deadline);
+            running().verticle.pause(deadline);
         } catch (IOException e) {
             resume();
             throw new IOException("The " + this + " is busy and cannot be paused: " + e.getMessage(), e);
@@ -147,15 +161,16 @@ final class DeployedNode {
     }
 
     void resume() {
-        if (process != null) {
-            process.resume();
+        if (run != null) {
+            run.verticle.resume();
         }
     }
 
     void shutdown(Deadline deadline) throws IOException {
         try {
             if (isRunning()) {
-                running().shutdown(deadline);
+                resume();
+                deadline.await(running().process.shutdown());
             }
         } catch (IOException e) {
             throw new IOException("The " + this + " cannot shut down: " + e.getMessage(), e);
@@ -166,19 +181,30 @@ final class DeployedNode {
 
     /** Kills the node without waiting for its resources to be freed. */
     void kill() {
-        if (process != null) {
-            process.kill();
+        if (run != null) {
+            run.transport.kill();
+            run.verticle.markKilled();
+            resume();
+            NodeProcess process = run.process;
+            process.started().onComplete(_ -> process.exit(1));
         }
     }
 
+    /** Waits until a killed node has released its ports and can write no more files. */
     void awaitEnded(Deadline deadline) throws IOException {
-        if (process != null) {
+        if (run != null) {
             try {
-                process.awaitEnded(deadline);
+                deadline.await(run.process.closed());
+                for (Thread thread : run.process.threads()) {
+                    if (OWN_THREADS.matcher(thread.getName()).matches()) {
+                        deadline.join(thread);
+                    }
+                }
             } catch (IOException e) {
                 throw new IOException("The " + this + " has not stopped: " + e.getMessage(), e);
             }
-            process = null;
+            run.verticle.release();
+            run = null;
             LocalPorts.awaitRelease(Plan.HOST, port());
             if (clusterPort != null) {
                 LocalPorts.awaitRelease(Plan.HOST, clusterPort.port());

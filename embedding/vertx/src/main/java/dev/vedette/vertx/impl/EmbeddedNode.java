@@ -1,6 +1,5 @@
 package dev.vedette.vertx.impl;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.LocalMap;
@@ -8,7 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The life cycle that embedded servers and sentinels share. A node runs its verticles on its own context rather than as
@@ -25,7 +25,9 @@ abstract class EmbeddedNode extends VerticleBase {
     private final Runnable exited;
     private volatile boolean killed;
     private int claimedPort;
-    private Consumer<Context> preparation = _ -> {};
+    private @Nullable DeploymentClock clock;
+    /** Blocks the event loop until it is completed. */
+    private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
 
     /** @param exited called after the node has undeployed itself, as after SHUTDOWN */
     EmbeddedNode(Runnable exited) {
@@ -45,9 +47,9 @@ abstract class EmbeddedNode extends VerticleBase {
         return pom.getProperty("version", "dev");
     }
 
-    /** Sets an action that runs on the node's event loop before the node starts. */
-    final void beforeStart(Consumer<Context> action) {
-        preparation = action;
+    /** Replaces the system's failure clock. Call before the deployment. */
+    final void use(DeploymentClock shared) {
+        clock = shared;
     }
 
     abstract Future<?> startNode() throws Exception;
@@ -69,7 +71,9 @@ abstract class EmbeddedNode extends VerticleBase {
         if (!context.isEventLoopContext()) {
             return Future.failedFuture("Vedette's verticles need the threading model EVENT_LOOP");
         }
-        preparation.accept(context);
+        if (clock != null) {
+            clock.join(context, this::isActive);
+        }
         return attempt(this::startNode).recover(failure -> {
             markKilled();
             return stop().transform(stopped -> Future.failedFuture(failure));
@@ -109,6 +113,29 @@ abstract class EmbeddedNode extends VerticleBase {
 
     final boolean isKilled() {
         return killed;
+    }
+
+    /** Returns whether the node is neither killed nor paused. Thread-safe. */
+    final boolean isActive() {
+        return !killed && resumed.isDone();
+    }
+
+    /** Returns when the event loop has finished its current task and is blocked. */
+    final void pause(Deadline deadline) throws IOException {
+        if (resumed.isDone()) {
+            CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+            CompletableFuture<Boolean> pause = new CompletableFuture<>();
+            resumed = pause;
+            execute(() -> {
+                blocked.complete(true);
+                pause.join();
+            });
+            deadline.await(blocked);
+        }
+    }
+
+    final void resume() {
+        resumed.complete(true);
     }
 
     /** Runs a task on the node's event loop. Thread-safe. */

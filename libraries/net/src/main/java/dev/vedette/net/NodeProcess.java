@@ -1,0 +1,83 @@
+package dev.vedette.net;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * One run of a node inside this JVM. Like a process, it has its own threads, event loop and sockets, and frees them when
+ * it exits or cannot start. Thread-safe.
+ */
+public final class NodeProcess {
+
+    /** A node that has begun to start, and its graceful shutdown. */
+    public record Program(Future<?> started, Supplier<Future<Void>> shutdown) {}
+
+    private final ThreadGroup threads;
+    private final Promise<Program> program = Promise.promise();
+    private final Promise<Void> started = Promise.promise();
+    private final CompletableFuture<Integer> status = new CompletableFuture<>();
+    private final Promise<Void> closed = Promise.promise();
+
+    public NodeProcess(int port) {
+        threads = new ThreadGroup("vedette-" + port);
+    }
+
+    /** Creates the Vert.x instance and runs the node on it, without waiting. Call once. */
+    public void start(Supplier<Vertx> factory, Function<Vertx, Program> main) {
+        // All threads of the node descend from this one, so they inherit its group and nothing from the application.
+        Thread starter = new Thread(threads, () -> run(factory, main), "vedette-start", 0, false);
+        starter.setContextClassLoader(NodeProcess.class.getClassLoader());
+        starter.setDaemon(true);
+        starter.start();
+    }
+
+    private void run(Supplier<Vertx> factory, Function<Vertx, Program> main) {
+        Future<Vertx> vertx = Future.succeededFuture().map(_ -> factory.get());
+        vertx.map(main)
+                .onComplete(program)
+                .compose(node -> node.started.<Void>mapEmpty())
+                .onComplete(started);
+        started().onFailure(_ -> exit(1));
+        status.join();
+        vertx.compose(Vertx::close).onComplete(_ -> closed.complete());
+    }
+
+    public Future<Void> started() {
+        return started.future();
+    }
+
+    /** Lets the node save and notify its peers. Call {@link #exit} afterwards. */
+    public Future<Void> shutdown() {
+        return program.future().compose(node -> node.shutdown.get());
+    }
+
+    /** Starts to free the node's resources. The first status applies. */
+    public void exit(int exitStatus) {
+        status.complete(exitStatus);
+    }
+
+    public boolean hasExited() {
+        return status.isDone();
+    }
+
+    public int exitStatus() {
+        return status.resultNow();
+    }
+
+    /** Returns a future that completes when the node has exited and its sockets are closed. */
+    public Future<Void> closed() {
+        return closed.future();
+    }
+
+    /** Returns the live threads that the node has started, including those of shared pools. */
+    public List<Thread> threads() {
+        Thread[] alive = new Thread[2 * threads.activeCount() + 1];
+        return Stream.of(alive).limit(threads.enumerate(alive)).toList();
+    }
+}
