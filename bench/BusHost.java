@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The process that bench/hosts.py runs on each host. It joins the Hazelcast cluster like a server and publishes its
+ * The process that suite/hosts.py runs on each host. It joins the Hazelcast cluster like a server and publishes its
  * name on the event bus twice a second. Whenever the number of hosts that it receives from changes, it prints {@code
  * heard MILLIS COUNT}.
  *

@@ -17,56 +17,54 @@ import json
 import os
 import shutil
 import sys
-import tempfile
 import time
+from dataclasses import replace
 from pathlib import Path
 
-import servers
-from consistency import cluster_deployment, sentinel_deployment
 from consistency.cases import CASES
-from consistency.deployment import Deployment, Kind
-from consistency.hosts import Hosts
-from consistency.resp import ErrorReply
 from consistency.rounds import Totals, run_round
-from consistency.waiting import Unmet
-from network import Network, demand, end_when_told
+from fixture.cluster import Cluster
+from fixture.group import Group
+from fixture.network import Namespaces, interrupt_on_signals
+from fixture.program import Program, vedette
+from fixture.replicated import Layout, Replicated
+from fixture.resp import ErrorReply
+from fixture.waiting import Unmet
 
-KINDS = {kind.name: kind for kind in (Kind("redis", redis=True), Kind("quorum"), Kind("hazelcast", hazelcast=True),
-                                      Kind("five", servers=5), Kind("mixed", released=("n2", "s2")),
-                                      Kind("shards", shards=len(cluster_deployment.TAGS)))}
+PEER = os.environ.get("PEER") or "redis-server"
+RELEASED = vedette(Path(os.environ.get("RELEASED_HOME", "")).resolve())
+QUORUM = Layout(vedette(), quorum=True)
+KINDS = {"redis": Layout(Program("Redis", PEER)),
+         "quorum": QUORUM,
+         "hazelcast": replace(QUORUM, hazelcast=True),
+         "five": replace(QUORUM, servers=5),
+         "mixed": replace(QUORUM, other_programs={"n2": RELEASED, "s2": RELEASED}),
+         "shards": replace(QUORUM, shards=3)}
 
 
-def run_kind(network: Network, kind: Kind, options: argparse.Namespace) -> dict[str, Totals]:
+def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
     """Runs all rounds on one deployment, which is replaced only after an incomplete round."""
-    results = {name: Totals() for name in options.cases if CASES[name].applies(kind)}
+    layout = replace(KINDS[kind], down_after_ms=options.down_after)
+    results = {name: Totals() for name in options.cases if CASES[name].applies(layout)}
     pending = [(name, number) for name in results for number in range(1, options.rounds + 1)]
     while pending:
-        hosts = Hosts(network, Path(tempfile.mkdtemp(prefix=f"history-{kind.name}-")))
-        layout = cluster_deployment.ClusterDeployment if kind.shards else sentinel_deployment.SentinelDeployment
-        deployment = layout(hosts, kind, options.down_after)
-        keep = True
         try:
-            keep = not run_rounds(deployment, pending, results, options) or options.keep
-        finally:
-            hosts.close()
-            if keep:
-                print(f"Logs and histories: {hosts.root}", flush=True)
-            else:
-                shutil.rmtree(hosts.root)
+            with Namespaces() as network:
+                deployment = Cluster(layout, network, keep=True) if layout.shards else Group(layout, network, keep=True)
+                with deployment:
+                    deployment.keep = not run_rounds(kind, deployment, pending, results, options) or options.keep
+        except (Unmet, OSError, ErrorReply) as problem:
+            sys.exit(f"The {kind} deployment did not start: {problem}")
     return results
 
 
-def run_rounds(deployment: Deployment, pending: list[tuple[str, int]], results: dict[str, Totals], options: argparse.Namespace) -> bool:
+def run_rounds(kind: str, deployment: Replicated, pending: list[tuple[str, int]], results: dict[str, Totals],
+               options: argparse.Namespace) -> bool:
     """Removes rounds from `pending` and runs them until one is incomplete. Returns whether all went as expected."""
-    kind, expected = deployment.kind, True
-    try:
-        deployment.start()
-        deployment.await_healthy()
-    except (Unmet, OSError, ErrorReply) as problem:
-        sys.exit(f"The {kind.name} deployment did not start: {problem}")
+    expected = True
     while pending:
         name, number = pending.pop(0)
-        title, began = f"{time.strftime('%T')} {kind.name} {name} {number}", time.monotonic()
+        title, began = f"{time.strftime('%T')} {kind} {name} {number}", time.monotonic()
         try:
             history, anomalies = run_round(deployment, CASES[name], name, number, options.rate, options.pause, options.seconds)
         except (Unmet, OSError, ErrorReply) as problem:
@@ -74,10 +72,10 @@ def run_rounds(deployment: Deployment, pending: list[tuple[str, int]], results: 
             results[name].incomplete += 1
             return False
         print(f"{title}: {len(history)} operations in {time.monotonic() - began:.0f} s, {len(anomalies)} anomalies", flush=True)
-        if anomalies and not (kind.redis and results[name].anomalies):
+        if anomalies and not (kind == "redis" and results[name].anomalies):
             print(f"  Shortest contradiction, {anomalies[0]}", flush=True)
         results[name].add(history, anomalies)
-        expected &= kind.redis or not anomalies
+        expected &= kind == "redis" or not anomalies
     return expected
 
 
@@ -90,10 +88,10 @@ def print_table(results: dict[str, dict[str, Totals]]) -> None:
             print(f"| {kind} | {name} | {rounds} | " + " | ".join(f"{n:,}" for n in (totals.writes, totals.reads, *totals.counts)) + " |")
 
 
-def problems(kind: Kind, cases: dict[str, Totals]) -> list[str]:
-    found = [f"{kind.name} {name}: incomplete rounds" for name, totals in cases.items() if totals.incomplete]
-    if not kind.redis:
-        found += [f"{kind.name} {name}: anomalies" for name, totals in cases.items() if totals.anomalies]
+def problems(kind: str, cases: dict[str, Totals]) -> list[str]:
+    found = [f"{kind} {name}: incomplete rounds" for name, totals in cases.items() if totals.incomplete]
+    if kind != "redis":
+        found += [f"{kind} {name}: anomalies" for name, totals in cases.items() if totals.anomalies]
     elif "partition" in cases and cases["partition"].counts[0] == 0:
         found.append("the checker found no lost write in Redis's partition")
     return found
@@ -119,6 +117,8 @@ def parse_options() -> argparse.Namespace:
         parser.error(f"unknown kind or case: {', '.join(unknown)}")
     if "mixed" in options.kinds and "RELEASED_HOME" not in os.environ:
         parser.error("the kind mixed needs RELEASED_HOME")
+    if "redis" in options.kinds and not shutil.which(PEER):
+        parser.error(f"the kind redis needs {PEER}")
     if min(options.rounds, options.rate, options.pause, options.down_after) <= 0:
         parser.error("--rounds, --rate, --pause and --down-after must be positive")
     if not any(CASES[case].applies(KINDS[kind]) for case in options.cases for kind in options.kinds):
@@ -128,19 +128,15 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> None:
     options = parse_options()
-    demand([servers.PEER] if "redis" in options.kinds else [])
+    interrupt_on_signals()
     # The load is light, so the optimizing compiler would only take CPU time from the other nodes.
     os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m")
-    results = {}
-    for name in options.kinds:
-        end_when_told()
-        with Network(cluster_deployment.HOSTS if KINDS[name].shards else sentinel_deployment.HOSTS) as network:
-            results[name] = run_kind(network, KINDS[name], options)
+    results = {kind: run_kind(kind, options) for kind in options.kinds}
     print_table(results)
     if options.output:
         options.output.write_text(json.dumps({kind: {name: [totals.writes, *totals.counts] for name, totals in cases.items()}
                                               for kind, cases in results.items()}))
-    found = [problem for name, cases in results.items() for problem in problems(KINDS[name], cases)]
+    found = [problem for name, cases in results.items() for problem in problems(name, cases)]
     if found:
         sys.exit("Failed:\n  " + "\n  ".join(found))
 

@@ -36,7 +36,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- Copies the dependencies next to target/bench.jar, for `make bench-micro` and bench/latency.py. -->
+      <!-- Copies the dependencies next to target/bench.jar, for bench/run. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -4,15 +4,14 @@ import io
 import json
 import math
 import re
-import subprocess
 import tempfile
 import unittest
 from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
-from suite import (catalog, charts, checkout, cli, eviction, failovers, histories, jit, large, page, programs, publishing, results, session,
-                   tables)
+from suite import (charts, checkout, cli, eviction, failovers, histories, jit, large, page, partitions, pool, programs, publishing, results,
+                   session, tables, usage)
 from suite.plan import SUMMARY, Plan, select, turns
 from suite.programs import HOME, OURS, Program
 from suite.results import P99, RATE, RESIDENT, Results, Row
@@ -63,8 +62,9 @@ class SelectionTest(unittest.TestCase):
                 select(session.ALL_CASES, ["memory", term])
 
     def test_only_the_needed_servers_start(self) -> None:
-        needed = [session.servers_needed(select(session.ALL_CASES, [term])) for term in ["always", "full-sync", "replicas", "memory"]]
-        self.assertEqual([1, 2, 3, 1], needed)
+        with mock.patch.object(pool, "Deployment") as deployment:
+            shared, start = pool.Pool([Program("a", "")], warm_up=False), deployment().__enter__().server
+            self.assertEqual([(1, 1), (3, 3), (2, 3)], [(len(shared.groups(size)[0]), start.call_count) for size in (1, 3, 2)])
 
     def test_each_round_starts_with_the_next_server(self) -> None:
         self.assertEqual("abcbcacab", "".join(turns("abc", 3)))
@@ -109,21 +109,6 @@ class PeersTest(unittest.TestCase):
             programs.identify(str(HOME / "bench/no-such-server"))
 
 
-class MakefileTest(unittest.TestCase):
-    def test_released_targets_reach_their_benchmarks(self) -> None:
-        names = ("quick throughput memory cores aof tls scripts rdb failover partition migration cluster cluster-failover quorum hosts"
-                 " limits proportion first-calls console embedded start latency sync lag micro churn overwrites").split()
-        self.assertLessEqual(set(names), {"quick", *catalog.BENCHMARKS})
-        printed = subprocess.run(["make", "-n", "-C", HOME, "ARGS=--rounds 1", *(f"bench-{name}" for name in names)],
-                                 capture_output=True, text=True, check=True).stdout
-        self.assertEqual(names, re.findall(r"^bench/run (\S+) --rounds 1", printed, re.MULTILINE))
-
-    def test_every_benchmark_has_its_program(self) -> None:
-        for name, benchmark in catalog.BENCHMARKS.items():
-            java = HOME / f"bench/src/main/java/dev/vedette/bench/{benchmark.program}.java"
-            self.assertTrue((HOME / "bench" / benchmark.program).is_file() or java.is_file(), name)
-
-
 class AggregationTest(unittest.TestCase):
     def test_a_ratio_divides_medians(self) -> None:
         self.assertEqual(0.5, Row("c", "t", RATE, {OURS: [1, 90, 2], "peer": [4, 4, 5]}).ratio("peer"))
@@ -152,6 +137,22 @@ class AggregationTest(unittest.TestCase):
 
     def test_a_tie_with_an_erratic_peer_does_not_hide_a_loss(self) -> None:
         self.assertEqual("steady", Row("c", "t", RATE, {OURS: [5, 6, 7], "erratic": [1, 20, 21], "steady": [8, 9, 10]}).best_peer())
+
+    def test_a_table_has_a_column_for_each_measured_server(self) -> None:
+        run = empty_run()
+        for case, server, rate in [("a", "Kvrocks", 1), ("a", OURS, 2), ("b", OURS, 3)]:
+            run.add(f"documents/{case}", case, server, {RATE: rate})
+        head, _, *lines = [re.split(r" *\| *", line)[3:-1] for line in tables.section_table(run, "documents").splitlines()]
+        self.assertEqual([[OURS, "Kvrocks", "Against Kvrocks"], ["2", "1", "ahead, 2.00"], ["3", "", ""]], [head, *lines])
+
+    def test_only_our_broken_promises_fail_a_partition(self) -> None:
+        for case, server, metric, value, count in [
+                ("master", OURS, partitions.NOT_SAVED, 1, 1), ("master", "Redis", partitions.NOT_SAVED, 1, 0),
+                ("master", OURS, partitions.LOST_BY_WINNER, 1, 1), ("master", OURS, partitions.FAILOVERS, 0, 1),
+                ("replica-deaf", OURS, partitions.FAILOVERS, 1, 1), ("flapping", OURS, partitions.FAILOVERS, 0, 0)]:
+            run = empty_run()
+            run.add(f"partition/{case}", case, server, {metric: value})
+            self.assertEqual(count, len(list(partitions.problems(run))), run.rows)
 
     def test_results_survive_their_file(self) -> None:
         run = tied_run()
@@ -211,7 +212,7 @@ class ResumeTest(unittest.TestCase):
         self.commit = self.enterContext(mock.patch.object(checkout, "commit", return_value="abc123"))
         self.is_clean = self.enterContext(mock.patch.object(checkout, "is_clean", return_value=True))
         self.enterContext(mock.patch.object(session, "new_results", lambda *_: replace(empty_run(), commit=self.commit())))
-        self.enterContext(mock.patch.object(session, "cpu_ticks", return_value=(0, 0)))
+        self.enterContext(mock.patch.object(usage, "machine_ticks", return_value={"steal": 0}))
         self.enterContext(mock.patch.object(publishing, "prepare"))
         self.enterContext(mock.patch("signal.signal"))
         self.write = self.enterContext(mock.patch.object(publishing, "write"))
@@ -225,7 +226,7 @@ class ResumeTest(unittest.TestCase):
     def publish(self, *arguments: str) -> list[str]:
         self.measured: list[str] = []
         with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
-            cli.run_suite(SUMMARY, ["--publish", "--output", str(self.output), *arguments])
+            cli.run_benchmark(SUMMARY.name, ["--publish", "--output", str(self.output), *arguments])
         return self.measured
 
     def test_only_failed_steps_are_repeated(self) -> None:

@@ -11,17 +11,19 @@ import argparse
 import contextlib
 import csv
 import re
-import socket
 import statistics
 import subprocess
-import tempfile
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
-HOME = Path(__file__).resolve().parent.parent
+from fixture.deployment import Deployment
+from fixture.node import Node
+from fixture.program import HOME, vedette
+from suite.usage import anonymous_mib, cpu_seconds
+
 IDLE_SECONDS = 8
 TIMEOUT_SECONDS = 200
 Results = dict[str, float]
@@ -52,102 +54,65 @@ class Variant:
         return [setting for setting in settings if not re.search(self.without, setting)]
 
 
-@dataclass(frozen=True)
-class Server:
-    pid: int
-    port: int
-
-    def query(self, command: str) -> str:
-        with socket.create_connection(("127.0.0.1", self.port), timeout=TIMEOUT_SECONDS) as connection:
-            connection.sendall(command.encode() + b"\r\n")
-            return connection.recv(1 << 16).decode()
-
-    def await_reply(self, command: str, expected: str, poll_seconds: float) -> None:
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while time.monotonic() < deadline:
-            with contextlib.suppress(ConnectionError):
-                if expected in self.query(command):
-                    return
-            time.sleep(poll_seconds)
-        raise SystemExit(f"{command} did not return {expected}")
-
-    def memory_mb(self) -> float:
-        return int(Path(f"/proc/{self.pid}/status").read_text().split("RssAnon:")[1].split()[0]) / 1024
-
-    def cpu_seconds(self) -> float:
-        return time.clock_gettime(~self.pid << 3 | 2)  # the clock ID that clock_getcpuclockid(3) returns
-
-    def benchmark(self, requests: int, arguments: str) -> Results:
-        before = self.cpu_seconds()
-        output = subprocess.check_output(
-            ["redis-benchmark", "-p", str(self.port), "--csv", "-n", str(requests), *arguments.split()],
-            text=True, timeout=TIMEOUT_SECONDS)
-        row = next(csv.DictReader(line for line in output.splitlines() if line.startswith('"')))
-        return {"req/s": float(row["rps"]), "CPU us/req": (self.cpu_seconds() - before) / requests * 1e6,
-                "p99 ms": float(row["p99_latency_ms"]), "max ms": float(row["max_latency_ms"])}
+def benchmark(server: Node, requests: int, arguments: str) -> Results:
+    before = cpu_seconds(server)
+    output = subprocess.check_output(["redis-benchmark", "-p", str(server.port), "--csv", "-n", str(requests), *arguments.split()],
+                                     text=True, timeout=TIMEOUT_SECONDS)
+    row = next(csv.DictReader(line for line in output.splitlines() if line.startswith('"')))
+    return {"req/s": float(row["rps"]), "CPU us/req": (cpu_seconds(server) - before) / requests * 1e6,
+            "p99 ms": float(row["p99_latency_ms"]), "max ms": float(row["max_latency_ms"])}
 
 
 @contextlib.contextmanager
-def running(variant: Variant, warm_up: str = "no") -> Iterator[tuple[Server, float]]:
-    """Yields a server that has replied to PING, and the seconds from exec to that reply."""
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        port = probe.getsockname()[1]
-    with tempfile.TemporaryDirectory() as directory:
-        command = [*variant.command(), "--port", str(port), "--bind", "127.0.0.1", "--dir", directory, "--save", "",
-                   "--warm-up", warm_up]
-        began = time.perf_counter()
-        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
-            try:
-                server = Server(process.pid, port)
-                server.await_reply("PING", "PONG", 0.002)
-                yield server, time.perf_counter() - began
-            finally:
-                process.kill()
+def running(variant: Variant, warm_up: bool = False) -> Iterator[Node]:
+    with Deployment() as deployment:
+        yield deployment.server(replace(vedette(), launcher=tuple(variant.command())), warm_up=warm_up).ready()
 
 
 def start(variant: Variant) -> Results:
     """Time to the first PONG."""
-    with running(variant) as (server, seconds):
-        return {"start ms": seconds * 1000, "CPU ms": server.cpu_seconds() * 1000, "MB": server.memory_mb()}
+    with running(variant) as server:
+        seconds = time.monotonic() - server.started_at
+        return {"start ms": seconds * 1000, "CPU ms": cpu_seconds(server) * 1000, "MB": anonymous_mib(server)}
 
 
 def idle(variant: Variant) -> Results:
     """An empty server after its JIT warm-up."""
-    with running(variant, "yes") as (server, _):
-        server.await_reply("INFO server", "warm_up:done", 0.5)
+    with running(variant, warm_up=True) as server:
+        server.warmed_up()
         time.sleep(IDLE_SECONDS)
-        return {"CPU s": server.cpu_seconds(), "MB": server.memory_mb()}
+        return {"CPU s": cpu_seconds(server), "MB": anonymous_mib(server)}
 
 
 def cold(variant: Variant) -> Results:
     """The first requests to a new server, while the JIT compilers are busy."""
-    with running(variant) as (server, _):
-        return server.benchmark(60_000, "-r 100000 -t set")
+    with running(variant) as server:
+        return benchmark(server, 60_000, "-r 100000 -t set")
 
 
 def dataset(variant: Variant) -> Results:
     """The memory for a large sorted set at rest, and the first writes after that rest."""
-    with running(variant) as (server, _):
-        server.benchmark(3_000_000, "-P 100 -r 100000000 ZADD scores __rand_int__ member:__rand_int__:0123456789")
+    with running(variant) as server:
+        benchmark(server, 3_000_000, "-P 100 -r 100000000 ZADD scores __rand_int__ member:__rand_int__:0123456789")
         time.sleep(3 * IDLE_SECONDS)
-        return {"idle MB": server.memory_mb()} | server.benchmark(100_000, "-P 4 -d 5000 -t set")
+        return {"idle MB": anonymous_mib(server)} | benchmark(server, 100_000, "-P 4 -d 5000 -t set")
 
 
 def connect(variant: Variant) -> Results:
     """A new connection for each request."""
-    with running(variant) as (server, _):
-        return server.benchmark(5000, "-k 0 -c 4 -t ping_mbulk")
+    with running(variant) as server:
+        return benchmark(server, 5000, "-k 0 -c 4 -t ping_mbulk")
 
 
 def load(variant: Variant) -> Results:
     """Overwrites of values on the Java heap, a pause, and then overwrites of one key, whose garbage dies young."""
-    with running(variant) as (server, _):
-        server.benchmark(300_000, "-P 16 -r 300000 ZADD scores __rand_int__ member:__rand_int__")
-        results = server.benchmark(150_000, "-P 4 -r 20000 -d 5000 -t set")
-        results["busy MB"] = server.memory_mb()
+    with running(variant) as server:
+        benchmark(server, 300_000, "-P 16 -r 300000 ZADD scores __rand_int__ member:__rand_int__")
+        results = benchmark(server, 150_000, "-P 4 -r 20000 -d 5000 -t set")
+        results["busy MB"] = anonymous_mib(server)
         time.sleep(IDLE_SECONDS)
-        results["idle MB"] = server.memory_mb()
-        resumed = server.benchmark(100_000, "-P 4 -d 5000 -t set")
+        results["idle MB"] = anonymous_mib(server)
+        resumed = benchmark(server, 100_000, "-P 4 -d 5000 -t set")
         return results | {"then " + metric: value for metric, value in resumed.items()}
 
 

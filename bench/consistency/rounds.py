@@ -4,11 +4,12 @@ from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from fixture.replicated import Replicated
+from fixture.waiting import eventually, require
+
 from .cases import Case, Round
 from .checker import Anomaly, Kind, Values, check
-from .deployment import Deployment
 from .history import Operation, Outcome, tokens
-from .waiting import eventually, require
 from .workload import Workload
 
 
@@ -34,7 +35,7 @@ class Totals:
         return lost, stale, self.anomalies.total() - lost - stale
 
 
-def run_round(deployment: Deployment, case: Case, name: str, number: int, rate: float,
+def run_round(deployment: Replicated, case: Case, name: str, number: int, rate: float,
               pause_s: float, least_s: float) -> tuple[list[Operation], list[Anomaly]]:
     """Raises Unmet if the fault has no effect, writes do not resume, or the replicas do not converge."""
     workload = Workload(deployment, f"{name}{number}", rate, case.local_writes)
@@ -52,26 +53,26 @@ def run_round(deployment: Deployment, case: Case, name: str, number: int, rate: 
         time.sleep(max(0.0, least_s - workload.now()))
     finally:
         workload.stop()
-        write_history(deployment.hosts.root / f"{name}{number}.history", workload.history)
+        write_history(deployment.root / f"{name}{number}.history", workload.history)
     keys = sorted({step.key for operation in workload.history for step in operation.steps})
     final = eventually("all copies to converge", lambda: final_values(deployment, keys))
     return workload.history, check(workload.history, final)
 
 
-def final_values(deployment: Deployment, keys: list[str]) -> Values:
+def final_values(deployment: Replicated, keys: list[str]) -> Values:
     """Reads the keys from every server of their shard. All must have the same values."""
     final: dict[str, tuple[str, ...]] = {}
     for tag in deployment.tags:
         own = [key for key in keys if key.startswith(f"{{{tag}}}")]
         copies = {}
-        for host in deployment.members(tag):
-            with deployment.connect(host, host) as connection:
-                if deployment.kind.shards:
+        for node in deployment.members(tag):
+            with node.connect() as connection:
+                if deployment.layout.shards:
                     connection.call("READONLY")
-                copies[host] = connection.call("MGET", *own)
+                copies[node] = connection.call("MGET", *own)
         master = deployment.master(tag)
-        for host, values in copies.items():
-            require(values == copies[master], f"{host} differs from {master}")
+        for node, values in copies.items():
+            require(values == copies[master], f"{node} differs from {master}")
         final.update(zip(own, map(tokens, copies[master])))
     return final
 

@@ -6,10 +6,12 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
-from .deployment import CLIENT_HOST, Deployment
+from fixture.network import CLIENT_HOST
+from fixture.replicated import Replicated
+from fixture.resp import Command, Connection, ErrorReply
+from fixture.waiting import Unmet, eventually, require
+
 from .history import Append, Operation, Outcome, Read, Step, token, tokens
-from .resp import Command, Connection, ErrorReply
-from .waiting import Unmet, eventually, require
 
 KEYS_IN_USE = 3  # Few keys, so that operations conflict.
 APPENDS_PER_KEY_SET = 200  # Keeps the values short.
@@ -31,7 +33,7 @@ class Workload:
     all of them check ROLE once per connection.
     """
 
-    def __init__(self, deployment: Deployment, prefix: str, rate: float, local_writes: bool) -> None:
+    def __init__(self, deployment: Replicated, prefix: str, rate: float, local_writes: bool) -> None:
         self.deployment = deployment
         self.prefix = prefix
         self.history: list[Operation] = []
@@ -45,9 +47,9 @@ class Workload:
         for number in range(ROAMING_CLIENTS):
             self.start_client(f"roaming{number}", CLIENT_HOST, deployment.tags[number % len(deployment.tags)], True)
         for tag in deployment.tags:
-            for host in deployment.members(tag):
-                self.start_client(f"local-{host}", host, tag, local_writes)
-                self.start_client(f"reader-{host}", host, tag, False)
+            for node in deployment.members(tag):
+                self.start_client(f"local-{node.host}", node.host, tag, local_writes)
+                self.start_client(f"reader-{node.host}", node.host, tag, False)
 
     def now(self) -> float:
         return time.monotonic() - self.origin
@@ -73,20 +75,20 @@ class Workload:
         rng = random.Random()
         while not self.stopping.is_set():
             try:
-                node = self.deployment.locate(source, tag) if source == CLIENT_HOST else source
+                node = self.deployment.master(tag).host if source == CLIENT_HOST else source
                 with self.connect_to_master(source, node, ROAMING_TIMEOUT_S) as connection:
                     while not self.stopping.wait(rng.uniform(0, 2 * self.period_s)):
                         if self.perform(name, node, connection, *self.choose(rng, tag, writes)) is not Outcome.OK:
                             break
                         # Redis does not disconnect the clients of a master that it cannot reach, so clients poll, too.
-                        if source == CLIENT_HOST and rng.random() < 0.02 and self.deployment.locate(source, tag) != node:
+                        if source == CLIENT_HOST and rng.random() < 0.02 and self.deployment.master(tag).host != node:
                             break
             except (OSError, ErrorReply, Unmet):
                 pass
             self.stopping.wait(RETRY_S if source == CLIENT_HOST else 5 * RETRY_S)
 
     def connect_to_master(self, source: str, node: str, timeout_s: float) -> Connection:
-        connection = self.deployment.connect(source, node, timeout_s)
+        connection = self.deployment.nodes[node].connect(timeout_s, source)
         try:
             require(connection.call("ROLE")[0] == "master", f"{node} is not a master")
         except BaseException:

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Not a module. bench/embedded.py uses it only to download the class path of the benchmark's test classes. -->
+<!-- Not a module. suite/embedded.py uses it only to download the class path of the benchmark's test classes. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.vedette</groupId>

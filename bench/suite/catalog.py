@@ -1,105 +1,126 @@
-"""The benchmarks that are programs of their own, and how to run them beside each peer."""
-import importlib
-import os
-import subprocess
-import sys
-from collections.abc import Sequence
-from dataclasses import dataclass
+"""The names that bench/run accepts. Each selects cases of the suite, and has its own defaults and options."""
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 
-import report
-
-from . import checkout, programs
-from .programs import DEFAULT_PEERS, HOME
+from . import clusters, footprint, large, migrations, persistence, quorums, replication, session, startup, tails
+from .options import (CASES, DOWN_AFTER, KEEP, KEYS, MINUTES, SUITE, WARM_UP, Option, counts, names, obsolete, positive, selector, switch,
+                      value)
+from .plan import QUICK, SUMMARY, Plan
+from .programs import DEFAULT_PEERS
 
 
 @dataclass(frozen=True)
 class Benchmark:
-    program: str  # a script in bench/, or a class in dev.vedette.bench
+    plan: Plan
     help: str
-    peers: tuple[str, ...] = DEFAULT_PEERS  # the defaults; empty if the benchmark compares with no server
-    load_generator: bool = False
-    writes_page: bool = False
-    usage_only: bool = False  # the script has no --help
+    prefixes: Sequence[str] = ()  # of its cases; the default is its name
+    options: Sequence[Option] = ()
+    peers: Sequence[str] | None = DEFAULT_PEERS  # the defaults; None if it accepts no peer
+    kinds: Sequence[str] = ("vedette", "redis")  # see cli.contenders
+    positionals: Sequence[str] = ("rounds",)  # fields of the plan
+    aliases: Mapping[str, Sequence[str]] = field(default_factory=dict)  # further terms that select cases
+
+    @property
+    def cases(self) -> list[str]:
+        prefixes = tuple(f"{prefix}/" for prefix in self.prefixes or [self.plan.name])
+        return [case for section in session.SECTIONS.values() for case in section.cases if f"{case}/".startswith(prefixes)]
 
 
-BENCHMARKS = {
-    "set-get": Benchmark("quick.py", "SET and GET at three pipeline depths; 3 min", usage_only=True),
-    "throughput": Benchmark("throughput.py", "Ten commands at two value sizes and three pipeline depths; 20 min"),
-    "cores": Benchmark("cores.py", "CPU per thread with I/O threads; 10 min, or 2 with --short", writes_page=True),
-    "tls": Benchmark("tls.py", "SET and GET over TLS; 4 min", usage_only=True),
-    "scripts": Benchmark("scripts.py", "EVALSHA of a rate limiter and of BullMQ jobs; needs npm; 2 min"),
-    "documents": Benchmark("documents.py", "JSON and BF.ADD beside Kvrocks, hashes and sets; 3 min", ()),
-    "vectors": Benchmark("vectors.py", "HNSW search: recall, queries/s and memory; the peer needs VADD and VSIM; 10 min", ("redis8",)),
-    "proportion": Benchmark("proportion.py", "Commands that scale worse than in the peer; 30 min"),
-    "latency": Benchmark("latency.py", "Latency at a fixed rate, also during snapshots and expiry; 10 min", load_generator=True,
-                         usage_only=True),
-    "memory": Benchmark("memory.py", "Resident memory for each data type; 1 h"),
-    "churn": Benchmark("churn.py", "Master and replica memory after mixed writes; 30 min"),
-    "limits": Benchmark("limits.py", "Behaviour when 256 MB to 2 GB of memory fills up; 12 min", writes_page=True),
-    "start": Benchmark("start.py", "Time from exec to the first PONG, and idle CPU; 3 min", usage_only=True),
-    "rdb": Benchmark("rdb.py", "Save and load 5,000,000 keys; 5 min", usage_only=True),
-    "aof": Benchmark("aof.py", "AOF write cost and load time; 15 min", load_generator=True),
-    "sync": Benchmark("sync.py", "Full sync duration, latency and memory; resync after a disconnect; 10 min", load_generator=True,
-                      usage_only=True),
-    "lag": Benchmark("lag.py", "Replication lag and the cost of replicas to the master; 10 min", load_generator=True, usage_only=True),
-    "quorum": Benchmark("quorum.py", "Quorum mode beside asynchronous replication and the peer's WAIT; 5 min"),
-    "failover": Benchmark("failover.py", "Five Sentinel failover scenarios; 30 min"),
-    "partition": Benchmark("partition.py", "Lost writes and recovery time in network partitions; needs root; 20 min"),
-    "cluster": Benchmark("cluster.py", "One node in cluster mode beside standalone mode; 10 min"),
-    "cluster-failover": Benchmark("cluster_failover.py", "A shard's failover time and the control traffic; 5 min"),
-    "migration": Benchmark("migration.py", "Slot migration under load; the peer needs CLUSTER MIGRATESLOTS; 15 min", ("valkey9",)),
-    "reshard": Benchmark("reshard.py", "redis-cli --cluster reshard and rebalance, with empty and full slots; 15 min", ("valkey9",)),
-    "hosts": Benchmark("hosts.py", "Event-bus recovery with 3 and 30 hosts; needs root and 6 GB; 10 min", ()),
-    "first-calls": Benchmark("first_calls.py", "Latency of each command's first call; 5 min", (), writes_page=True),
-    "console": Benchmark("console.py", "Browser CPU for a console tab with 50 servers; 4 min", ()),
-    "embedded": Benchmark("embedded.py", "Cost of a JUnit class, beside jedis-mock and embedded-redis; 3 min", ()),
-    "micro": Benchmark("Micro", "JMH microbenchmarks of whole commands; takes --only REGEXP and JMH's options; 2 min", ()),
-    "overwrites": Benchmark("Churn", "String storage after overwrites and deletes; takes KEYS OPERATIONS; 2 min", ()),
+AOF_PARTS = {"throughput": ["workloads/plain", "workloads/everysec"],
+             "always": ["workloads/always", "workloads/always-1", "workloads/always-500", persistence.FSYNC],
+             "rewrite": [tails.REWRITE],
+             "load": [persistence.AOF]}
+
+BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
+    Benchmark(QUICK, "Small values, a cold server, failovers and quorum mode; under 10 min. --only selects other cases",
+              session.QUICK_CASES, SUITE),
+    Benchmark(SUMMARY, "The published cases; needs root; 33 min, and 21 for eviction. --publish also writes every published figure",
+              session.PUBLISHED_CASES, SUITE),
+    Benchmark(Plan("large", dataset_gib=large.DEFAULT_GIB), "3 GiB of large values or in one collection: rate, p99, memory; 25 min",
+              options=[value("--gb", "dataset_gib", "GiB of data", positive)]),
+    Benchmark(Plan("eviction", eviction_on_peers=True), "Resident memory at maxmemory while value sizes shift, and after deletes; 21 min",
+              options=[value("--gb", "cache_gib", "maxmemory in GiB", positive), MINUTES], peers=()),
+    Benchmark(Plan("sweep", round_seconds=0.05), "Every command family: CPU and memory against the better peer, worst first; 4 min"),
+
+    Benchmark(Plan("set-get"), "SET and GET at three pipeline depths", ["commands/set", "commands/get"]),
+    Benchmark(Plan("throughput", value_sizes=(3, 256), round_seconds=2), "Ten commands at two value sizes and three pipeline depths",
+              ["commands"], aliases={depth: [f"p{depth}"] for depth in ("1", "16", "64")},
+              options=[selector("--commands", "such as get,set"),
+                       selector("--pipelines", "of 1,16,64"),
+                       value("--sizes", "value_sizes", "bytes per value", counts),
+                       value("--other", "more_peers", "a further peer; repeatable", str, action="append")]),
+    Benchmark(Plan("cores"), "CPU per thread with I/O threads, and projected rates",
+              options=[value("--threads", "io_threads", "io-threads; default: by the number of cores"),
+                       switch("--short", "round_seconds", "the same as --seconds 1", 1)]),
+    Benchmark(Plan("tls"), "SET and GET over TLS"),
+    Benchmark(Plan("scripts"), "BullMQ jobs, a rate limiter and string handling in Lua; needs npm", ["lua"],
+              [value("--before", "more_peers", "a built checkout to measure too", lambda home: [f"{home}/bin/vedette-server"])]),
+    Benchmark(Plan("documents", round_seconds=1), "JSON and BF.ADD beside Kvrocks, hashes and sets", peers=None),
+    Benchmark(Plan("vectors"), "HNSW search: recall, queries/s and memory; the peer needs VADD and VSIM", peers=["redis8"],
+              options=[value("--vectors", "keys", "default: 100,000"), value("--dimensions", "dimensions", "of a vector")]),
+    Benchmark(Plan("proportion", rounds=5), "Commands that scale worse than in a peer",
+              options=[value("--n", "command_size", "the smaller size"),
+                       value("--only", "command_filter", "rows or groups with one of these words, separated by commas", names),
+                       switch("--all", "all_rows", "also print the rows that are not outliers")]),
+    Benchmark(Plan("first-calls"), "CPU time of each command's first call", options=[value("--top", "top", "calls to show")], peers=None),
+    Benchmark(Plan("latency", round_seconds=10), "Latency at a fixed rate, also during snapshots and expiry",
+              [tails.STEADY, tails.BGSAVE, tails.EXPIRY], [KEYS]),
+
+    Benchmark(Plan("memory"), "Resident memory for each data type", ["memory", startup.FIRST_REPLY], [WARM_UP],
+              aliases={"loads": list(footprint.DATASETS)}),
+    Benchmark(Plan("churn"), "Master and replica memory after mixed writes", positionals=["keys", "writes"],
+              options=[WARM_UP, value("--minutes", "churn_minutes", "spread a round's writes over this time", positive)]),
+    Benchmark(Plan("limits"), "Behaviour when 256 MB to 2 GB of memory fills up",
+              options=[CASES, value("--machines", "machine_mib", "their sizes in MiB", counts)]),
+    Benchmark(Plan("start", rounds=11), "Time from exec to the first reply, idle CPU, and the start of the demo"),
+    Benchmark(Plan("rdb"), "Saving and loading a dump", [persistence.RDB], [KEYS], positionals=["rounds", "keys"]),
+    Benchmark(Plan("aof"), "AOF write cost, latency during rewrites, and load time",
+              [prefix for part in AOF_PARTS.values() for prefix in part], [KEYS], aliases=AOF_PARTS),
+
+    Benchmark(Plan("sync"), "Full sync duration, latency and memory; resync after a disconnect",
+              [tails.FULL_SYNC, replication.MEMORY, replication.DISCONNECT], [KEYS]),
+    Benchmark(Plan("lag"), "Replication lag, and the cost of replicas to the master",
+              ["replication/lag", "workloads/replicas", "workloads/plain/p16", "workloads/plain/p1"]),
+    Benchmark(Plan("quorum", detailed=True), "Quorum mode beside asynchronous replication and the peers' WAIT; its recovery times",
+              options=[obsolete("--warm-up-rounds", "they run until the JIT is idle")], aliases={"throughput": list(quorums.THROUGHPUT)}),
+    Benchmark(Plan("failover", detailed=True), "Six Sentinel failover scenarios",
+              options=[DOWN_AFTER,
+                       value("--kind", "kinds", "only vedette, or only the peers: redis", names),
+                       switch("--clustered", "hazelcast", "join Vedette's sentinels with Hazelcast"),
+                       switch("--verbose", "verbose", "print the sentinels' events")]),
+    Benchmark(Plan("partition", round_seconds=15, down_after_ms=3000), "Lost writes and recovery time in network partitions; needs root",
+              kinds=("vedette", "clustered", "redis"),
+              options=[CASES, DOWN_AFTER, KEEP,
+                       value("--kinds", "kinds", "of vedette, clustered (with Hazelcast) and redis (the peers)", names),
+                       switch("--min-replicas", "min_replicas", "set min-replicas-to-write 1 and min-replicas-max-lag 2")]),
+    Benchmark(Plan("hosts", round_seconds=60), "Event-bus recovery after partitions; needs root, and 200 MB per host", peers=None,
+              options=[KEEP, value("--counts", "host_counts", "numbers of hosts", counts)]),
+
+    Benchmark(Plan("cluster", detailed=True), "One node in cluster mode beside standalone mode", [clusters.MEMORY, *clusters.THROUGHPUT],
+              [KEYS, obsolete("--requests", "--seconds sets the length of a round")]),
+    Benchmark(Plan("cluster-failover", node_timeout_ms=3000), "A shard's failover time, and the control traffic",
+              [clusters.TRAFFIC, *clusters.FAULTS], aliases={"kill": ["crash", "idle-traffic"], "stop": ["paused-master", "idle-traffic"]},
+              options=[value("--shards", "shards", "each has a master and a replica"),
+                       value("--timeout", "node_timeout_ms", "cluster-node-timeout"),
+                       selector("--signals", "of KILL,STOP")]),
+    Benchmark(Plan("migration", detailed=True), "Slot migration under load, atomically and with redis-cli",
+              [migrations.ATOMIC, migrations.KEY_BY_KEY], peers=["valkey9"],
+              options=[KEYS,
+                       value("--rate", "migration_rate", "requests per second"),
+                       switch("--reshard-vedette", "reshard_vedette", "also run redis-cli against Vedette")]),
+    Benchmark(Plan("reshard", detailed=True), "redis-cli --cluster reshard and rebalance, with empty and full slots", ["cluster/reshard"],
+              [value("--slots", "slots", "that each command moves"), value("--keys-per-slot", "keys_per_slot", "in full slots")],
+              peers=["valkey9"]),
+
+    Benchmark(Plan("console", round_seconds=30), "Browser CPU for a console tab with 50 servers", peers=None, positionals=(),
+              options=[value("--families", "groups", "replication groups"), Option("views", {"nargs": "*", "help": "the views to open"})]),
+    Benchmark(Plan("embedded"), "Cost of a JUnit class, beside jedis-mock and embedded-redis", peers=None,
+              options=[value("--only", "class_filter", "a regular expression for the classes, such as Vedette or Group", str),
+                       value("--jdk", "jdks", "a JDK's home; repeatable; default: JDK 25 and an installed 17", str, action="append")]),
+]}
+
+# These start no server. Each is a class in dev.vedette.bench, which gets the arguments and prints its own results.
+JAVA_PROGRAMS = {
+    "micro": ("Micro", "JMH microbenchmarks of whole commands; takes --only REGEXP and JMH's options; 2 min"),
+    "overwrites": ("Churn", "String storage after overwrites and deletes; takes KEYS OPERATIONS; 2 min"),
 }
-
-
-def command(benchmark: Benchmark) -> list[str]:
-    if benchmark.program.endswith(".py"):
-        return [sys.executable, str(HOME / "bench" / benchmark.program)]
-    options = [f"@{HOME}/launcher/src/dist/jvm/{name}.options" for name in ("common", "store")]
-    return [os.path.join(report.java_home(), "bin", "java"), *options, "-cp", f"{HOME / checkout.BENCH_JAR}:{HOME}/bench/target/lib/*",
-            f"dev.vedette.bench.{benchmark.program}"]
-
-
-def show_help(name: str) -> None:
-    benchmark = BENCHMARKS[name]
-    print(f"bench/run {name}{' [--peer PROGRAM]...' if benchmark.peers else ''} [ARGUMENT...]\n{benchmark.help}\n", flush=True)
-    if benchmark.usage_only:
-        print(importlib.import_module(benchmark.program.removesuffix(".py")).__doc__)
-    elif benchmark.program.endswith(".py"):
-        subprocess.run([*command(benchmark), "--help"])
-
-
-def build(name: str) -> None:
-    benchmark = BENCHMARKS[name]
-    if benchmark.load_generator:
-        checkout.build_load_generator()
-    elif not benchmark.program.endswith(".py"):
-        checkout.build("make", checkout.BENCH_JAR)
-    elif name == "embedded":
-        checkout.build("mvn", "-B", "-ntp", "-q", "-Dquick", "-DskipTests", "-pl", "embedding/junit5", "-am", "package")
-
-
-def run(name: str, given_peers: Sequence[str], arguments: Sequence[str]) -> int:
-    """Runs a benchmark once per peer, and returns the first exit status that is not 0. Only the first default peer gets a page."""
-    benchmark = BENCHMARKS[name]
-    if given_peers and not benchmark.peers:
-        raise SystemExit(f"'{name}' does not compare Vedette with another server, so it takes no --peer.")
-    peers = programs.peers(given_peers, benchmark.peers) if benchmark.peers else []
-    runs = [{"PEER": peer.path, "PEER_NAME": peer.name} for peer in peers] or [{}]
-    if name == "quorum":
-        os.environ["VALKEY9"] = programs.default_peer("valkey9")  # for valkey-benchmark, which can send command sequences
-    build(name)
-    write = ["--write"] if benchmark.writes_page and not given_peers and not os.environ.get("PEER") else []
-    status = 0
-    for index, variables in enumerate(runs):
-        if variables:
-            print(f"\nVedette beside {variables['PEER_NAME']}\n", flush=True)
-        done = subprocess.run([*command(benchmark), *(write if index == 0 else []), *arguments], env={**os.environ, **variables})
-        status = status or done.returncode
-    return status

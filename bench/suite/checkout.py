@@ -1,14 +1,14 @@
 """The state of this checkout and its build."""
+import functools
 import os
 import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-import report
-
 from .programs import HOME
 
 BENCH_JAR = "bench/target/bench.jar"
+JVM_OPTIONS = HOME / "launcher/src/dist/jvm"
 
 
 def git(*arguments: str) -> str:
@@ -39,8 +39,19 @@ def is_built() -> bool:
     return cache.exists() and not cache.with_suffix(".quick").exists() and newest(sources) <= newest(outputs)
 
 
+@functools.cache
+def java_home() -> Path:
+    return Path(subprocess.check_output([HOME / "scripts/jdk25.sh"], text=True).strip())
+
+
+def java_command(name: str, *options: str) -> list[str]:
+    """Returns the command line of a class in dev.vedette.bench."""
+    return [str(java_home() / "bin/java"), f"@{JVM_OPTIONS}/common.options", *options,
+            "-cp", f"{HOME / BENCH_JAR}:{HOME}/bench/target/lib/*", f"dev.vedette.bench.{name}"]
+
+
 def build(*command: str) -> None:
-    if subprocess.run(command, cwd=HOME, env={**os.environ, "JAVA_HOME": report.java_home()}).returncode != 0:
+    if subprocess.run(command, cwd=HOME, env={**os.environ, "JAVA_HOME": str(java_home())}).returncode != 0:
         raise SystemExit(f"`{' '.join(command)}` failed.")
 
 

@@ -1,14 +1,15 @@
 """Throughput in the first seconds of a new process, before the JIT has compiled the request path."""
 from collections.abc import Sequence
 
-import throughput
+from fixture.deployment import Deployment
 
-from . import commands, probes
+from . import commands, rounds
 from .plan import Plan, turns
 from .pool import Pool
 from .results import Results, pipelining
 
 CASE = "cold/first-round"
+CASES = [CASE]
 DEPTH = 16
 
 
@@ -18,8 +19,8 @@ def method(plan: Plan) -> str:
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    pool.close()
     for program in turns(pool.programs, plan.rounds):
-        with probes.started(program, [], plan.warm_up) as server:
-            metrics = commands.timed_round(server, commands.SET, DEPTH, plan.scaled(throughput.KEYS), plan.seconds)
+        with Deployment() as deployment:
+            server = deployment.server(program, warm_up=plan.warm_up).ready()
+            metrics = rounds.throughput(server, plan.seconds, commands.SET, DEPTH, plan.scaled(rounds.KEYS))
         results.add(CASE, f"SET on a cold server, {pipelining(DEPTH)}", program.name, metrics)

@@ -5,18 +5,19 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-import servers
-from consistency.waiting import require
+from fixture.deployment import Deployment
+from fixture.node import Node
+from fixture.waiting import require
 
-from . import probes, traffic
+from . import probes, traffic, usage
 from .large import MIXED_SIZES, PEAK, USED
 from .plan import Plan
 from .pool import Pool
-from .probes import GIB, MIB
 from .programs import Program
 from .results import RESIDENT, Results
 from .tables import number, table
 from .traffic import Batch, Sizes
+from .usage import GIB, MIB
 
 CASES = ["eviction"]
 MAXMEMORY = "maxmemory, MiB"
@@ -103,8 +104,8 @@ def slow_start(batches: Iterable[Batch], total_bytes: float, seconds: float) -> 
             time.sleep(max(0, began + seconds * min(1, sent / total_bytes) - time.monotonic()))
 
 
-def delete(server: servers.Server, pattern: str) -> None:
-    with probes.connect(server.port) as connection:
+def delete(server: Node, pattern: str) -> None:
+    with server.connect() as connection:
         cursor = None
         while cursor != "0":
             cursor, keys = connection.call("SCAN", cursor or "0", "MATCH", pattern, "COUNT", 1000)
@@ -115,16 +116,18 @@ def delete(server: servers.Server, pattern: str) -> None:
 def measure_server(program: Program, plan: Plan) -> Iterator[tuple[str, str, dict[str, float]]]:
     """Yields the name, title and metrics of each step as it finishes."""
     maxmemory, seconds, evicted = int(plan.cache_gib * plan.scale * GIB), phase_seconds(plan), 0
-    with probes.started(program, ["--maxmemory", str(maxmemory), "--maxmemory-policy", "allkeys-lru"], plan.warm_up) as server:
+    with Deployment() as deployment:
+        server = deployment.server(program, f"maxmemory {maxmemory}", "maxmemory-policy allkeys-lru", warm_up=plan.warm_up).ready()
+
         def full(peak_mib: float) -> dict[str, float]:
             nonlocal evicted
-            before, evicted = evicted, int(probes.info(server.port, "stats")["evicted_keys"])
+            before, evicted = evicted, probes.statistic(server, "evicted_keys")
             return {PEAK: peak_mib, USED: probes.used_mib(server), MAXMEMORY: maxmemory / MIB, EVICTED: evicted - before}
 
         for seed, (name, phase) in enumerate(PHASES.items()):
             with traffic.sending(server.port, slow_start(writes(phase, maxmemory, seed), maxmemory / 2, seconds / 3)):
                 time.sleep(seconds)
-            yield name, phase.title, full(probes.take_peak_mib(server))
+            yield name, phase.title, full(usage.take_peak_mib(server))
         require(evicted, f"{program.name} evicted no key; use more minutes or a smaller size")
         with traffic.sending(server.port, writes(PHASES["mixed"], maxmemory, len(PHASES))):
             _, peak = probes.snapshot(server, program)
@@ -132,11 +135,10 @@ def measure_server(program: Program, plan: Plan) -> Iterator[tuple[str, str, dic
         for name, title, pattern in [("thinned", "After deleting 9 in 10 keys", "*[1-9]"), ("emptied", "After deleting all keys", "*")]:
             delete(server, pattern)
             time.sleep(settle_seconds(plan))
-            yield name, title, {RESIDENT: server.resident_bytes() / MIB, USED: probes.used_mib(server)}
+            yield name, title, {RESIDENT: usage.resident_mib(server), USED: probes.used_mib(server)}
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    pool.close()
     for program in pool.programs if plan.eviction_on_peers else pool.programs[:1]:
         for name, title, metrics in measure_server(program, plan):
             results.add(f"eviction/{name}", title, program.name, metrics)

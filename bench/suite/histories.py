@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-from consistency.waiting import require
+from fixture.waiting import require
 
 from .plan import Plan
 from .pool import Pool
@@ -36,7 +36,6 @@ def method(plan: Plan) -> str:
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     """Runs the deployments at the same time: their load is light, and the results are counts."""
-    pool.close()
     faults = [case.partition("/")[2] for case in cases]
     options = (f"--cases {','.join(faults)} --rounds {plan.single_rounds} --pause {PAUSE_SECONDS} --down-after {DOWN_AFTER_MS}"
                f" --rate {OPERATIONS_PER_SECOND} --seconds {ROUND_SECONDS * plan.scale}").split()

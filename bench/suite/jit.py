@@ -8,6 +8,8 @@ import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
+from .usage import thread_seconds
+
 ROUNDS_MAX = 12
 QUIET_ROUNDS = 2  # code that runs once per batch becomes hot long after the rest, often after a quiet round
 WAIT_SECONDS_MAX = 5
@@ -19,12 +21,12 @@ METHOD = f"The JVM is warm: up to {ROUNDS_MAX} unmeasured rounds run first, unti
 
 def compiler_seconds(pids: Iterable[int]) -> float:
     """Returns the CPU time of the processes' JIT compiler threads; 0 for a server that is not a JVM."""
-    nanoseconds = 0
+    seconds = 0.0
     for thread in (thread for pid in pids for thread in Path(f"/proc/{pid}/task").iterdir()):
         with contextlib.suppress(OSError):  # the thread has exited
             if "Compiler" in (thread / "comm").read_text():
-                nanoseconds += int((thread / "schedstat").read_text().split()[0])
-    return nanoseconds / 1e9
+                seconds += thread_seconds(thread)
+    return seconds
 
 
 def await_idle(cpu_seconds: Callable[[], float]) -> None:

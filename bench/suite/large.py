@@ -6,16 +6,17 @@ import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from consistency.waiting import require
+from fixture.deployment import Deployment
+from fixture.node import SLOW_LIMIT_S
+from fixture.waiting import require, until
 
-from . import probes, traffic
+from . import probes, traffic, usage
 from .plan import Plan
 from .pool import Pool
-from .probes import GIB
 from .programs import Program
 from .results import P99, RATE, Results
 from .tables import number
-from .traffic import RANDOM
+from .traffic import KEY, RANDOM
 
 DEFAULT_GIB = 3
 USED = "used_memory, MiB"
@@ -23,7 +24,6 @@ PEAK = "peak resident MiB"
 SNAPSHOT = "snapshot under writes, s"
 SNAPSHOT_PEAK = "peak resident MiB during the snapshot"
 RESTART = "restart, s"
-KEY = f"key:{RANDOM}"
 COUNT = "__count__"
 MIXED_SIZES = traffic.Sizes(100, 1_000_000)
 FILLED_SHARE = 0.7  # of the key range of a cache, which is about twice its maxmemory
@@ -85,24 +85,25 @@ def method(plan: Plan) -> str:
 def measure_shape(shape: Shape, gib: float, program: Program, plan: Plan) -> Iterator[dict[str, float]]:
     """Yields the metrics of each step as it finishes."""
     count = max(10, int(shape.per_gib * gib))
-    limit = ["--maxmemory", str(int(gib * GIB)), "--maxmemory-policy", "allkeys-lru"] if shape.evicts else []
-    with probes.started(program, limit, plan.warm_up) as server:
+    limit = [f"maxmemory {int(gib * usage.GIB)}", "maxmemory-policy allkeys-lru"] if shape.evicts else []
+    with Deployment() as deployment:
+        server = deployment.server(program, *limit, warm_up=plan.warm_up).ready()
         port, began = server.port, time.monotonic()
-        with traffic.sending(port, shape.dataset(count)) as running, probes.pinging(port) as millis:
-            probes.wait_while(running, "loading the data")
+        with traffic.sending(port, shape.dataset(count)) as running, probes.pinging(server) as millis:
+            until("the data to load", lambda: not running(), SLOW_LIMIT_S, 0.05)
         yield {"loading, s": time.monotonic() - began, "p99 while loading, ms": probes.p99(millis)}
-        require(shape.evicts or probes.call(port, *shape.length) == count, f"{program.name} lacks some of the loaded data")
+        require(shape.evicts or server.call(*shape.length) == count, f"{program.name} lacks some of the loaded data")
         with shape.load(port, count):
             for _ in range(plan.rounds):
-                with probes.pinging(port) as millis:
-                    rate = probes.rate(port, (shape.read or shape.write)[0], plan.seconds)
+                with probes.pinging(server) as millis:
+                    rate = probes.rate(server, (shape.read or shape.write)[0], plan.seconds)
                 yield {RATE: rate, P99: probes.p99(millis), "longest PING, ms": max(millis)}
-            yield {USED: probes.used_mib(server), PEAK: probes.take_peak_mib(server)}
+            yield {USED: probes.used_mib(server), PEAK: usage.take_peak_mib(server)}
             if shape.read:
-                require(probes.info(port, "stats")["keyspace_misses"] == "0", f"{program.name} did not find some keys")
+                require(server.info("stats")["keyspace_misses"] == "0", f"{program.name} did not find some keys")
                 return
-            saved = probes.call(port, *shape.length)
-            with probes.connect(port) as connection, probes.pinging(port) as millis:
+            saved = server.call(*shape.length)
+            with server.connect() as connection, probes.pinging(server) as millis:
                 before = probes.successful_calls(connection, shape.write[0])
                 seconds, peak = probes.snapshot(server, program)
                 writes = probes.successful_calls(connection, shape.write[0]) - before
@@ -110,12 +111,11 @@ def measure_shape(shape: Shape, gib: float, program: Program, plan: Plan) -> Ite
                "p99 during the snapshot, ms": probes.p99(millis)}
         seconds = probes.restart(server)
         # The number of keys in a cache varies, so the count before BGSAVE only approximates the snapshot's.
-        require(probes.call(port, *shape.length) >= (saved / 2 if shape.evicts else count), f"{program.name} lost data in the restart")
+        require(server.call(*shape.length) >= (saved / 2 if shape.evicts else count), f"{program.name} lost data in the restart")
         yield {RESTART: seconds}
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    pool.close()
     for case in cases:
         gib = (plan.dataset_gib or CASES[case].published_gib) * plan.scale
         for program in pool.programs:

@@ -21,6 +21,35 @@ class Plan:
     scale: float = 1
     warm_up: bool = True
     publishes: bool = False
+    detailed: bool = False  # adds metrics that are not published, and variants of Vedette as baselines
+    # Settings of single sections; catalog.py describes them.
+    keys: int = 0
+    value_sizes: Sequence[int] = (3,)
+    io_threads: int = 0
+    dimensions: int = 384
+    command_size: int = 10_000
+    command_filter: Sequence[str] = ("",)
+    all_rows: bool = False
+    top: int = 40
+    writes: int = 18_000_000
+    churn_minutes: float = 0
+    machine_mib: Sequence[int] = (256, 512, 2048)
+    down_after_ms: int = 1000
+    hazelcast: bool = False
+    min_replicas: bool = False
+    verbose: bool = False
+    keep: bool = False
+    shards: int = 3
+    node_timeout_ms: int = 2000
+    migration_rate: int = 5000
+    reshard_vedette: bool = False
+    slots: int = 500
+    keys_per_slot: int = 50
+    host_counts: Sequence[int] = (3, 30)
+    groups: int = 10
+    views: Sequence[str] = ("blank", "history", "overview", "charts", "charts/day", "info")
+    class_filter: str = ""
+    jdks: Sequence[str] = ()
 
     @property
     def seconds(self) -> float:
@@ -39,10 +68,12 @@ class Plan:
     def scaled(self, count: float, least: int = 1000) -> int:
         return max(least, int(count * self.scale))
 
+    def key_count(self, default: float) -> int:
+        return self.keys or self.scaled(default)
+
 
 QUICK = Plan("quick", restart_rounds=1, snapshot_keys=1_000_000)
 SUMMARY = Plan("summary")
-SWEEP = Plan("sweep", round_seconds=0.05)
 
 
 def matches(term: str, case: str) -> bool:
@@ -55,7 +86,7 @@ def select(cases: Sequence[str], terms: Sequence[str]) -> list[str]:
     """Returns the cases that match any term, in their original order. Raises ValueError if a term matches no case."""
     for term in terms:
         if not any(matches(term, case) for case in cases):
-            raise ValueError(f"no case matches '{term}'; `bench/run quick --all --list` and `bench/run sweep --list` print the cases")
+            raise ValueError(f"no case matches '{term}'; --list prints the cases, and `bench/run quick --all --list` prints more")
     return [case for case in cases if any(matches(term, case) for term in terms)]
 
 

@@ -4,25 +4,12 @@ import re
 import shutil
 import subprocess
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
-import servers
+from fixture.program import HOME, OURS, Program
 
-HOME = Path(servers.HOME)
-OURS = "Vedette"
 DEFAULT_PEERS = ("valkey9", "redis8")
-
-
-@dataclass(frozen=True)
-class Program:
-    name: str
-    path: str
-    version: str
-
-    @property
-    def is_vedette(self) -> bool:
-        return "build=vedette" in self.version
 
 
 def display_name(version: str, path: str) -> str:

@@ -3,7 +3,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-import network
+from fixture.network import require_namespaces
 
 from . import charts, checkout, histories, page
 from .plan import SUMMARY
@@ -52,7 +52,7 @@ def prepare(cases: Sequence[str]) -> None:
     for path in page.BLOCKS:
         page.with_block(path, (HOME / path).read_text(encoding="utf-8"), "")
     if any(case in histories.CASES for case in cases):
-        network.demand()
+        require_namespaces()
     charts.install_renderer()
     if not checkout.is_built():
         checkout.build("make", "build")

@@ -15,6 +15,8 @@ P99 = "p99, ms"
 RESIDENT = "resident MiB"
 SINGLE_RUN_NOISE = 0.15
 
+Metrics = dict[str, float]
+
 
 @dataclass
 class Row:
@@ -28,7 +30,7 @@ class Row:
     @property
     def depth(self) -> int:
         """The pipeline depth of a throughput case."""
-        return int(self.case.rpartition("/p")[2])
+        return int(self.case.rpartition("/p")[2].partition("/")[0])
 
     @property
     def higher_is_better(self) -> bool:
@@ -93,7 +95,7 @@ class Results:
     def find(self, case: str, metric: str) -> Row | None:
         return next((row for row in self.rows if (row.case, row.metric) == (case, metric)), None)
 
-    def add(self, case: str, title: str, server: str, metrics: dict[str, float]) -> None:
+    def add(self, case: str, title: str, server: str, metrics: Metrics) -> None:
         """Records one round of one server."""
         for metric, value in metrics.items():
             row = self.find(case, metric)

@@ -2,52 +2,76 @@
 import contextlib
 import datetime
 import os
+import platform
+import re
+import resource
+import subprocess
 import time
 import traceback
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-import report
-from consistency.waiting import require
+from fixture.waiting import require
 
-from . import (checkout, clusters, cold, commands, eviction, failovers, footprint, histories, large, lua, quorums, single_client, sweep,
-               tails, workloads)
+from . import (checkout, churn, clusters, cold, commands, console, cores, documents, embedded, eviction, failovers, first_calls, footprint,
+               histories, hosts, large, limits, lua, partitions, persistence, proportion, quorums, replication, single_client, startup,
+               sweep, tails, tls, usage, vectors, workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
 from .results import Results, load
-from .tables import section_table
+from .tables import section_table, without_verdicts
 
 
 class Section(NamedTuple):
     method: Callable[[Plan], str]
     measure: Callable[[Sequence[str], Plan, Pool, Results], None]
-    cases: list[str]
+    cases: Collection[str]
     table: Callable[[Results], str] | None = None  # replaces the comparison of medians
     independent_cases: bool = False  # the cases share no set-up, so each is saved separately
+    shares_servers: bool = False  # the pool's servers keep running from the previous section
+    problems: Callable[[Results], Iterable[str]] = lambda results: ()  # the results that fail the run
 
 
-# Memory is first, because it needs unused servers. The sections from "cold" on stop them and start their own.
+# Memory is first, because it needs unused servers.
 SECTIONS = {
-    "memory": Section(footprint.method, footprint.measure, list(footprint.CASES)),
-    "commands": Section(commands.method, commands.measure, list(commands.CASES)),
-    "workloads": Section(workloads.method, workloads.measure, list(workloads.CASES)),
-    "lua": Section(lua.method, lua.measure, list(lua.CASES)),
-    "latency": Section(tails.method, tails.measure, list(tails.CASES)),
-    "cold": Section(cold.method, cold.measure, [cold.CASE]),
-    "failover": Section(failovers.method, failovers.measure, list(failovers.CASES)),
-    "quorum": Section(quorums.method, quorums.measure, list(quorums.CASES)),
-    "single-client": Section(single_client.method, single_client.measure, [single_client.CASE]),
+    "memory": Section(footprint.method, footprint.measure, footprint.CASES),
+    "commands": Section(commands.method, commands.measure, commands.CASES, shares_servers=True),
+    "workloads": Section(workloads.method, workloads.measure, workloads.CASES, shares_servers=True),
+    "lua": Section(lua.method, lua.measure, lua.CASES, shares_servers=True),
+    "latency": Section(tails.method, tails.measure, tails.CASES, shares_servers=True),
+    "replication": Section(replication.method, replication.measure, replication.CASES, shares_servers=True),
+    "persistence": Section(persistence.method, persistence.measure, persistence.CASES),
+    "tls": Section(tls.method, tls.measure, tls.CASES),
+    "start": Section(startup.method, startup.measure, startup.CASES),
+    "cold": Section(cold.method, cold.measure, cold.CASES),
+    "failover": Section(failovers.method, failovers.measure, failovers.CASES),
+    "quorum": Section(quorums.method, quorums.measure, quorums.CASES),
+    "single-client": Section(single_client.method, single_client.measure, single_client.CASES),
     "cluster": Section(clusters.method, clusters.measure, clusters.CASES),
-    "history": Section(histories.method, histories.measure, list(histories.CASES), histories.fault_table),
-    "large": Section(large.method, large.measure, list(large.CASES), independent_cases=True),
+    "history": Section(histories.method, histories.measure, histories.CASES, histories.fault_table),
+    "large": Section(large.method, large.measure, large.CASES, independent_cases=True),
     "eviction": Section(eviction.method, eviction.measure, eviction.CASES, eviction.phase_table),
-    "sweep": Section(sweep.method, sweep.measure, list(sweep.CASES), sweep.ranking),
 }
-# The sweep has its own command, because it needs much shorter rounds.
-ALL_CASES = [case for name, section in SECTIONS.items() if name != "sweep" for case in section.cases]
+ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
+# `quick` and `summary` cannot select these, because they need other rounds, peers or tools.
+SECTIONS |= {
+    "sweep": Section(sweep.method, sweep.measure, sweep.CASES, sweep.ranking),
+    "cores": Section(cores.method, cores.measure, cores.CASES),
+    "churn": Section(churn.method, churn.measure, churn.CASES),
+    "documents": Section(documents.method, documents.measure, documents.CASES),
+    "vectors": Section(vectors.method, vectors.measure, vectors.CASES, without_verdicts),
+    "limits": Section(limits.method, limits.measure, limits.CASES, without_verdicts),
+    "proportion": Section(proportion.method, proportion.measure, proportion.CASES, without_verdicts, problems=proportion.problems),
+    "first-calls": Section(first_calls.method, first_calls.measure, first_calls.CASES, without_verdicts, problems=first_calls.problems),
+    "partition": Section(partitions.method, partitions.measure, partitions.CASES, without_verdicts, independent_cases=True,
+                         problems=partitions.problems),
+    "hosts": Section(hosts.method, hosts.measure, hosts.CASES),
+    "console": Section(console.method, console.measure, console.CASES),
+    "embedded": Section(embedded.method, embedded.measure, embedded.CASES),
+}
 QUICK_CASES = select(ALL_CASES, ["empty", "1m", "set/p1", "set/p16", "job-queue/p1", "cold", "kill", "planned", quorums.WRITES])
 PUBLISHED_CASES = select(ALL_CASES, [*QUICK_CASES, "single-client", "history", "large", "eviction"])
 
@@ -57,22 +81,16 @@ def table_of(results: Results, name: str) -> str:
     return own(results) if own else section_table(results, name)
 
 
-def servers_needed(cases: Sequence[str]) -> int:
-    """Returns the number of servers of each program that the cases use at the same time."""
-    replicas = [workloads.CASES[case][0].replicas for case in cases if case in workloads.CASES]
-    return max(1 + max(replicas, default=0), 1 + (tails.FULL_SYNC in cases))
-
-
-def cpu_ticks() -> tuple[int, int]:
-    """Returns the machine's steal time and its total CPU time since boot."""
-    ticks = [int(field) for field in Path("/proc/stat").read_text().split()[1:9]]
-    return ticks[-1], sum(ticks)
+def machine() -> str:
+    model, *_ = re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text()) or [platform.machine()]
+    gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / usage.GIB
+    return f"{os.cpu_count()} x {model}, {gib:.0f} GiB, Linux {platform.release().partition('-')[0]}"
 
 
 def new_results(plan: Plan, programs: Sequence[Program]) -> Results:
     return Results(
         commit=checkout.commit(), clean=checkout.is_clean(), built=checkout.is_built(), date=datetime.date.today().isoformat(),
-        machine=report.machine(), java=report.first_line(os.path.join(report.java_home(), "bin", "java"), "--version"),
+        machine=machine(), java=subprocess.check_output([checkout.java_home() / "bin/java", "--version"], text=True).splitlines()[0],
         versions={program.name: program.version for program in programs}, plan=plan.name, scale=plan.scale, warm_up=plan.warm_up,
         rounds=plan.rounds, round_seconds=plan.round_seconds)
 
@@ -99,10 +117,11 @@ def steps(cases: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
 
 def run_step(name: str, cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     """Replaces the rows of these cases. Leaves the results unchanged if it fails."""
-    step, began, ticks = replace(results, rows=[]), time.monotonic(), cpu_ticks()
+    if not SECTIONS[name].shares_servers:
+        pool.close()
+    step, began, ticks = replace(results, rows=[]), time.monotonic(), usage.machine_ticks()
     SECTIONS[name].measure(cases, plan, pool, step)
     seconds = round(time.monotonic() - began)
-    stolen, total = (now - before for now, before in zip(cpu_ticks(), ticks))
     print(f"\n{table_of(step, name)}\n\nTook {seconds} s.", flush=True)
     unchanged = checkout.is_clean() and checkout.commit() == results.commit
     require(unchanged or not plan.publishes, f"the checkout is no longer a clean {results.commit}")
@@ -110,17 +129,18 @@ def run_step(name: str, cases: Sequence[str], plan: Plan, pool: Pool, results: R
     results.methods[name] = SECTIONS[name].method(plan)
     results.rows = [row for row in results.rows if not any(map(row.belongs_to, cases))] + step.rows
     results.seconds[name] = results.seconds.get(name, 0) + seconds
-    results.steal_percent |= dict.fromkeys(cases, round(100 * stolen / max(1, total)))
+    results.steal_percent |= dict.fromkeys(cases, round(usage.machine_percent(ticks, "steal")))
 
 
 def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], results: Results, output: Path) -> None:
     """Saves the results after each step. A failed step does not stop the others, but ends the program after them."""
-    if any(case in tails.CASES for case in cases):
-        checkout.build_load_generator()
+    with contextlib.suppress(ValueError):  # for the cases with thousands of clients
+        files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
     if not results.built:
         print("Warning: the build is older than the sources or has no fully trained AOT cache. `make build` fixes that.", flush=True)
     failed: list[str] = []
-    with contextlib.closing(Pool(programs, servers_needed(cases), plan.warm_up)) as pool:
+    with contextlib.closing(Pool(programs, plan.warm_up)) as pool:
         for name, selected in steps(cases):
             print(f"\nMeasuring {', '.join(selected)}", flush=True)
             try:
@@ -134,3 +154,13 @@ def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], results: 
     if failed:
         advice = " Repeat the command to retry only these, or leave them out with --skip." if plan.publishes else ""
         raise SystemExit(f"These cases failed: {','.join(failed)}.{advice}")
+    if problems := [problem for section in SECTIONS.values() for problem in section.problems(results)]:
+        raise SystemExit("Failed:\n  " + "\n  ".join(problems))
+
+
+def write_report(results: Results, path: Path) -> None:
+    parts = [f"# bench/run {results.plan}", f"Commit {results.commit}, {results.date}, {results.machine}."]
+    for name, method in results.methods.items():
+        parts += [f"## {name}", method, table_of(results, name)]
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text("\n\n".join(parts) + "\n", encoding="utf-8")

@@ -1,15 +1,15 @@
 """Ranks every command family by its CPU time and memory against the better peer."""
 import contextlib
 import itertools
-import resource
 import time
 from collections.abc import Iterable, Iterator, Sequence
 
-import servers
-from consistency.resp import Connection
-from consistency.waiting import require
+from fixture.deployment import Deployment
+from fixture.node import SLOW_LIMIT_S, Node
+from fixture.resp import Connection
+from fixture.waiting import require
 
-from . import jit, probes, sweep_cases, traffic
+from . import jit, probes, sweep_cases, traffic, usage
 from .plan import Plan
 from .pool import Pool
 from .programs import OURS
@@ -22,7 +22,7 @@ CPU, USED, GROWTH = "CPU µs", "used MiB", "resident MiB gained"
 # A ratio's denominator is at least this, so that buffers and JIT compilation do not decide the order.
 FLOORS = {CPU: 0, USED: 4, GROWTH: 64}
 END = b"end-of-pipeline"
-RECEIVED = bytearray(probes.MIB)
+RECEIVED = bytearray(usage.MIB)
 
 
 def method(plan: Plan) -> str:
@@ -57,9 +57,9 @@ def drain(connection: Connection) -> None:
 class Clients:
     """The connections of one case to one server."""
 
-    def __init__(self, server: servers.Server, case: Case, stack: contextlib.ExitStack) -> None:
+    def __init__(self, server: Node, case: Case, stack: contextlib.ExitStack) -> None:
         def connected(*command: str) -> Connection:
-            connection = stack.enter_context(probes.connect(server.port))
+            connection = stack.enter_context(server.connect())
             connection.call(*command)
             return connection
 
@@ -81,9 +81,9 @@ class Clients:
 
     def cpu_seconds(self) -> float:
         """Leaves out the JIT compilers, because one late compilation would double the result of a short round."""
-        return float(self.server.cpu_seconds()) - jit.compiler_seconds([self.server.process.pid])
+        return usage.cpu_seconds(self.server) - jit.compiler_seconds([self.server.process.pid])
 
-    def run(self, load: Iterable[tuple[int, bytes]], seconds: float = probes.LIMIT_SECONDS) -> float:
+    def run(self, load: Iterable[tuple[int, bytes]], seconds: float = SLOW_LIMIT_S) -> float:
         """Sends pipelines until they or the time end. Returns the server's CPU µs per operation. Fails after an error reply."""
         cpu, deadline, done = self.cpu_seconds(), time.monotonic() + seconds, 0
         for operations, requests in load:
@@ -97,13 +97,13 @@ class Clients:
         return micros
 
 
-def run(server: servers.Server, case: Case, plan: Plan) -> list[dict[str, float]]:
+def run(server: Node, case: Case, plan: Plan) -> list[dict[str, float]]:
     """Returns the CPU time of each round and then the memory, or nothing if the server lacks a command."""
-    if None in probes.call(server.port, "COMMAND", "INFO", *{command[0] for command in parse(case.operation)}):
+    if None in server.call("COMMAND", "INFO", *{command[0] for command in parse(case.operation)}):
         require(server.name != OURS, "the case has an unknown command")
         return []
-    probes.take_peak_mib(server)
-    used, resident = probes.used_mib(server), server.resident_bytes() / probes.MIB
+    usage.take_peak_mib(server)
+    used, resident = probes.used_mib(server), usage.resident_mib(server)
     with contextlib.ExitStack() as stack:
         clients = Clients(server, case, stack)
         for fill in case.data:
@@ -119,25 +119,19 @@ def run(server: servers.Server, case: Case, plan: Plan) -> list[dict[str, float]
             rounds = [clients.run(pipelines(case.operation, plan.scaled(case.numbers), case.depth))]
         else:
             rounds = [clients.run(load, plan.round_seconds) for _ in range(plan.rounds)]
-        memory = {USED: probes.used_mib(server) - used, GROWTH: probes.take_peak_mib(server) - resident}
+        memory = {USED: probes.used_mib(server) - used, GROWTH: usage.take_peak_mib(server) - resident}
         clients.sender.call("FLUSHALL", "SYNC")
     if memory[GROWTH] > FLOORS[GROWTH] / 2:
-        probes.call(server.port, "MEMORY", "PURGE")
+        server.call("MEMORY", "PURGE")
     return [*({CPU: micros} for micros in rounds), {metric: max(0, round(mib, 1)) for metric, mib in memory.items()}]
 
 
-def options(cluster_mode: bool) -> list[str]:
-    cluster = ["--cluster-enabled", "yes", "--cluster-port", str(servers.free_port())] if cluster_mode else []
-    return ["--maxclients", str(1000 + max(case.idle_clients for case in CASES.values())), *cluster]
-
-
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    pool.close()
-    files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
+    clients_max = 1000 + max(case.idle_clients for case in CASES.values())
     for cluster_mode, names in itertools.groupby(cases, lambda name: CASES[name].cluster_mode):
-        with contextlib.ExitStack() as stack:
-            running = [stack.enter_context(probes.started(program, options(cluster_mode), plan.warm_up and not cluster_mode)).warmed_up()
+        directives = [f"maxclients {clients_max}", f"cluster-enabled {'yes' if cluster_mode else 'no'}"]
+        with Deployment() as deployment:
+            running = [deployment.server(program, *directives, warm_up=plan.warm_up and not cluster_mode).warmed_up()
                        for program in pool.programs]
             for name in names:
                 print(name, end=": ", flush=True)

@@ -2,6 +2,7 @@
 import math
 from collections.abc import Sequence
 
+from .programs import OURS
 from .results import Results, Row, pipeline_means
 
 AVERAGED = ("commands", "workloads")
@@ -22,11 +23,15 @@ def table(head: Sequence[str], rows: Sequence[Sequence[str]], text_columns: int 
 
 def cell(row: Row, server: str) -> str:
     """Returns the median, with the range if there are several rounds."""
+    if server not in row.samples:
+        return ""
     values = row.values(server)
     return number(row.median(server)) + (f" ({number(min(values))}–{number(max(values))})" if len(values) > 1 else "")
 
 
 def verdict(row: Row, peer: str) -> str:
+    if not {OURS, peer} <= row.samples.keys():
+        return ""
     standing, ratio = row.standing(peer), row.ratio(peer)
     return standing if standing == "tie" or ratio is None else f"{standing}, {ratio:.2f}"
 
@@ -40,6 +45,18 @@ def comparison(rows: Sequence[Row], servers: Sequence[str], peers: Sequence[str]
     return table(["Case", "Metric", *servers, *against], lines, text_columns=2)
 
 
+def measured_servers(results: Results, rows: Sequence[Row]) -> list[str]:
+    """Returns the run's programs that have samples, followed by the variants and other subjects that a section has added."""
+    measured = [name for row in rows for name in row.samples]
+    return [name for name in dict.fromkeys([*results.versions, *measured]) if name in measured]
+
+
 def section_table(results: Results, section: str) -> str:
     rows = results.section(section)
-    return comparison((pipeline_means(rows) if section in AVERAGED else []) + rows, list(results.versions), results.peers)
+    servers = measured_servers(results, rows)
+    return comparison((pipeline_means(rows) if section in AVERAGED else []) + rows, servers, servers[1:] if OURS in servers else [])
+
+
+def without_verdicts(results: Results) -> str:
+    """For a section that runs alone, and has metrics in which neither more nor less is better."""
+    return comparison(results.rows, measured_servers(results, results.rows), peers=[])

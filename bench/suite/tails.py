@@ -1,79 +1,76 @@
-"""Client latency at a fixed request rate, while the server takes a snapshot."""
-from collections.abc import Callable, Sequence
+"""Client latency at a fixed request rate, during snapshots, mass expiry and full syncs."""
+import time
+from collections.abc import Sequence
 
-import aof
-import latency
-import servers
-import sync
+from fixture.node import Node
+from fixture.waiting import until
 
+from . import generator, probes, replication
 from .plan import Plan, turns
-from .pool import Pool, call, info
-from .results import Results
+from .pool import Pool, reset
+from .results import Metrics, Results
 
+STEADY, BGSAVE, EXPIRY, REWRITE = "latency/steady", "latency/bgsave", "latency/expiry", "latency/aof-rewrite"
 FULL_SYNC = "latency/full-sync"
-REWRITE = "latency/aof-rewrite"
-SYNC_KEYS = 1_000_000
-CASES = {"latency/steady": "Steady load", "latency/bgsave": "During BGSAVE", REWRITE: "During an AOF rewrite",
+CASES = {STEADY: "Steady load", BGSAVE: "During BGSAVE", EXPIRY: "While keys expire", REWRITE: "During an AOF rewrite",
          FULL_SYNC: "During a full sync"}
-MEASUREMENTS: dict[str, Callable[..., dict[str, float]]] = {
-    "latency/steady": latency.measure, "latency/bgsave": latency.saving, REWRITE: aof.rewriting}
+COMMANDS = {BGSAVE: "BGSAVE", REWRITE: "BGREWRITEAOF"}
+EXPIRY_LEAD_SECONDS = 2  # for the start of the generator
 
 
 def method(plan: Plan) -> str:
     return ("50 clients send GET and SET in equal shares at a fixed rate. Latency counts from the time at which a request was due, so a"
-            f" pause counts against every request that it delays. BGSAVE and AOF rewrites of {plan.scaled(plan.snapshot_keys):,} keys run"
-            f" back to back for {plan.seconds:g} seconds, at half the maximum rate of the slowest server. The full sync replaces"
-            f" a replica's {plan.scaled(SYNC_KEYS):,} keys of {sync.VALUE_BYTES} bytes, at {sync.RATE:,} requests per second."
-            f" Medians of {plan.rounds} rounds.")
+            f" pause counts against every request that it delays. BGSAVE and AOF rewrites of {plan.key_count(plan.snapshot_keys):,} keys"
+            f" run back to back for at least {plan.seconds:g} seconds, at half the maximum rate of the slowest server. In the expiry case,"
+            f" a quarter as many further keys expire at one instant. The full sync copies {plan.key_count(replication.SYNC_KEYS):,} keys"
+            f" of {replication.VALUE_BYTES} bytes, at {replication.SYNC_RATE:,} requests per second. Medians of {plan.rounds} rounds.")
 
 
-def percentiles(figures: dict[str, float]) -> dict[str, float]:
-    return {f"{name}, ms": figures[key] / 1000 for name, key in latency.FIGURES}
+def run(case: str, server: Node, options: str, plan: Plan) -> Metrics:
+    with generator.load(server, options, plan.warm_up_seconds) as found:
+        deadline = time.monotonic() + plan.seconds
+        while case in COMMANDS and time.monotonic() < deadline:
+            probes.persist(server, COMMANDS[case])
+        time.sleep(max(0, deadline - time.monotonic()))
+    return found
 
 
-def measure_snapshots(cases: Sequence[str], plan: Plan, masters: Sequence[servers.Server], results: Results) -> None:
-    keys = plan.scaled(plan.snapshot_keys)
-    load = {"keys": keys, "warmup": min(1, 5 * plan.scale), "seconds": plan.seconds}
+def run_expiry(server: Node, options: str, keys: int, plan: Plan) -> Metrics:
+    lead, due = EXPIRY_LEAD_SECONDS, 0.0
+    while due < time.time() + EXPIRY_LEAD_SECONDS:  # setting the keys took too long
+        lead *= 2
+        due = time.time() + lead
+        generator.fill(server, f"--keys {keys} --prefix expiring: --expire-at {int(due * 1000)}")
+    before = probes.statistic(server, "expired_keys")
+    with generator.load(server, options, max(0, due - time.time() - EXPIRY_LEAD_SECONDS)) as found:
+        time.sleep(max(0, due - time.time()) + plan.seconds)
+    until(f"{server} to remove the expired keys", lambda: probes.statistic(server, "expired_keys") - before >= keys)
+    return found
+
+
+def measure_masters(cases: Sequence[str], plan: Plan, masters: Sequence[Node], results: Results) -> None:
+    keys = plan.key_count(plan.snapshot_keys)
     for server in masters:
-        servers.fill(server, "--keys", str(keys))
-    rate = int(min(latency.measure(server, "max", **{**load, "seconds": load["seconds"] / 2})["rate"] for server in masters) / 2)
+        generator.fill(server, f"--keys {keys}")
+    rate = int(min(run(STEADY, server, f"--keys {keys} --rate max", plan)["rate"] for server in masters) / 2)
+    options = f"--keys {keys} --rate {rate}"
     for case in cases:
         if case == REWRITE:
             for server in masters:
-                call(server, "CONFIG SET appendonly yes")
-            for server in masters:
-                aof.rewritten(server)
+                probes.enable_aof(server)
         for server in turns(masters, plan.rounds):
-            figures = MEASUREMENTS[case](server, rate, **load)
-            results.add(case, f"{CASES[case]}, {rate:,} requests/s", server.name, percentiles(figures))
-    for server in masters:
-        call(server, "CONFIG SET appendonly no", "FLUSHALL")
-
-
-def measure_full_sync(plan: Plan, groups: Sequence[Sequence[servers.Server]], results: Results) -> None:
-    keys = plan.scaled(SYNC_KEYS)
-    for master, replica, *_ in groups:
-        servers.fill(master, "--keys", str(keys), "--size", str(sync.VALUE_BYTES))
-        with servers.Line(replica) as line:
-            servers.replicate(replica, master.port, line)
-            sync.diverge(line, "filled")
-    for master, replica, *_ in turns(groups, plan.rounds):
-        full_syncs = info(master, "stats", "sync_full")
-        with servers.Line(replica) as line:
-            with servers.Load(master, sync.RATE, keys, sync.VALUE_BYTES) as during:
-                seconds = servers.replicate(replica, master.port, line)
-            if info(master, "stats", "sync_full") != full_syncs + 1 or int(line.ask("DBSIZE")) != keys:
-                raise SystemExit(f"{master.name}: the replica did not receive all keys in one full sync.")
-            sync.diverge(line, "filled")
-        results.add(FULL_SYNC, CASES[FULL_SYNC], master.name, percentiles(during.figures) | {"duration, s": seconds})
-    for master, replica, *_ in groups:
-        call(master, "FLUSHALL")
-        call(replica, "FLUSHALL")
+            found = run_expiry(server, options, keys // 4, plan) if case == EXPIRY else run(case, server, options, plan)
+            results.add(case, f"{CASES[case]}, {rate:,} requests/s", server.name, generator.latencies(found))
+    reset(masters)
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    snapshots = [case for case in cases if case != FULL_SYNC]
-    if snapshots:
-        measure_snapshots(snapshots, plan, [group[0] for group in pool.groups()], results)
+    if on_masters := [case for case in cases if case != FULL_SYNC]:
+        measure_masters(on_masters, plan, pool.masters(), results)
     if FULL_SYNC in cases:
-        measure_full_sync(plan, pool.groups(), results)
+        for master, replica in turns(pool.groups(2), plan.rounds):
+            for state, options in replication.full_syncs(master, replica, plan):
+                with generator.load(master, options, plan.warm_up_seconds) as found:
+                    seconds = probes.timed(lambda: replica.replicate(master))
+                results.add(f"{FULL_SYNC}/{state}", f"{CASES[FULL_SYNC]}, {state} replica", master.name,
+                            generator.latencies(found) | {"duration, s": seconds})

@@ -10,9 +10,12 @@ import tempfile
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from consistency.waiting import require
+from fixture.node import Node
+from fixture.resp import ErrorReply, encode
+from fixture.waiting import require
 
 RANDOM = "__rand_int__"
+KEY = f"key:{RANDOM}"
 WRITERS = 8
 BATCH_BYTES = 256 * 1024
 BATCH_REQUESTS = 256  # sendmsg takes at most 1,024 buffers
@@ -30,8 +33,20 @@ class Batch(NamedTuple):
     reply_lines: int
 
 
-def encode(*arguments: bytes) -> bytes:
-    return b"*%d\r\n" % len(arguments) + b"".join([b"$%d\r\n%b\r\n" % (len(argument), argument) for argument in arguments])
+def feed(server: Node, requests: Iterable[bytes]) -> None:
+    """Pipelines encoded requests in order, from this process. Fails after an error reply."""
+    remaining = iter(requests)
+    with server.connect() as connection:
+        while batch := list(itertools.islice(remaining, 1000)):
+            connection.socket.sendall(b"".join(batch))
+            for _ in batch:
+                if isinstance(reply := connection.read(), ErrorReply):
+                    raise reply
+
+
+def fill(server: Node, keys: int, value_bytes: int) -> None:
+    """Sets every key that redis-benchmark draws from a range of this size."""
+    send(server.port, numbered(("SET", KEY, "x" * value_bytes), keys))
 
 
 @contextlib.contextmanager
@@ -106,7 +121,7 @@ def sending(port: int, batches: Iterable[Batch]) -> Iterator[Running]:
 
 def numbered(command: Sequence[str], count: int) -> Iterator[Batch]:
     """Yields the command once for each number below `count`, in scattered order. The number replaces each RANDOM."""
-    pieces = encode(*(argument.encode() for argument in command)).split(RANDOM.encode())
+    pieces = encode(*command).split(RANDOM.encode())
     step = next(step for step in itertools.count(int(count * 0.618)) if math.gcd(step, count) == 1)
     size = max(1, min(BATCH_REQUESTS, BATCH_BYTES // sum(map(len, pieces))))
     for first in range(0, count, size):

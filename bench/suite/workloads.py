@@ -1,23 +1,23 @@
 """Application workloads: writes with replicas or an AOF, scripts, streams, hashes and a cache."""
 import contextlib
-import functools
 import hashlib
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-import aof
-import servers
-import throughput
+from fixture.node import Node
+from fixture.resp import encode
+from fixture.waiting import require
 
-from . import commands, jit, traffic
-from .plan import Plan, turns
-from .pool import Pool, call, info
-from .results import RATE, Results, pipelining
+from . import jit, probes, rounds, traffic
+from .commands import SET
+from .plan import Plan
+from .pool import Pool, reset
+from .results import RATE, Metrics, Results, pipelining
+from .traffic import KEY
+from .usage import cpu_seconds
 
 KEYS = 100_000
-KEY = "key:__rand_int__"
-SET = ("SET", KEY, "xxx")
 HSET = ("HSET", KEY, "name", "Ada Lovelace", "email", "ada@example.com", "visits", "42")
 
 COUNTER = """
@@ -46,6 +46,7 @@ class Workload:
     fill: tuple[str, ...] = ()
     appendfsync: str = ""
     replicas: int = 0
+    clients: int = rounds.CLIENTS
 
 
 def evalsha(title: str, script: str, arguments: tuple[str, ...], key_type: str) -> Workload:
@@ -53,9 +54,12 @@ def evalsha(title: str, script: str, arguments: tuple[str, ...], key_type: str) 
 
 
 WORKLOADS = {
+    "plain": Workload("SET without replicas or an AOF", SET, "string", (64, 16, 1)),
     "replicas": Workload("SET with two replicas", SET, "string", replicas=2),
     "always": Workload("SET with appendfsync always", SET, "string", (1,), appendfsync="always"),
-    "everysec": Workload("SET with appendfsync everysec", SET, "string", appendfsync="everysec"),
+    "always-1": Workload("SET with appendfsync always, one client", SET, "string", (1,), appendfsync="always", clients=1),
+    "always-500": Workload("SET with appendfsync always, 500 clients", SET, "string", (1,), appendfsync="always", clients=500),
+    "everysec": Workload("SET with appendfsync everysec", SET, "string", (64, 16, 1), appendfsync="everysec"),
     "scripts/counter": evalsha("Counter script", COUNTER, ("1", KEY, "600000"), "string"),
     "scripts/job-queue": evalsha("Job-queue script", JOB_QUEUE, ("3", KEY, "waiting", "events", JOB), "hash"),
     "xadd": Workload("XADD with MAXLEN", ("XADD", "key:events", "MAXLEN", "~", "1000", "*", "user", "__rand_int__"), "stream"),
@@ -67,61 +71,53 @@ CASES = {f"workloads/{name}/p{depth}": (workload, depth) for name, workload in W
 
 
 def method(plan: Plan) -> str:
-    return (f"`redis-benchmark` with {throughput.CLIENTS} clients and {plan.scaled(KEYS):,} random keys, in {plan.schedule}."
+    return (f"`redis-benchmark` with {rounds.CLIENTS} clients and {plan.scaled(KEYS):,} random keys, in {plan.schedule}."
             f" The job-queue script decodes and encodes JSON, and calls HSET, ZADD and XADD. {jit.METHOD}")
 
 
 @contextlib.contextmanager
-def configured(workload: Workload, group: Sequence[servers.Server], keys: int) -> Iterator[None]:
+def configured(workload: Workload, group: Sequence[Node], keys: int) -> Iterator[None]:
     """Prepares a master and its replicas. Afterwards, verifies their data and resets them."""
-    master, replicas = group[0], group[1:1 + workload.replicas]
+    master, *replicas = group
     if workload.script:
-        master.command("SCRIPT", "LOAD", workload.script)
+        master.call("SCRIPT", "LOAD", workload.script)
     # Every key exists from the start, so that a server with more unmeasured rounds has no more data than the others.
-    request = traffic.encode(*(argument.encode() for argument in workload.fill or workload.command))
-    servers.feed(master.port, (request.replace(b"__rand_int__", b"%012d" % key) for key in range(keys)))
+    request = encode(*(workload.fill or workload.command))
+    traffic.feed(master, (request.replace(b"__rand_int__", b"%012d" % key) for key in range(keys)))
     if workload.appendfsync:
-        call(master, f"CONFIG SET appendfsync {workload.appendfsync}", "CONFIG SET appendonly yes")
-        aof.rewritten(master)
+        probes.enable_aof(master, workload.appendfsync)
     for replica in replicas:
-        call(replica, f"REPLICAOF 127.0.0.1 {master.port}")
-    for replica in replicas:
-        with servers.Line(replica) as line:
-            servers.up(replica, line)
-    full_syncs = info(master, "stats", "sync_full")
+        replica.replicate(master)
+    full_syncs = probes.statistic(master, "sync_full")
     yield
-    servers.caught_up(master, replicas)
-    if info(master, "stats", "sync_full") != full_syncs or any(call(each, "DBSIZE") != call(master, "DBSIZE") for each in replicas):
-        raise SystemExit(f"{master.name}: a replica lost its master during '{workload.title}'.")
-    sample = next((key for key in (call(master, "RANDOMKEY") for _ in range(20)) if key.startswith("key:")), "")
-    if not sample or call(master, f"TYPE {sample}") != workload.key_type:
-        raise SystemExit(f"{master.name}: '{workload.title}' did not write a {workload.key_type}.")
-    for replica in replicas:
-        call(replica, "REPLICAOF NO ONE", "FLUSHALL")
-    call(master, "CONFIG SET appendonly no", "CONFIG SET appendfsync everysec", "FLUSHALL")
+    require(probes.statistic(master, "sync_full") == full_syncs and len({server.call("DBSIZE") for server in group}) == 1,
+            f"{master.name}: a replica lost its master during '{workload.title}'")
+    sample = next((key for key in (master.call("RANDOMKEY") for _ in range(20)) if key.startswith("key:")), "")
+    require(master.call("TYPE", sample) == workload.key_type, f"{master.name}: '{workload.title}' did not write a {workload.key_type}")
+    reset(group)
 
 
-def run(workload: Workload, group: Sequence[servers.Server], depth: int, keys: int, seconds: float) -> dict[str, float]:
-    master, replicas = group[0], group[1:1 + workload.replicas]
-    before, began = sum(replica.cpu_seconds() for replica in replicas), time.monotonic()
-    metrics = commands.timed_round(master, workload.command, depth, keys, seconds)
+def run(workload: Workload, group: Sequence[Node], depth: int, keys: int, seconds: float) -> Metrics:
+    master, *replicas = group
+    before, began = sum(map(cpu_seconds, replicas)), time.monotonic()
+    metrics = rounds.throughput(master, seconds, workload.command, depth, keys, workload.clients)
     if replicas:
         requests = metrics[RATE] * (time.monotonic() - began)
-        servers.caught_up(master, replicas)
-        used = sum(replica.cpu_seconds() for replica in replicas) - before
+        for replica in replicas:
+            replica.catch_up(master)
+        used = sum(map(cpu_seconds, replicas)) - before
         metrics["each replica's CPU µs per request"] = used / len(replicas) / requests * 1e6
     return metrics
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    groups, keys = pool.groups(), plan.scaled(KEYS)
+    keys = plan.scaled(KEYS)
     for case in cases:
         workload, depth = CASES[case]
+        groups = {group[0]: group for group in pool.groups(1 + workload.replicas)}
+        replicas = [replica for group in groups.values() for replica in group[1:]]
         with contextlib.ExitStack() as stack:
-            for group in groups:
+            for group in groups.values():
                 stack.enter_context(configured(workload, group, keys))
-                jit.repeat_until_compiled([server.process.pid for server in group],
-                                          functools.partial(run, workload, group, depth, keys, plan.warm_up_seconds), plan.warm_up)
-            for group in turns(groups, plan.rounds):
-                pool.await_idle()
-                results.add(case, f"{workload.title}, {pipelining(depth)}", group[0].name, run(workload, group, depth, keys, plan.seconds))
+            rounds.compare(case, f"{workload.title}, {pipelining(depth)}", list(groups),
+                           lambda master, seconds: run(workload, groups[master], depth, keys, seconds), plan, results, replicas)

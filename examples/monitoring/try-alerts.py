@@ -15,13 +15,16 @@ import shutil
 import signal
 import subprocess
 import sys
-import tempfile
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.join(HERE, "..", "..", "bench"))
+from fixture.deployment import Deployment
+from fixture.network import interrupt_on_signals
+
 BIN = os.path.join(HERE, "..", "..", "bin")
 MASTER, REPLICA, OTHER_REPLICA = 17000, 17001, 17002
 SENTINELS = (17003, 17004, 17005)
@@ -53,19 +56,16 @@ def until(what, question):
     raise SystemExit(f"Waited {LIMIT_S} s in vain: {what}")
 
 
-class Monitored:
+class Monitored(Deployment):
     """The family and its Prometheus."""
 
-    def __init__(self, folder):
-        self.folder = folder
-        self.processes = []
+    def __init__(self, keep):
+        super().__init__(keep=keep)
+        self.folder = str(self.root)
         self.pids = {}
 
     def run(self, name, *command):
-        log = open(os.path.join(self.folder, name + ".out"), "w")
-        process = subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
-        self.processes.append(process)
-        return process
+        self.add(name, name + "-process").start(*command)
 
     def start(self):
         self.run("demo", os.path.join(BIN, "vedette"), "demo", "--dir", os.path.join(self.folder, "demo"), "--port",
@@ -113,28 +113,6 @@ rule_files: ["{HERE}/alerts.yml"]
                  "--cluster-config", os.path.join(home, "cluster.xml"))
         until(f"{port} is back", lambda: redis(port, "PING") == "PONG")
 
-    def end(self):
-        for process in reversed(self.processes):
-            if process.poll() is None:
-                process.terminate()
-        for process in self.processes:
-            try:
-                process.wait(30)
-            except subprocess.TimeoutExpired:
-                process.kill()
-        for pid in self.left():
-            os.kill(pid, signal.SIGKILL)
-
-    def left(self):
-        """Nodes that the demo did not end in time: they alone name this folder."""
-        for pid in filter(str.isdigit, os.listdir("/proc")):
-            try:
-                with open(f"/proc/{pid}/cmdline", "rb") as line:
-                    if os.fsencode(self.folder) in line.read() and int(pid) != os.getpid():
-                        yield int(pid)
-            except OSError:
-                pass  # It has just ended.
-
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -143,17 +121,9 @@ def main():
     for program in ("prometheus", "redis-cli"):
         if not shutil.which(program):
             raise SystemExit(f"{program} is not installed")
-    folder = tempfile.mkdtemp(prefix="try-alerts-")
-    family = Monitored(folder)
-    try:
-        family.start()
+    interrupt_on_signals()
+    with Monitored(keep) as family:
         try_all(family)
-    finally:
-        family.end()
-        if keep:
-            print("Logs:", folder)
-        else:
-            shutil.rmtree(folder, ignore_errors=True)
 
 
 def try_all(family):
@@ -220,7 +190,7 @@ def try_all(family):
         family.restart(sentinel)
     finds("FailedOver", "the sentinels are back and choose another master")
 
-    family.processes[0].terminate()
+    family.nodes["demo-process"].process.terminate()
     finds("ScrapeFailed", "the demo is stopped, including its console")
 
     if untried:

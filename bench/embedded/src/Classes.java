@@ -19,7 +19,7 @@ import redis.embedded.Redis;
 import redis.embedded.RedisCluster;
 
 /**
- * The test classes that bench/embedded.py times. Each test starts with empty data and writes one key over a plain
+ * The test classes that suite/embedded.py times. Each test starts with empty data and writes one key over a plain
  * socket, so that no client library's start-up is counted.
  */
 final class Classes {
