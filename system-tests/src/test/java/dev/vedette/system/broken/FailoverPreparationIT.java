@@ -139,6 +139,7 @@ class FailoverPreparationIT {
         // FORCE extends the last deadline, which a slow machine could otherwise miss.
         operator.send("FAILOVER", "TO", "127.0.0.1", port, "TIMEOUT", "60000", "FORCE");
         TestClient lost = handshake();
+        assertEquals("OK", operator.read().text());
         catchUp();
         List<String> psync = command(lost);
         if (closes) {

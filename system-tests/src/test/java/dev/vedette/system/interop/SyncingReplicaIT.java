@@ -230,6 +230,17 @@ class SyncingReplicaIT {
         check(replica, new String[][] {{"DBSIZE", "2"}, {"GET own", "1"}, {"SET own 2", "OK"}});
     }
 
+    @Test
+    void aChangeOfDisklessLoadDoesNotDisturbTheTransfer() throws Exception {
+        Node master = servers.start(Maker.VEDETTE);
+        TestClient.text(master.port(), "DEBUG", "POPULATE", "60");
+        Node replica = receiving(Maker.VEDETTE, master);
+        set(replica, "repl-diskless-load", "swapdb");
+        replica.awaitUp();
+        assertEquals("60", TestClient.text(replica.port(), "DBSIZE"));
+        assertEquals("1", master.info("stats", "sync_full"));
+    }
+
     @ParameterizedTest
     @EnumSource
     void whileReceivingItMayTurnToAnotherMaster(Maker maker) throws Exception {
