@@ -48,8 +48,9 @@ class ZonesAndShrinkingIT {
     @LongRound("QuorumOperationsIT, ControllerSimulationTest")
     void aClusterLosesAZoneWithItsVolumesAndThenShrinks() throws Exception {
         ClusterTool cluster = new ClusterTool();
-        try (Deployment deployment = InProcess.deployment(directory)) {
+        try (Deployment deployment = new Deployment(directory)) {
             List<Node> a = deployment.startClusterNodes(SHARDS, inZone("a"));
+            deployment.withRunner(InProcess.RUNNER);
             List<Node> b = deployment.startClusterNodes(SHARDS, inZone("b"));
             List<Node> c = deployment.startClusterNodes(SHARDS, inZone("c"));
             Node seed = b.getFirst();

@@ -4,7 +4,6 @@ import static dev.vedette.testkit.Deployment.awaitAgreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Need;
@@ -33,7 +32,7 @@ class ClusterClientsIT {
 
     @Test
     void clientsFollowAFailoverAndEveryMoveOfSlots(@TempDir Path directory) throws Exception {
-        try (Deployment cluster = InProcess.deployment(directory)) {
+        try (Deployment cluster = new Deployment(directory)) {
             List<Node> nodes = new ArrayList<>(RedisCli.create(cluster.startClusterNodes(6), 3));
             Node seed = nodes.getFirst();
             writers.add(new VerifyingWriter(ClusterClient.jedis(seed.port())));
