@@ -53,6 +53,8 @@ final class MemberChanges {
             sixth.zone = "c";
             sixth.start();
         }
+        // Until its next polls, the leader may still move a voter because of the former zones.
+        world.run(PERIOD_MS);
         requireNoWarning();
 
         String lost = world.any(List.of("a", "b", "c"));

@@ -160,6 +160,14 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
         }
     }
 
+    /** A real replica does this every second. The simulation does it only after a stall, which saves events. */
+    void repeatAcknowledgement() {
+        if (isLinked()) {
+            upstream.acknowledged = 0;
+            acknowledge();
+        }
+    }
+
     void acknowledge() {
         Link link = upstream;
         long offset = store.acknowledgedOffset();

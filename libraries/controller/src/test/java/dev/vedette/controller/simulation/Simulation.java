@@ -80,6 +80,8 @@ public final class Simulation {
                     followAdvice(slot, sinceMs);
                 }
             }
+            deployment.servers.forEach(
+                    server -> server.process.execute(server.store().replication()::repeatAcknowledgement));
         }
         throw new AssertionError("Liveness: following the advice has not restored writes");
     }
