@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Each round has every operation once, in seeded order. {@code make test} runs a part of one round. */
+/** Each round has every operation once, in seeded order. CI runs a part of one round. */
 // Like an operator, the drill sends most commands once, to the master that it has just looked up.
 @Isolated("another test's load could cause a failover or eject a slow replica in the middle of a procedure")
 @Needs({Need.REDIS, Need.BASH})

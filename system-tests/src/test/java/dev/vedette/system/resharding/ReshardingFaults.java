@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Crashes, large keys and unusual deployments. Too slow for {@code make test}; {@code make test-resharding} runs it. */
+/** Crashes, large keys and unusual deployments. Too slow for CI; {@code make test-resharding} runs it. */
 class ReshardingFaults {
 
     private static final int KEYS = 20_000;

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools' memory with their default JVM options. Too slow for {@code make test}; {@code make test-transfers} runs it. */
+/** The tools' memory with their default JVM options. Too slow for CI; {@code make test-transfers} runs it. */
 class FlatMemory {
     /** Allows for the JIT compiler's variation. One {@code long} for each additional key would exceed it. */
     private static final long GROWTH_MIB_MAX = 64;
