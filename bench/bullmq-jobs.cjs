@@ -1,4 +1,4 @@
-// Adds jobs to a BullMQ queue and exits when a worker has completed all of them. Run by scripts.py.
+// Adds jobs to a BullMQ queue and exits when a worker has completed all of them. Run by suite/lua.py.
 // Usage: node bullmq-jobs.cjs PORT JOBS
 'use strict';
 

@@ -33,11 +33,11 @@ RELEASED = {
     "aof --only throughput,always,rewrite,load --keys 100": ("persistence/aof-load", {"keys": 100}),
     "sync 7": ("replication/disconnect", {"rounds": 7}),
     "lag 7": ("replication/lag/chain", {"rounds": 7}),
-    "quorum --only throughput,recovery --warm-up-rounds 0": ("quorum/recovery/killed-master", {"detailed": True}),
+    "quorum --only throughput,recovery --warm-up-rounds 0": ("quorum/recovery/killed-master", {"detailed": True, "warm_up_rounds": 0}),
     "failover --only kill,stop,shutdown,planned,asleep --kind redis --clustered --down-after 9 --verbose":
         ("failover/asleep", {"hazelcast": True, "down_after_ms": 9, "verbose": True}),
     "partition --cases flapping --kinds clustered --min-replicas --keep": ("partition/flapping", {"min_replicas": True, "keep": True}),
-    "cluster --keys 100 --requests 9": ("cluster/footprint", {"keys": 100}),
+    "cluster --keys 100 --requests 9": ("cluster/footprint", {"keys": 100, "requests": 9}),
     "cluster-failover --shards 15 --timeout 9 --signals STOP": ("cluster/paused-master", {"shards": 15, "node_timeout_ms": 9}),
     "migration --rate 9 --reshard-vedette": ("cluster/key-by-key", {"migration_rate": 9, "reshard_vedette": True}),
     "reshard --slots 9 --keys-per-slot 2": ("cluster/reshard/full-slots", {"slots": 9, "keys_per_slot": 2}),

@@ -154,6 +154,13 @@ class AggregationTest(unittest.TestCase):
             run.add(f"partition/{case}", case, server, {metric: value})
             self.assertEqual(count, len(list(partitions.problems(run))), run.rows)
 
+    def test_only_set_get_fails_below_its_minimum_ratios(self) -> None:
+        with tempfile.TemporaryDirectory() as directory, contextlib.redirect_stdout(io.StringIO()):
+            output, plan = Path(directory, "results.json"), cli.parse("set-get", [])[0]
+            session.run([], SUMMARY, [], tied_run("commands/set/p64"), output)
+            session.run([], plan, [], tied_run("commands/set/p16"), output)
+            self.assertRaisesRegex(SystemExit, "minimum is 1.2", session.run, [], plan, [], tied_run("commands/set/p64"), output)
+
     def test_results_survive_their_file(self) -> None:
         run = tied_run()
         run.add(failovers.RESTART, "restart", OURS, {failovers.REJOIN: math.inf})

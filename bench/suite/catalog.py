@@ -3,8 +3,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from . import clusters, footprint, large, migrations, persistence, quorums, replication, session, startup, tails
-from .options import (CASES, DOWN_AFTER, KEEP, KEYS, MINUTES, SUITE, WARM_UP, Option, counts, names, obsolete, positive, selector, switch,
-                      value)
+from .options import CASES, DOWN_AFTER, KEEP, KEYS, MINUTES, SUITE, WARM_UP, Option, counts, names, positive, selector, switch, value
 from .plan import QUICK, SUMMARY, Plan
 from .programs import DEFAULT_PEERS
 
@@ -42,7 +41,8 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[value("--gb", "cache_gib", "maxmemory in GiB", positive), MINUTES], peers=()),
     Benchmark(Plan("sweep", round_seconds=0.05), "Every command family: CPU and memory against the better peer, worst first; 4 min"),
 
-    Benchmark(Plan("set-get"), "SET and GET at three pipeline depths", ["commands/set", "commands/get"]),
+    Benchmark(Plan("set-get", least_ratios={1: 0.8, 16: 1.0, 64: 1.2}),
+              "SET and GET at three pipeline depths; fails below a minimum ratio to a peer", ["commands/set", "commands/get"]),
     Benchmark(Plan("throughput", value_sizes=(3, 256), round_seconds=2), "Ten commands at two value sizes and three pipeline depths",
               ["commands"], aliases={depth: [f"p{depth}"] for depth in ("1", "16", "64")},
               options=[selector("--commands", "such as get,set"),
@@ -82,7 +82,8 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
     Benchmark(Plan("lag"), "Replication lag, and the cost of replicas to the master",
               ["replication/lag", "workloads/replicas", "workloads/plain/p16", "workloads/plain/p1"]),
     Benchmark(Plan("quorum", detailed=True), "Quorum mode beside asynchronous replication and the peers' WAIT; its recovery times",
-              options=[obsolete("--warm-up-rounds", "they run until the JIT is idle")], aliases={"throughput": list(quorums.THROUGHPUT)}),
+              options=[value("--warm-up-rounds", "warm_up_rounds", "unmeasured rounds; default: until the JIT is idle", int)],
+              aliases={"throughput": list(quorums.THROUGHPUT)}),
     Benchmark(Plan("failover", detailed=True), "Six Sentinel failover scenarios",
               options=[DOWN_AFTER,
                        value("--kind", "kinds", "only vedette, or only the peers: redis", names),
@@ -97,7 +98,7 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[KEEP, value("--counts", "host_counts", "numbers of hosts", counts)]),
 
     Benchmark(Plan("cluster", detailed=True), "One node in cluster mode beside standalone mode", [clusters.MEMORY, *clusters.THROUGHPUT],
-              [KEYS, obsolete("--requests", "--seconds sets the length of a round")]),
+              [KEYS, value("--requests", "requests", "per round, in place of --seconds; a tenth of them without a pipeline")]),
     Benchmark(Plan("cluster-failover", node_timeout_ms=3000), "A shard's failover time, and the control traffic",
               [clusters.TRAFFIC, *clusters.FAULTS], aliases={"kill": ["crash", "idle-traffic"], "stop": ["paused-master", "idle-traffic"]},
               options=[value("--shards", "shards", "each has a master and a replica"),

@@ -33,6 +33,13 @@ def method(plan: Plan) -> str:
             f" `cluster-node-timeout {plan.node_timeout_ms}`. {migrations.method(plan)} Rounds of faults and moves: {plan.restart_rounds}.")
 
 
+def run(node: Node, seconds: float, command: Sequence[str], depth: int, plan: Plan) -> Metrics:
+    keys = plan.key_count(rounds.KEYS)
+    if plan.requests:
+        return rounds.counted(node, plan.requests if depth > 1 else max(1, plan.requests // 10), command, depth, keys)
+    return rounds.throughput(node, seconds, command, depth, keys)
+
+
 def measure_one_node(cases: Sequence[str], plan: Plan, programs: Sequence[Program], results: Results) -> None:
     keys = plan.key_count(rounds.KEYS)
     with contextlib.ExitStack() as stack:
@@ -49,7 +56,7 @@ def measure_one_node(cases: Sequence[str], plan: Plan, programs: Sequence[Progra
                     results.add(case, f"{keys:,} keys", node.name, {RESIDENT: usage.resident_mib(node)})
             else:
                 command, depth = THROUGHPUT[case]
-                load = functools.partial(rounds.throughput, command=command, depth=depth, keys=keys)
+                load = functools.partial(run, command=command, depth=depth, plan=plan)
                 rounds.compare(case, f"{command[0]}, {pipelining(depth)}", nodes, load, plan, results)
 
 

@@ -1,6 +1,6 @@
 """Ten commands of redis-benchmark at three pipeline depths."""
 import functools
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from fixture.node import Node
 from fixture.waiting import require
@@ -8,7 +8,7 @@ from fixture.waiting import require
 from . import jit, rounds, traffic
 from .plan import Plan
 from .pool import Pool
-from .results import Metrics, Results, pipelining
+from .results import RATE, Metrics, Results, pipelining
 
 VALUE = "xxx"
 SET, GET = ("SET", traffic.KEY, VALUE), ("GET", traffic.KEY)
@@ -63,3 +63,11 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                 server.call("DEL", "mylist", "myset", "myhash", "myzset")
         for server in masters:
             server.call("FLUSHALL")
+
+
+def shortfalls(plan: Plan, results: Results) -> Iterator[str]:
+    for row in results.section("commands"):
+        least = plan.least_ratios.get(row.depth)
+        for peer in results.peers:
+            if least and row.metric == RATE and (ratio := row.ratio(peer) or 0) < least:
+                yield f"{row.title}: {ratio:.2f} times the rate of {peer}; the minimum is {least}"

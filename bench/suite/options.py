@@ -48,10 +48,6 @@ def selector(flag: str, help: str) -> Option:
     return value(flag, f"select_{flag[2:]}", help, names, action="extend", metavar="NAMES")
 
 
-def obsolete(flag: str, reason: str) -> Option:
-    return value(flag, "ignored", f"has no effect: {reason}", str)
-
-
 SKIP = value("--skip", "skip", "cases to leave out; the published pages list them as not measured", names, action="extend")
 COMMON = [
     selector("--only", "parts of case names, separated by commas, such as replicas/p1; repeatable"),

@@ -1,6 +1,6 @@
 """The sizes of a run, and the selection of its cases."""
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import TypeVar
 
 T = TypeVar("T")
@@ -24,6 +24,9 @@ class Plan:
     detailed: bool = False  # adds metrics that are not published, and variants of Vedette as baselines
     # Settings of single sections; catalog.py describes them.
     keys: int = 0
+    requests: int = 0
+    warm_up_rounds: int | None = None
+    least_ratios: Mapping[int, float] = field(default_factory=dict)  # of Vedette's rate to each peer's, by pipeline depth
     value_sizes: Sequence[int] = (3,)
     io_threads: int = 0
     dimensions: int = 384
@@ -63,7 +66,8 @@ class Plan:
 
     @property
     def schedule(self) -> str:
-        return f"{self.rounds} alternating rounds of {self.seconds:g} s"
+        length = f"up to {self.requests:,} requests" if self.requests else f"{self.seconds:g} s"
+        return f"{self.rounds} alternating rounds of {length}"
 
     def scaled(self, count: float, least: int = 1000) -> int:
         return max(least, int(count * self.scale))

@@ -48,9 +48,10 @@ CASES = [*THROUGHPUT, *RECOVERY]
 
 
 def method(plan: Plan) -> str:
+    warm_up = jit.METHOD if plan.warm_up_rounds is None else f"Unmeasured rounds: {plan.warm_up_rounds}."
     return (f"A master and two replicas on loopback, and three sentinels for Vedette. `valkey-benchmark` with {rounds.CLIENTS} clients"
             f" and {KEYS:,} random keys, in {plan.schedule}. A peer's client ends each pipeline of writes with `WAIT 2`, which is"
-            f" not counted as a request. {jit.METHOD}")
+            f" not counted as a request. {warm_up}")
 
 
 def layout(program: Program) -> Layout:

@@ -1,8 +1,9 @@
 """Timed rounds of load, which alternate between warm servers."""
+import subprocess
 import time
 from collections.abc import Callable, Sequence
 
-from fixture.node import Node
+from fixture.node import SLOW_LIMIT_S, Node
 from fixture.waiting import require
 
 from . import jit, probes, traffic
@@ -19,8 +20,12 @@ def compare(case: str, title: str, servers: Sequence[Node], run: Callable[[Node,
     """Warms up each server, and then records its rounds. `run` takes a server and the seconds of the round."""
     nodes = [*servers, *replicas]
     for server in servers:
-        pids = [node.process.pid for node in nodes if node.name == server.name]
-        jit.repeat_until_compiled(pids, lambda: run(server, plan.warm_up_seconds), plan.warm_up)
+        if plan.warm_up_rounds is None:
+            pids = [node.process.pid for node in nodes if node.name == server.name]
+            jit.repeat_until_compiled(pids, lambda: run(server, plan.warm_up_seconds), plan.warm_up)
+        else:
+            for _ in range(plan.warm_up_rounds):
+                run(server, plan.seconds)
     for server in turns(servers, plan.rounds):
         # Background work, such as JIT compilation, would take CPU time from the next server's round.
         jit.await_idle(lambda: sum(map(cpu_seconds, nodes)))
@@ -35,3 +40,11 @@ def throughput(server: Node, seconds: float, command: Sequence[str], depth: int,
         rate = probes.rate(server, command[1] if command[0] == "-t" else command[0], seconds)
         require(rate, f"{server.name} completed no request in a whole round")
         return {RATE: rate, CPU: (cpu_seconds(server) - cpu) / (time.monotonic() - began) / rate * 1e6}
+
+
+def counted(server: Node, requests: int, command: Sequence[str], depth: int, keys: int) -> Metrics:
+    """Like `throughput`, for a fixed number of requests. redis-benchmark fails at an error reply."""
+    options = f"-h {server.address} -p {server.port} -c {CLIENTS} -P {depth} -r {keys} -n {requests} --csv".split()
+    cpu = cpu_seconds(server)
+    seconds = probes.timed(lambda: subprocess.check_output(["redis-benchmark", *options, *command], timeout=SLOW_LIMIT_S))
+    return {RATE: requests / seconds, CPU: (cpu_seconds(server) - cpu) / requests * 1e6}

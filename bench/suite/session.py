@@ -154,7 +154,9 @@ def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], results: 
     if failed:
         advice = " Repeat the command to retry only these, or leave them out with --skip." if plan.publishes else ""
         raise SystemExit(f"These cases failed: {','.join(failed)}.{advice}")
-    if problems := [problem for section in SECTIONS.values() for problem in section.problems(results)]:
+    problems = [problem for section in SECTIONS.values() for problem in section.problems(results)]
+    problems += commands.shortfalls(plan, results)
+    if problems:
         raise SystemExit("Failed:\n  " + "\n  ".join(problems))
 
 

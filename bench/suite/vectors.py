@@ -39,7 +39,8 @@ IDLE_SECONDS, IDLE_CPU_SECONDS = 1.5, 0.15
 
 def method(plan: Plan) -> str:
     return ("One server at a time indexes the same clustered vectors by cosine distance, with M 16 and EF_CONSTRUCTION 200. The peer's"
-            f" exact scan (VSIM TRUTH) gives the true neighbours. Each server is measured at the smallest EF with a recall of {RECALL}.")
+            f" exact scan (VSIM TRUTH) gives the true neighbours. Each server is measured at the smallest EF with a recall of {RECALL}."
+            " The peer does not quantize.")
 
 
 @dataclass(frozen=True)
