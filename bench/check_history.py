@@ -46,7 +46,7 @@ def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
     """Runs all rounds on one deployment, which is replaced only after an incomplete round."""
     layout = replace(KINDS[kind], down_after_ms=options.down_after)
     results = {name: Totals() for name in options.cases if CASES[name].applies(layout)}
-    pending = [(name, number) for name in results for number in range(1, options.rounds + 1)]
+    pending = [(name, number) for name in results for number in range(options.first_round, options.first_round + options.rounds)]
     while pending:
         try:
             with Namespaces() as network:
@@ -105,6 +105,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--kinds", type=names, default=",".join(name for name in KINDS if name != "mixed"), help="default: %(default)s")
     parser.add_argument("--cases", type=names, default=list(CASES), help="default: all that apply of " + ", ".join(CASES))
     parser.add_argument("--rounds", type=int, default=5, help="rounds of each case; default: %(default)s")
+    parser.add_argument("--first-round", type=int, default=1, help="a round's number selects its shard and the variant of its fault")
     parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
     parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
     parser.add_argument("--down-after", type=int, default=2000, metavar="MS", help="failure detection time; default: %(default)s")

@@ -29,10 +29,10 @@ def tree_hash() -> str:
 
 
 def shell(command: str, output: TextIO) -> bool:
-    """Runs a command and returns whether it succeeded. Its process group is stopped in any case."""
+    """Runs a command and returns whether it succeeded. Its process group is stopped in any case. Only a logged run has a time limit."""
     process = subprocess.Popen(command, shell=True, stdin=subprocess.DEVNULL, stdout=output, stderr=output, process_group=0)
     try:
-        return process.wait(HUNG_AFTER_SECONDS) == 0
+        return process.wait(None if output is sys.stdout else HUNG_AFTER_SECONDS) == 0
     except subprocess.TimeoutExpired as timeout:
         print(timeout, file=output, flush=True)
         return False

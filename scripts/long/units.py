@@ -23,7 +23,7 @@ class Unit(NamedTuple):
 
 
 def java(selector: str, *properties: str) -> str:
-    return " ".join([f"scripts/test-one.sh '{selector}'", *(f"-Dvedette.{each}" for each in properties), SIMULATED])
+    return " ".join([f"scripts/test-one.sh '{selector}'", *(f"-Dvedette.{each}" for each in properties), SIMULATED, "$ARGS"])
 
 
 def full_size() -> Iterator[Unit]:
@@ -34,7 +34,8 @@ def full_size() -> Iterator[Unit]:
         yield Unit("full/" + package.removeprefix("dev/vedette/").replace("/", "."),
                    f"{PEERS}mvn -B -ntp -T 2 -Dquick -pl {module} -am verify -Dtest='{package}/*Test'"
                    f" -Dit.test='{package}/*IT,{package}/*Live' -Dvedette.peers.seed={SEED}"
-                   " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false")
+                   " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false"
+                   " ${IO_THREADS:+-Dvedette.io.threads=$IO_THREADS} $ARGS")
     yield Unit("full/mutations", java("MutationTest"))
 
 
@@ -71,8 +72,9 @@ def programs() -> Iterator[Unit]:
         yield Unit("history", "bench/check_history.py $ARGS", "build", "namespaces")
     else:
         for kind in "redis", "quorum", "hazelcast", "five", "shards":
-            for part, rounds in enumerate((2, 2, 1), 1):
-                yield Unit(f"history/{kind}-{part}", f"bench/check_history.py --kinds {kind} --rounds {rounds}", "build", "namespaces")
+            for part, (first, rounds) in enumerate([(1, 2), (3, 2), (5, 1)], 1):
+                yield Unit(f"history/{kind}-{part}", f"bench/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
+                           "build", "namespaces")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
     for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee").split():
@@ -83,7 +85,7 @@ def packages() -> Iterator[Unit]:
     yield Unit("packages", PACKAGING + "test_package test_takeover", "packaging-tools packages", "namespaces")
     yield Unit("image", PACKAGING + "test_image test_compose", "packaging-tools image", "namespaces")
     tests = re.findall(r"def test_(\w+)", (ROOT / "packaging/tests/test_chart.py").read_text())
-    selections = {"selected": ""} if os.environ.get("ARGS") else {test: f"-k '*.test_{test}'" for test in tests}
+    selections = {"selected": "test_rendering"} if os.environ.get("ARGS") else {test: f"-k '*.test_{test}'" for test in tests}
     for part, selection in selections.items():
         # check.sh fetches the schemas first, because the tests move into a network namespace of their own.
         yield Unit(f"kubernetes/{part}", f"packaging/kubernetes/check.sh && {PACKAGING}{selection} test_chart",
