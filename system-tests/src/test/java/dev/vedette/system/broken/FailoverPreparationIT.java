@@ -123,7 +123,19 @@ class FailoverPreparationIT {
             }
             target.close();
         }
-        master.awaitLog(afterCatchingUp ? "check ROLE on the target" : "Failover target rejected psync request");
+        master.awaitLog("Failover target rejected psync request");
+        assertEquals("OK", operator.text("SET", "key", "later"));
+    }
+
+    @Test
+    void writesResumeAtTheDeadlineIfTheOutcomeStaysUnknown() throws IOException {
+        operator.send("FAILOVER", "TO", "127.0.0.1", port);
+        try (TestClient link = handshake()) {
+            assertEquals("OK", operator.read().text());
+            catchUp();
+            assertEquals("PSYNC", command(link).getFirst());
+        }
+        master.awaitLog("check ROLE on the target");
         assertEquals("OK", operator.text("SET", "key", "later"));
     }
 
