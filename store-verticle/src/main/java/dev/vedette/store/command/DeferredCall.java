@@ -124,6 +124,11 @@ public class DeferredCall implements DeferredReply, Session.Wait {
         wanted = false;
     }
 
+    /** Returns whether CLIENT UNBLOCK may end the wait. Work other than a read would still take effect. */
+    public final boolean mayUnblock() {
+        return work == Work.READ;
+    }
+
     @Override
     public final boolean survivesRoleChange() {
         return work == Work.ADMIN_IN_ANY_ROLE;

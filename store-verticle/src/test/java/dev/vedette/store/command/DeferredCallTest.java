@@ -26,12 +26,14 @@ class DeferredCallTest {
 
     @ParameterizedTest
     @EnumSource
-    void anUnblockedClientGetsExactlyOneReply(Work work) {
+    void onlyAReadCanBeUnblockedAndEachClientGetsOneReply(Work work) {
         DeferredCall call = defer(work);
-        server.client()
-                .command("CLIENT", "UNBLOCK", Long.toString(client.session().id()));
+        boolean unblocks = work == Work.READ;
+        String id = Long.toString(client.session().id());
+        assertEquals(new Reply.Int(unblocks ? 1 : 0), server.client().command("CLIENT", "UNBLOCK", id));
         call.finish(null);
-        assertEquals(List.of(new Reply.Error("UNBLOCKED client unblocked via CLIENT UNBLOCK")), client.all());
+        Reply error = new Reply.Error("UNBLOCKED client unblocked via CLIENT UNBLOCK");
+        assertEquals(List.of(unblocks ? error : new Reply.Simple("OK")), client.all());
     }
 
     @ParameterizedTest

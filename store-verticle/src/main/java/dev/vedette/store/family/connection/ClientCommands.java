@@ -12,6 +12,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.client.ClientLine;
@@ -310,7 +311,7 @@ public final class ClientCommands {
         }
         Session session = clients.registry.get(id);
         Session.Wait wait = session == null ? null : session.waiting();
-        if (session == null || wait == null) {
+        if (session == null || wait == null || (wait instanceof DeferredCall deferred && !deferred.mayUnblock())) {
             call.out().integer(0);
             return;
         }
