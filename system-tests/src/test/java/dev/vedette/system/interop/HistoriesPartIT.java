@@ -103,7 +103,7 @@ class HistoriesPartIT {
 
     /** A partial resync in the previous history must not preserve a write that the master lacks. */
     @ParameterizedTest
-    @ValueSource(strings = {"PING", "SET own v", "FLUSHALL"})
+    @ValueSource(strings = {"PING", "SET own v", "FLUSHALL", "DEBUG POPULATE 3", "DEBUG RELOAD"})
     void aRevertedPromotionResumesOnlyWithUnchangedData(String command) throws Exception {
         Node master = servers.start(Maker.REDIS);
         Node replica = servers.start(Maker.VEDETTE);

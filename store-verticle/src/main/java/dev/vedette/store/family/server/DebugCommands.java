@@ -218,6 +218,9 @@ public final class DebugCommands {
                             + " the copies differ. Restart the server to reload its files, or first use CONFIG SET write-quorum off.");
             return;
         }
+        if (CHANGE_ONE_COPY.contains(name)) {
+            dataset.replication.markStreamBypassed();
+        }
         sub.handler.run(call);
     }
 

@@ -207,6 +207,7 @@ public final class Roles {
     private void revertToPreviousReplid() {
         ReplicationState state = replication();
         if (state.secondOffset() == dataset.changes.offset() + 1
+                && !state.isStreamBypassed()
                 && state.replicas().isEmpty()
                 && !state.replid2().equals(StreamIdentity.NO_REPLID)) {
             state.restore(state.replid2(), StreamIdentity.NO_REPLID, -1);

@@ -28,6 +28,7 @@ public final class ReplicationState {
     private long secondOffset = -1;
     private long term;
     private boolean emptied;
+    private boolean streamBypassed;
     private @Nullable String masterHost;
     private int masterPort;
     private MasterLink link = NO_LINK;
@@ -104,6 +105,7 @@ public final class ReplicationState {
     public void adopt(String newReplid) {
         restore(newReplid, StreamIdentity.NO_REPLID, -1);
         emptied = false;
+        streamBypassed = false;
         replacedDataError = null;
         rejectedCommand = null;
     }
@@ -119,6 +121,15 @@ public final class ReplicationState {
     /** Returns whether this replica has flushed its data for a full sync that has not completed. */
     public boolean isEmptied() {
         return emptied;
+    }
+
+    public void markStreamBypassed() {
+        streamBypassed = true;
+    }
+
+    /** Returns whether DEBUG may have changed the data without advancing the offset, since the last full sync. */
+    public boolean isStreamBypassed() {
+        return streamBypassed;
     }
 
     /** Restores the replication IDs from an RDB file or in a test. */
