@@ -149,7 +149,7 @@ public final class Directives {
                     NO_EFFECT),
             choice("enable-protected-configs", "no", List.of("no", "yes", "local"), IMMUTABLE),
             choice("enable-debug-command", "no", List.of("no", "yes", "local"), IMMUTABLE),
-            choice("enable-module-command", "no", List.of("no", "yes", "local"), IMMUTABLE),
+            choice("enable-module-command", "no", List.of("no", "yes", "local"), IMMUTABLE, NO_EFFECT),
             special(
                     "hz",
                     new PlainSyntax.Numeric(Notation.DECIMAL, false, 0, INT_MAX, new PlainSyntax.Numeric.Range(1, 500)),
