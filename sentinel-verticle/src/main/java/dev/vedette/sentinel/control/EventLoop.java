@@ -42,10 +42,6 @@ public final class EventLoop implements Clock {
         return clock.nowMs();
     }
 
-    static long monotonicMs() {
-        return System.nanoTime() / 1_000_000;
-    }
-
     @Override
     public Runnable after(long delayMs, Runnable task) {
         Runnable unlessStopped = () -> {

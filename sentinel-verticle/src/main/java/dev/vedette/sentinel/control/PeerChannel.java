@@ -5,6 +5,7 @@ import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Endpoint;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport;
+import dev.vedette.net.FailureClock;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -120,7 +121,7 @@ public final class PeerChannel {
         if (carrier == null || busName == null || !carrier.isUsable()) {
             return direct(route, topic, body);
         }
-        long nowMs = EventLoop.monotonicMs();
+        long nowMs = FailureClock.SYSTEM.nowMs();
         boolean busWorks = nowMs - route.busRepliedMs <= BUS_SILENCE_MS;
         if (!busWorks && nowMs - route.busProbedMs < PROBE_MS) {
             return direct(route, topic, body);
@@ -129,7 +130,7 @@ public final class PeerChannel {
         Promise<Buffer> first = Promise.promise();
         Future<Buffer> onBus = carrier.request(busName, topic, body, TIMEOUT_MS).andThen(result -> {
             if (isReply(result)) {
-                route.busRepliedMs = EventLoop.monotonicMs();
+                route.busRepliedMs = FailureClock.SYSTEM.nowMs();
                 route.busIsPrompt = route.busRepliedMs - nowMs <= HEDGE_MS;
                 settle(first, result);
             }
@@ -156,7 +157,7 @@ public final class PeerChannel {
     /** Returns true if the peer has recently replied on the event bus. */
     public boolean isOnBus(HostPort peer) {
         Route route = routes.get(peer);
-        return route != null && EventLoop.monotonicMs() - route.busRepliedMs <= BUS_SILENCE_MS;
+        return route != null && FailureClock.SYSTEM.nowMs() - route.busRepliedMs <= BUS_SILENCE_MS;
     }
 
     private static boolean isReply(AsyncResult<Buffer> result) {
@@ -187,7 +188,7 @@ public final class PeerChannel {
     }
 
     private Route routeTo(HostPort peer) {
-        long nowMs = EventLoop.monotonicMs();
+        long nowMs = FailureClock.SYSTEM.nowMs();
         Route route = routes.get(peer);
         if (route == null) {
             routes.values().stream()

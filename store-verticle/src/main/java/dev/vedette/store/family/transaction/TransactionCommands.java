@@ -121,7 +121,7 @@ public final class TransactionCommands {
         aofState.deferRewrites(true);
         transaction.run(args -> call.dispatcher().runner().executeQueued(session, args));
         aofState.deferRewrites(false);
-        if (session.waiting() instanceof DeferredCall wait && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0) {
+        if (session.waiting() instanceof DeferredCall wait && !CommandFlag.WRITE.isIn(transaction.anyFlags())) {
             wait.holdExecReply(out, start);
         }
         watches.endTransaction(session);
