@@ -20,19 +20,19 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class DeafReplicaIT {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void isGivenUpAndTheOthersGetTheirs() throws Exception {
         try (Node master = InProcess.server(
                         Maker.VEDETTE,
-                        folder.resolve("master"),
+                        directory.resolve("master"),
                         "save \"\"",
                         "enable-debug-command local",
                         "rdbcompression no",
                         "repl-timeout 5",
                         "repl-diskless-sync-max-replicas 2");
-                Node replica = InProcess.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
+                Node replica = InProcess.server(Maker.VEDETTE, directory.resolve("replica"), "save \"\"");
                 TestClient deaf = master.connect()) {
             try (TestClient client = master.connect()) {
                 client.text("DEBUG", "POPULATE", "3000", "key", "20000");
@@ -53,7 +53,7 @@ class DeafReplicaIT {
 
     @Test
     void theOutputLimitDisconnectsAReplicaThatStopsReading() throws Exception {
-        try (Servers servers = InProcess.servers(folder)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(
                     Maker.VEDETTE,
                     "client-output-buffer-limit replica 2mb 0 0",
@@ -72,8 +72,8 @@ class DeafReplicaIT {
     @Test
     void aReplicaWhoseLinkWasEndedSaysSoAtOnce() throws Exception {
         try (Node master = InProcess.server(
-                        Maker.VEDETTE, folder.resolve("master"), "save \"\"", "repl-diskless-sync-delay 0");
-                Node replica = InProcess.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
+                        Maker.VEDETTE, directory.resolve("master"), "save \"\"", "repl-diskless-sync-delay 0");
+                Node replica = InProcess.server(Maker.VEDETTE, directory.resolve("replica"), "save \"\"");
                 TestClient toMaster = master.connect();
                 TestClient toReplica = replica.connect()) {
             toReplica.text("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));

@@ -127,7 +127,7 @@ class ClientsFailoverIT {
         }
         ofEach(each -> each.awaitMore(SOME_WRITES));
         for (WritingLibrary each : writing) {
-            hears(group.first(), each, "before");
+            awaitMessage(group.first(), each, "before");
         }
     }
 
@@ -136,12 +136,12 @@ class ClientsFailoverIT {
      * writing.
      */
     private void seeWritesGoOn(Node master) throws Exception {
-        String told = Deployment.MASTER + " 127.0.0.1 " + group.announcedPort(group.first()) + " 127.0.0.1 "
+        String switchEvent = Deployment.MASTER + " 127.0.0.1 " + group.announcedPort(group.first()) + " 127.0.0.1 "
                 + group.announcedPort(master);
         ofEach(each -> {
             each.awaitMore(SOME_WRITES);
-            hears(master, each, "after");
-            Eventually.equal("what a sentinel told " + each, Set.of(told), each::heardFromSentinel);
+            awaitMessage(master, each, "after");
+            Eventually.equal("the +switch-master events of " + each, Set.of(switchEvent), each::heardFromSentinel);
         });
         for (WritingLibrary each : writing) {
             each.stop();
@@ -149,9 +149,9 @@ class ClientsFailoverIT {
     }
 
     /** Publishes until the message arrives, because a library resubscribes only after it has reconnected. */
-    private static void hears(Node master, WritingLibrary each, String text) {
+    private static void awaitMessage(Node master, WritingLibrary each, String text) {
         Eventually.match(
-                each + " hears '" + text + "'",
+                each + " receives '" + text + "'",
                 () -> {
                     TestClient.text(master.port(), "PUBLISH", each.channel(), text);
                     return each.heard();

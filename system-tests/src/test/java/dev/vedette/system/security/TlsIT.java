@@ -46,15 +46,15 @@ import redis.clients.jedis.Jedis;
 class TlsIT {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Certificates certificates;
     private Deployment nodes;
 
     @BeforeEach
     void makeCertificates() throws Exception {
-        nodes = new Deployment(folder);
-        certificates = Certificates.in(folder.resolve("certificates")).issue("node");
+        nodes = new Deployment(directory);
+        certificates = Certificates.in(directory.resolve("certificates")).issue("node");
     }
 
     @AfterEach
@@ -191,7 +191,7 @@ class TlsIT {
                                 "--cacert=" + certificates.authority(),
                                 "--cert=" + certificate,
                                 "--key=" + key)
-                        .in(folder)
+                        .in(directory)
                         .start();
                 HttpClient browser =
                         HttpClient.newBuilder().sslContext(trusting).build()) {
@@ -211,7 +211,7 @@ class TlsIT {
             assertTrue(scraped.contains("vedette_console_tls_cert_expires_in_seconds{use=\"https\"}"), scraped);
             assertTrue(scraped.contains("redis_tls_server_cert_expires_in_seconds{instance="), scraped);
 
-            OpenSslTool openssl = new OpenSslTool(folder.resolve("certificates"));
+            OpenSslTool openssl = new OpenSslTool(directory.resolve("certificates"));
             openssl.authority("next");
             openssl.key("node", "-algorithm ed25519");
             openssl.issueTo("/CN=renewed", "node", "next", 2);
@@ -239,9 +239,9 @@ class TlsIT {
                                 "--node=127.0.0.1:" + port,
                                 "--tls",
                                 "--cacert="
-                                        + Certificates.in(folder.resolve("other"))
+                                        + Certificates.in(directory.resolve("other"))
                                                 .authority())
-                        .in(folder)
+                        .in(directory)
                         .start();
                 HttpClient browser = HttpClient.newHttpClient()) {
             console.awaitOutput("Console is at");
