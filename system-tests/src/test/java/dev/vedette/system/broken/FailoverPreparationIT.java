@@ -76,9 +76,17 @@ class FailoverPreparationIT {
         return link;
     }
 
+    private String acknowledge() throws IOException {
+        String offset = master.info("replication", "master_repl_offset");
+        replica.say("REPLCONF", "ACK", offset);
+        return offset;
+    }
+
+    /** Waits for the master's REPLCONF GETACK, which follows the handshake and adds to the offset, and replies to it. */
     private void catchUp() throws IOException {
+        replica.awaitAckRequest();
         assertEquals("waiting-for-sync", master.info("replication", "master_failover_state"));
-        replica.say("REPLCONF", "ACK", master.info("replication", "master_repl_offset"));
+        acknowledge();
     }
 
     private void acceptPromotion(TestClient link) throws IOException {
@@ -195,7 +203,10 @@ class FailoverPreparationIT {
         operator.text("MULTI");
         operator.text("FAILOVER", "TO", "127.0.0.1", port);
         assertEquals("OK", operator.call("EXEC").elements().getFirst().text());
-        catchUp();
+        String current = "offset=" + acknowledge() + ",";
+        Eventually.match(
+                "a current replica", () -> master.info("replication", "slave0"), line -> line.contains(current));
+        assertEquals("waiting-for-sync", master.info("replication", "master_failover_state"));
         try (TestClient link = handshake()) {
             acceptPromotion(link);
         }

@@ -59,6 +59,14 @@ final class FalseReplica implements AutoCloseable {
         return Long.parseLong(words.get(2));
     }
 
+    /** Reads the stream up to the next REPLCONF GETACK. */
+    void awaitAckRequest() throws IOException {
+        String word;
+        do {
+            word = line();
+        } while (!word.equals("GETACK"));
+    }
+
     /** Returns the next line, skipping keep-alive newlines. */
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
