@@ -113,7 +113,7 @@ class ControllerSimulationTest {
 
     /** In seed 5,034,267, an operator forgets servers on the old voters' side of a partition. */
     @ParameterizedTest
-    @ValueSource(longs = {5_034_267, 13_058_066, 82_006_835, 82_011_294, 83_067_229, 83_094_363})
+    @ValueSource(longs = {5_034_267, 13_058_066, 82_006_835, 82_011_294, 83_067_229, 83_094_363, 83_171_665})
     void seedsThatHaveFoundABugPass(long seed) {
         assertNull(run(seed, false).failure);
     }

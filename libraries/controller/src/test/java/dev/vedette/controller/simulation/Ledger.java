@@ -96,8 +96,14 @@ final class Ledger {
                         (id, shard) -> forcedEpochs.computeIfPresent(id, (_, epoch) -> Math.min(epoch, shard.epoch())));
     }
 
+    /** A recovery may found a lower generation than the newest, once every disk that had the newest is wiped. */
+    private boolean isOutdated(ClusterMap next, boolean founding) {
+        return next.version() < map.version()
+                && (!founding || world.machines.stream().anyMatch(machine -> machine.knows(map.generation())));
+    }
+
     void committed(ClusterMap next, MapChange change) {
-        if (map != null && (!map.clusterId().equals(next.clusterId()) || next.version() < map.version())) {
+        if (map != null && (!map.clusterId().equals(next.clusterId()) || isOutdated(next, change == null))) {
             return;
         }
         migrations += change instanceof MapChange.Submit submit && submit.change() instanceof MapChange.CommitMigration

@@ -1,6 +1,7 @@
 package dev.vedette.controller.simulation;
 
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.topology.ClusterMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -72,6 +73,13 @@ final class Machine {
 
     ControlAgent agent() {
         return process.store.agent;
+    }
+
+    /** Returns true if the machine's voter or its last server has had a map of this generation. */
+    boolean knows(long generation) {
+        ClusterMap map = process == null || store() == null ? null : agent().map();
+        return map != null && map.generation() == generation
+                || volume.raft != null && volume.raft.founding.map().generation() == generation;
     }
 
     void start() {
