@@ -28,6 +28,9 @@ public final class BackupCommand extends Tool {
     @Option(names = "--force", description = "Replace FILE if it exists, once the new backup is complete.")
     private boolean force;
 
+    @Option(names = "--scan", description = ScanBackup.OPTION)
+    private boolean scan;
+
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
 
@@ -53,7 +56,10 @@ public final class BackupCommand extends Tool {
                 RawConnection server = connector.openForSync()) {
             Path partial = staging.file("partial");
             SlotSet owned = ShardMark.slotsOf(server);
-            SnapshotDownload snapshot = SnapshotDownload.to(partial, server, connector.saveWatch(out));
+            VerifiedRdb snapshot = scan
+                    ? new ScanBackup(connector.open(), partial).writeVerified(out)
+                    : SnapshotDownload.to(partial, server, connector.saveWatch(out))
+                            .verified();
             long keys = snapshot.keys();
             SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;
             boolean oneShard = ShardMark.write(snapshot, slots);
@@ -67,6 +73,8 @@ public final class BackupCommand extends Tool {
                         + ". Use 'vedette cluster backup' for all shards.");
             }
             return 0;
+        } catch (ToolException failure) {
+            throw SnapshotDownload.advised(failure);
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);
         }

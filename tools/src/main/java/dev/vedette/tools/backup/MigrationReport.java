@@ -2,13 +2,15 @@ package dev.vedette.tools.backup;
 
 import dev.vedette.tools.host.SourceFindings;
 import java.io.PrintWriter;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Prints the findings of {@code vedette check --source} and derives the exit status. */
 final class MigrationReport implements SourceFindings {
 
     private final PrintWriter out;
     private int problems;
-    private int unchecked;
+    private final Set<String> unchecked = new HashSet<>();
 
     MigrationReport(PrintWriter out) {
         this.out = out;
@@ -27,8 +29,13 @@ final class MigrationReport implements SourceFindings {
 
     /** Reports a part of the source that could not be inspected. */
     void unchecked(String part, String reason) {
-        unchecked++;
+        unchecked.add(part);
         print("NOT CHECKED", part + ": " + reason);
+    }
+
+    /** Excludes unchecked parts from the verdict, because the migration does not copy them. */
+    void waive(String... parts) {
+        unchecked.removeAll(Set.of(parts));
     }
 
     /** The text includes names from the source, so control characters are replaced. */
@@ -43,7 +50,7 @@ final class MigrationReport implements SourceFindings {
             print("NOT READY", address + " has " + problems + (problems == 1 ? " problem" : " problems"));
             return ToolException.DAMAGED;
         }
-        if (unchecked > 0) {
+        if (!unchecked.isEmpty()) {
             print("INCOMPLETE", "no problem found, but parts of " + address + " could not be checked");
             return ToolException.FAILED;
         }

@@ -35,11 +35,11 @@ public final class ShardMark {
     }
 
     /** Marks a verified snapshot and returns true, unless the shard has all slots. */
-    public static boolean write(SnapshotDownload snapshot, SlotSet slots) throws IOException {
+    public static boolean write(VerifiedRdb snapshot, SlotSet slots) throws IOException {
         if (slots.equals(ALL)) {
             return false;
         }
-        snapshot.verified().appendAux(FIELD, slots.toString());
+        snapshot.appendAux(FIELD, slots.toString());
         return true;
     }
 

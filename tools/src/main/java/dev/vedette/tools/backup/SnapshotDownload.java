@@ -45,8 +45,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     public static SnapshotDownload to(Path file, RawConnection server, SaveWatch watch)
             throws IOException, ToolException {
         SnapshotDownload download = toNewFile(file, server, watch, false);
-        download.verified = verify(file, server);
-        download.verified().addChecksum();
+        download.verified = verify(file, server.address());
         return download;
     }
 
@@ -59,28 +58,44 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     private static SnapshotDownload toNewFile(Path file, RawConnection server, SaveWatch watch, boolean follow)
             throws IOException, ToolException {
         SnapshotDownload download = new SnapshotDownload(watch);
-        try (FileChannel channel = FileChannel.open(
-                        file,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (FileChannel channel = createPrivate(file);
                 StatusLine _ = StatusLine.ofTransfer(server, channel)) {
             download.receive(server, channel, follow);
         }
         return download;
     }
 
-    /** Writes the snapshot to the file without verifying it. Throws like {@link #to}. */
-    static void run(RawConnection server, FileChannel file, SaveWatch watch) throws IOException, ToolException {
-        try (StatusLine _ = StatusLine.ofTransfer(server, file)) {
-            new SnapshotDownload(watch).receive(server, file, false);
-        }
+    /** Writes the snapshot to a new file without verifying it. Throws like {@link #to}. */
+    static void run(RawConnection server, Path file, SaveWatch watch) throws IOException, ToolException {
+        toNewFile(file, server, watch, false);
+    }
+
+    static FileChannel createPrivate(Path file) throws IOException {
+        return FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    /** Adds the remedy to the failure of a backup, if the server forbids replication. */
+    public static ToolException advised(ToolException failure) {
+        return isForbidden(failure)
+                ? failure.withMessage(
+                        failure.getMessage() + "\nAllow PSYNC, or pass --scan to read the keys one by one.")
+                : failure;
+    }
+
+    /** Returns whether a download has failed because the server forbids replication. */
+    public static boolean isForbidden(ToolException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return message.contains(" sent no snapshot: ") && ScanBackup.isForbidden(message);
     }
 
     public long keys() {
         return verified().keys();
     }
 
-    VerifiedRdb verified() {
+    public VerifiedRdb verified() {
         return Objects.requireNonNull(verified, "the snapshot is unverified");
     }
 
@@ -99,11 +114,14 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
         return rest;
     }
 
-    private static VerifiedRdb verify(Path partial, RawConnection server) throws IOException, ToolException {
+    /** Verifies the file, and adds a missing checksum. */
+    static VerifiedRdb verify(Path partial, String server) throws IOException, ToolException {
         try {
-            return RdbScan.read(partial);
+            VerifiedRdb verified = RdbScan.read(partial);
+            verified.addChecksum();
+            return verified;
         } catch (RdbFormatException invalid) {
-            throw ToolException.damaged("the snapshot from " + server.address() + " is "
+            throw ToolException.damaged("the snapshot from " + server + " is "
                     + FileReport.Damage.of(invalid).describe());
         }
     }
@@ -148,7 +166,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
                 String[] fullResync = reply.text().split(" ", -1);
                 offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
                 replicationId = fullResync.length == 3 ? fullResync[1] : "";
-            } else if (reply.text().startsWith("NOPERM") || reply.text().startsWith("ERR unknown command")) {
+            } else if (ScanBackup.isForbidden(reply.text())) {
                 // Users that were set up for redis-cli --rdb may run only SYNC.
                 server.send(List.of("SYNC"));
             } else {

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -211,12 +210,28 @@ final class SourceCheck {
         }
     }
 
+    private void download(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
+        try (RawConnection stream = connector.openForSync()) {
+            SnapshotDownload.run(stream, snapshot, connector.saveWatch(out));
+        } catch (ToolException failure) {
+            if (!SnapshotDownload.isForbidden(failure)) {
+                throw failure;
+            }
+            report.note("the source forbids replication, so its keys are read with SCAN. Move it with 'vedette import',"
+                    + " which copies neither settings nor ACL users");
+            report.waive("settings", "ACL users");
+            ScanBackup scan = new ScanBackup(source, snapshot);
+            scan.writeAll();
+            scan.omissions().forEach(report::note);
+            scan.indexes().unreadable().forEach((name, reason) -> report.unchecked("search index " + name, reason));
+        }
+    }
+
     private void data(Connector connector, Path snapshot, PrintWriter out) throws IOException {
-        try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-                RawConnection stream = connector.openForSync()) {
-            SnapshotDownload.run(stream, file, connector.saveWatch(out));
+        try {
+            download(connector, snapshot, out);
         } catch (ToolException refused) {
-            report.unchecked("data", refused.getMessage() + ". A migration by replication needs this snapshot too");
+            report.unchecked("data", String.valueOf(refused.getMessage()));
             return;
         }
         try (FileChannel channel = FileChannel.open(snapshot);

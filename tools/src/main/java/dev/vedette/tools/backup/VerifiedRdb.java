@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param shardSlots the value of the {@link ShardMark}, or null
  * @param remarks oddities that do not prevent loading
  */
-record VerifiedRdb(
+public record VerifiedRdb(
         Path path,
         int version,
         long bytes,

@@ -3,10 +3,12 @@ package dev.vedette.tools.shards;
 import dev.vedette.file.Fsync;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.DurableFiles;
+import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.ShardMark;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.backup.VerifiedRdb;
 import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.Member;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vedette cluster backup}. */
@@ -39,6 +42,9 @@ final class ClusterBackupCommand extends ClusterTool {
     @Parameters(index = "1", paramLabel = "DIR", description = "The backup directory, which must not exist.")
     private Path destination = Path.of("");
 
+    @Option(names = "--scan", description = ScanBackup.OPTION)
+    private boolean scan;
+
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
         if (Files.exists(destination, LinkOption.NOFOLLOW_LINKS)) {
@@ -48,7 +54,7 @@ final class ClusterBackupCommand extends ClusterTool {
         Instant created = Instant.now();
         try (Staging staging = Staging.in(DurableFiles.parent(destination), "backup")) {
             Path directory = Files.createDirectory(staging.file("partial"));
-            List<BackupManifest.Part> parts = download(nodes, source.masters(), directory, reporters.apply(out));
+            List<BackupManifest.Part> parts = download(nodes, source.masters(), directory, out);
             source.requireUnchanged();
             Path manifest = directory.resolve(BackupManifest.FILE_NAME);
             Files.writeString(manifest, new BackupManifest(parts).toJson(created));
@@ -62,17 +68,27 @@ final class ClusterBackupCommand extends ClusterTool {
         }
     }
 
+    private VerifiedRdb read(NodeConnections nodes, NodeAddress master, Path file, PrintWriter out)
+            throws IOException, ToolException {
+        if (scan) {
+            return new ScanBackup(nodes.open(master), file).writeVerified(out);
+        }
+        try (RawConnection server = nodes.openForSync(master)) {
+            return SnapshotDownload.to(file, server, nodes.saveWatch(master)).verified();
+        } catch (ToolException failure) {
+            throw SnapshotDownload.advised(failure);
+        }
+    }
+
     /** Starts all snapshots together, so that their snapshot points are close. */
-    private static List<BackupManifest.Part> download(
-            NodeConnections nodes, List<Member> masters, Path directory, Reporter reporter) throws ToolException {
+    private List<BackupManifest.Part> download(
+            NodeConnections nodes, List<Member> masters, Path directory, PrintWriter out) throws ToolException {
+        Reporter reporter = reporters.apply(out);
         List<Background<BackupManifest.Part>> downloads = new ArrayList<>();
         for (Member master : masters) {
             Path file = directory.resolve("shard-" + (downloads.size() + 1) + ".rdb");
             downloads.add(new Background<>(() -> {
-                try (RawConnection server = nodes.openForSync(master.address())) {
-                    ShardMark.write(
-                            SnapshotDownload.to(file, server, nodes.saveWatch(master.address())), master.slots());
-                }
+                ShardMark.write(read(nodes, master.address(), file, out), master.slots());
                 Fsync.path(file);
                 return new BackupManifest.Part(file, master.slots(), Files.size(file));
             }));

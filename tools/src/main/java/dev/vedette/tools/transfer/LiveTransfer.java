@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.SourceSurvey;
 import dev.vedette.tools.transfer.copy.IndexCopy;

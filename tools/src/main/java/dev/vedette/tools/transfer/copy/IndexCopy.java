@@ -2,10 +2,10 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -97,10 +97,7 @@ public final class IndexCopy {
             removeOutdated(source, omitted, omittedAliases);
         }
         if (!source.creates().isEmpty()) {
-            SearchIndexes present = new SearchIndexes();
-            for (Member master : target.masters()) {
-                present.add(nodes(), master.address(), Retries::isTransient);
-            }
+            SearchIndexes present = target.side().indexes(target.masters());
             createIndexes(source, present, omitted);
             createAliases(source, present, omittedAliases);
         }

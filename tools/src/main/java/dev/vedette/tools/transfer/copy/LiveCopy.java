@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.nodes.ProgressBar;
-import dev.vedette.tools.nodes.SearchIndexes;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -88,11 +88,8 @@ public final class LiveCopy implements AutoCloseable {
 
     /** Returns the source's current search indexes. */
     public SearchIndexes indexes() throws ToolException {
-        SearchIndexes indexes = new SearchIndexes();
-        for (MasterWatch.Master master : watch.view().masters()) {
-            indexes.add(source.nodes(), master.address(), Retries::isTransient);
-        }
-        return indexes;
+        return source.indexes(
+                watch.view().masters().stream().map(MasterWatch.Master::member).toList());
     }
 
     /** Returns the sentences for the closing report about data that is not copied, or an empty string. */

@@ -3,6 +3,7 @@ package dev.vedette.tools.transfer.deployment;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
@@ -64,10 +65,21 @@ public final class CommandProbe {
         return nodes.pipeline(node, commands).getFirst() instanceof Reply.Error(String error) ? error : null;
     }
 
+    /** Ignores key patterns: a user with such patterns may still be allowed to read every key that exists. */
+    public static boolean permitsScan(NodeConnections nodes, Member master) throws ToolException {
+        String key = unusedKey(master);
+        List<byte[][]> commands = List.of(
+                NodeConnections.utf8("SCAN", "0"),
+                NodeConnections.utf8("DUMP", key),
+                NodeConnections.utf8("PTTL", key));
+        return refusals(nodes, master.address(), commands).values().stream()
+                .noneMatch(error -> isUnavailable(error) && error.contains("command"));
+    }
+
     /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */
     public static boolean permitsPsync(NodeConnections nodes, NodeAddress node) throws ToolException {
         try (RawConnection server = nodes.openForSync(node)) {
-            return !isUnavailable(server.call("PSYNC", "?", "probe").text());
+            return !ScanBackup.isForbidden(server.call("PSYNC", "?", "probe").text());
         } catch (IOException failure) {
             throw ToolException.failed(node + ": " + failure.getMessage());
         }

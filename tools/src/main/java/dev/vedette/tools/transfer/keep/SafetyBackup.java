@@ -1,9 +1,11 @@
 package dev.vedette.tools.transfer.keep;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.DurableFiles;
+import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
@@ -16,9 +18,10 @@ import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -112,7 +115,7 @@ public final class SafetyBackup {
 
     private @Nullable String unreadable(List<MasterContents> masters) throws ToolException {
         for (MasterContents master : masters) {
-            if (!ScanBackup.isPermitted(nodes, master.master())
+            if (!CommandProbe.permitsScan(nodes, master.master())
                     && !CommandProbe.permitsPsync(nodes, master.address())) {
                 return "cannot back up " + master.address() + "; allow PSYNC, or SCAN, DUMP and PTTL";
             }
@@ -166,7 +169,7 @@ public final class SafetyBackup {
         for (MasterContents master : masters) {
             Path file = partial.resolve("shard-" + (parts.size() + 1) + ".rdb");
             if (!master.hasData() || !download(master.address(), file)) {
-                ScanBackup.write(nodes, master, RdbVersion.of(target.version()), file);
+                scan(master, file);
             }
             Fsync.path(file);
             parts.add(new BackupManifest.Part(file, master.master().slots(), Files.size(file)));
@@ -185,13 +188,26 @@ public final class SafetyBackup {
         Demands.of(BackupManifest.read(partial).parts());
     }
 
+    private void scan(MasterContents master, Path file) throws IOException, ToolException {
+        try (BlockingConnection server = nodes.open(master.address())) {
+            ScanBackup scan = new ScanBackup(server, file);
+            scan.writeVerified(master.hasData() ? out : new PrintWriter(Writer.nullWriter()));
+            if (target.version().equals(ServerVersion.VEDETTE)
+                    && !scan.indexes().unreadable().isEmpty()) {
+                throw ToolException.failed("cannot back up the search indexes of " + master.address());
+            }
+        } catch (ToolException failure) {
+            throw failure.withMessage(failure.getMessage() + "; " + WAIVER);
+        }
+    }
+
     /** Returns false if the master does not allow replication. */
     private boolean download(NodeAddress master, Path file) throws IOException, ToolException {
         try (RawConnection server = nodes.openForSync(master)) {
             SnapshotDownload.to(file, server, nodes.saveWatch(master));
             return true;
         } catch (ToolException failure) {
-            if (!String.valueOf(failure.getMessage()).matches(".*(NOPERM|ERR) .*")) {
+            if (!SnapshotDownload.isForbidden(failure)) {
                 throw failure;
             }
             out.println(master + " sends no snapshot, so its keys are backed up with SCAN and DUMP.");

@@ -1,7 +1,6 @@
-package dev.vedette.tools.nodes;
+package dev.vedette.tools.backup;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
@@ -10,11 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The search indexes and aliases of some nodes or files. The first of each name applies. All strings have one byte per char. */
 public final class SearchIndexes {
+
+    /** Sends a command to one node. Throws for a transient error, and returns any other. */
+    @FunctionalInterface
+    public interface Node {
+        Reply send(String... command) throws ToolException;
+    }
 
     private final Map<String, List<String>> creates = new TreeMap<>();
     private final Map<String, String> aliases = new TreeMap<>();
@@ -36,17 +40,10 @@ public final class SearchIndexes {
         }
     }
 
-    /**
-     * Adds a node's indexes. A node without FT._LIST has none.
-     *
-     * @param isTransient selects the errors that throw, so that the caller can retry
-     */
-    public void add(NodeConnections nodes, NodeAddress node, Predicate<String> isTransient) throws ToolException {
-        Reply list = nodes.send(node, "FT._LIST");
+    /** Adds a node's indexes. A node without FT._LIST has none. */
+    public void add(Node node) throws ToolException {
+        Reply list = node.send("FT._LIST");
         if (list instanceof Reply.Error(String error)) {
-            if (isTransient.test(error)) {
-                throw NodeConnections.refusal(node, "FT._LIST", error);
-            }
             denied |= !error.startsWith("ERR unknown");
         }
         for (Reply element : list.elements()) {
@@ -54,14 +51,11 @@ public final class SearchIndexes {
             if (creates.containsKey(name) || unreadable.containsKey(name)) {
                 continue;
             }
-            Reply info = nodes.pipeline(node, List.<byte[][]>of(ByteText.bytes(List.of("FT.INFO", name))))
-                    .getFirst();
-            if (!(info instanceof Reply.Error(String error))) {
-                add(name, new IndexInfo(name, info));
-            } else if (isTransient.test(error)) {
-                throw NodeConnections.refusal(node, "FT.INFO", error);
-            } else {
+            Reply info = node.send("FT.INFO", name);
+            if (info instanceof Reply.Error(String error)) {
                 unreadable.put(name, "FT.INFO fails: " + error);
+            } else {
+                add(name, new IndexInfo(name, info));
             }
         }
     }

@@ -1,4 +1,4 @@
-package dev.vedette.tools.nodes;
+package dev.vedette.tools.backup;
 
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;

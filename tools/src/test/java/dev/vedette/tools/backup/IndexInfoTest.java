@@ -1,4 +1,4 @@
-package dev.vedette.tools.nodes;
+package dev.vedette.tools.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

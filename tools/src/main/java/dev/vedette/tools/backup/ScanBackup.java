@@ -1,0 +1,249 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.wire.rdb.DefinitionRecord;
+import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.rdb.RdbWriter;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a server's data to one RDB file with SCAN and DUMP, for a server that forbids replication. The file is not of one
+ * instant. A failure of the server throws {@link ToolException}, and one of the file {@link IOException}.
+ */
+public final class ScanBackup {
+
+    /** The help text of a backup's {@code --scan}. */
+    public static final String OPTION =
+            "Read the keys with SCAN and DUMP, if replication is forbidden. The backup is then not of one instant.";
+
+    private static final Pattern FORBIDDEN =
+            Pattern.compile("NOPERM|ERR (?i)(unknown|.*(not allowed|disabled|not supported|unsupported))");
+    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)");
+    private static final int KEYS_PER_READ = 200;
+    private static final int PAYLOAD_FOOTER_BYTES = 10;
+    private static final long MISSING = -2;
+
+    @FunctionalInterface
+    private interface Contents {
+        void writeTo(RdbWriter rdb) throws IOException, ToolException;
+    }
+
+    private final BlockingConnection server;
+    private final Path file;
+    private final String expiryCommand;
+    private final SearchIndexes indexes = new SearchIndexes();
+    private final List<String> omissions = new ArrayList<>();
+    private final TreeSet<Integer> versions = new TreeSet<>(Set.of(RdbVersion.BASELINE.number()));
+
+    /** The connection must have database 0 selected, and has again after a success. */
+    public ScanBackup(BlockingConnection server, Path file) throws ToolException {
+        this.server = server;
+        this.file = file;
+        server.send("PEXPIRETIME", "vedette-probe");
+        expiryCommand =
+                receive() instanceof Reply.Error(String error) && error.contains("command") ? "PTTL" : "PEXPIRETIME";
+    }
+
+    /** Returns whether the text has an error by which a server refuses a command permanently, unlike an outage or a failed login. */
+    public static boolean isForbidden(@Nullable String text) {
+        return text != null
+                && !text.contains("authentication")
+                && FORBIDDEN.matcher(text).find();
+    }
+
+    /** Writes all keys, function libraries and search indexes, without a checksum. */
+    public void writeAll() throws IOException, ToolException {
+        String info = String.valueOf(call("INFO").text());
+        if (!info.contains("# Keyspace") || info.contains("master_link_status:down") || info.contains("\nloading:1")) {
+            throw ToolException.failed(
+                    server.address() + " lists no databases, is loading its data, or is a disconnected replica");
+        }
+        if (info.contains("cluster_enabled:1") && info.contains("role:slave")) {
+            call("READONLY");
+        }
+        indexes.add(this::callIfAllowed);
+        write(rdb -> {
+            for (byte[] code : libraries()) {
+                rdb.function(code);
+            }
+            if (!indexes.creates().isEmpty()) {
+                DefinitionRecord.write(rdb, indexes.definitions());
+            }
+            for (MatchResult database : DATABASE.matcher(info).results().toList()) {
+                inDatabase(rdb, Integer.parseInt(database.group(1)), _ -> scan(rdb, Long.parseLong(database.group(2))));
+            }
+        });
+    }
+
+    /** Like {@link #writeAll}, but verifies the file, adds its checksum, and prints its limits. */
+    public VerifiedRdb writeVerified(PrintWriter out) throws IOException, ToolException {
+        writeAll();
+        out.println(
+                "Warning: " + server.address() + " was read with SCAN. Unless its writers were stopped, the keys are of"
+                        + " different instants, and those created or renamed meanwhile may be missing.");
+        omissions.forEach(omission -> out.println("Warning: " + omission));
+        indexes.unreadable()
+                .forEach((name, reason) ->
+                        out.println("Warning: the search index " + Quoting.quote(name) + " is omitted: " + reason));
+        if (indexes.isDenied() || indexes.isApproximate()) {
+            out.println(
+                    "Warning: "
+                            + (indexes.isDenied()
+                                    ? "FT._LIST is refused, so any search indexes are omitted."
+                                    : "the search indexes lack aliases, synonyms, PHONETIC and some vector options, which FT.INFO omits."));
+        }
+        return SnapshotDownload.verify(file, server.address());
+    }
+
+    /** Writes only these keys, which have one byte per char. Returns those that do not exist. */
+    public List<byte[]> writeKeys(int database, List<String> keys) throws IOException, ToolException {
+        List<byte[]> missing = new ArrayList<>();
+        write(rdb -> inDatabase(rdb, database, _ -> missing.addAll(dump(rdb, keys))));
+        return missing;
+    }
+
+    /** Returns the source of each function library. */
+    public List<byte[]> libraries() throws ToolException {
+        Reply list = callIfAllowed("FUNCTION", "LIST", "WITHCODE");
+        if (list.isError()) {
+            omissions.add(server.address() + " refuses FUNCTION LIST, so any function libraries are omitted.");
+        }
+        return list.elements().stream()
+                .map(Reply::elements)
+                .map(fields -> fields.get(fields.lastIndexOf(Reply.Bulk.of("library_code")) + 1))
+                .map(code -> ByteText.bytes(String.valueOf(code.byteText())))
+                .toList();
+    }
+
+    /** Returns sentences about data that the server hides, apart from search indexes. */
+    public List<String> omissions() {
+        return omissions;
+    }
+
+    public SearchIndexes indexes() {
+        return indexes;
+    }
+
+    /** The header is completed last, because only the values reveal the server's RDB version. */
+    private void write(Contents contents) throws IOException, ToolException {
+        Files.deleteIfExists(file);
+        try (FileChannel channel = SnapshotDownload.createPrivate(file)) {
+            RdbWriter rdb = new RdbWriter(Channels.newOutputStream(channel)::write, true, false);
+            rdb.header();
+            rdb.aux("ctime", Instant.now().getEpochSecond());
+            contents.writeTo(rdb);
+            rdb.end();
+            int valkey = RdbVersion.VALKEY_9.number();
+            if (versions.last() >= valkey
+                    && !versions.subSet(RdbVersion.REDIS_7_4.number(), valkey).isEmpty()) {
+                throw ToolException.failed(
+                        server.address() + " dumps values in both Redis's and Valkey's format; allow PSYNC");
+            }
+            String header =
+                    String.format(Locale.ROOT, versions.last() >= valkey ? "VALKEY%03d" : "REDIS%04d", versions.last());
+            DurableFiles.write(channel.position(0), ByteBuffer.wrap(ByteText.bytes(header)));
+        }
+    }
+
+    /** Sends no SELECT for database 0, because services with one database forbid it. */
+    private void inDatabase(RdbWriter rdb, int database, Contents keys) throws IOException, ToolException {
+        rdb.selectDb(database);
+        if (database == 0) {
+            keys.writeTo(rdb);
+        } else {
+            call("SELECT", Integer.toString(database));
+            keys.writeTo(rdb);
+            call("SELECT", "0");
+        }
+    }
+
+    private void scan(RdbWriter rdb, long expectedKeys) throws IOException, ToolException {
+        try (DistinctKeys keys = new DistinctKeys(DurableFiles.parent(file), expectedKeys)) {
+            String cursor = "0";
+            do {
+                List<Reply> page = call("SCAN", cursor, "COUNT", "1000").elements();
+                cursor = String.valueOf(page.getFirst().text());
+                for (Reply name : page.getLast().elements()) {
+                    keys.add(ByteText.bytes(String.valueOf(name.byteText())));
+                }
+            } while (!cursor.equals("0"));
+            while (keys.hasPartitions()) {
+                for (List<String> batch : keys.takePartition().stream()
+                        .gather(Gatherers.windowFixed(KEYS_PER_READ))
+                        .toList()) {
+                    dump(rdb, batch);
+                }
+            }
+        }
+    }
+
+    /** Returns the keys that do not exist. */
+    private List<byte[]> dump(RdbWriter rdb, List<String> keys) throws IOException, ToolException {
+        server.send(keys.stream()
+                .flatMap(key -> Stream.of(List.of(expiryCommand, key), List.of("DUMP", key)))
+                .map(ByteText::bytes)
+                .toList());
+        List<byte[]> missing = new ArrayList<>();
+        for (String name : keys) {
+            byte[] key = ByteText.bytes(name);
+            long expiry = checked(expiryCommand, receive()) instanceof Reply.Int(long millis) ? millis : MISSING;
+            if (!(checked("DUMP", receive()) instanceof Reply.Bulk(byte[] payload)) || expiry == MISSING) {
+                missing.add(key);
+                continue;
+            }
+            if (expiry >= 0) {
+                rdb.expireAtMillis(expiryCommand.equals("PTTL") ? System.currentTimeMillis() + expiry : expiry);
+            }
+            versions.add(DumpPayload.version(payload));
+            int valueBytes = payload.length - 1 - PAYLOAD_FOOTER_BYTES;
+            rdb.opaque(key, 0, key.length, Byte.toUnsignedInt(payload[0]), payload, 1, valueBytes);
+        }
+        return missing;
+    }
+
+    private Reply call(String... command) throws ToolException {
+        return checked(command[0], callIfAllowed(command));
+    }
+
+    private Reply callIfAllowed(String... command) throws ToolException {
+        server.send(List.<byte[][]>of(ByteText.bytes(List.of(command))));
+        Reply reply = receive();
+        return reply.isError() && isForbidden(reply.text()) ? reply : checked(command[0], reply);
+    }
+
+    private Reply checked(String command, Reply reply) throws ToolException {
+        if (reply instanceof Reply.Error(String error)) {
+            throw ToolException.failed(server.address() + " refused " + command + ": " + error);
+        }
+        return reply;
+    }
+
+    private Reply receive() throws ToolException {
+        try {
+            return server.reply();
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read the keys of " + server.address(), failure);
+        }
+    }
+}
