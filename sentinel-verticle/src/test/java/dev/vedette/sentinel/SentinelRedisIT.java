@@ -107,6 +107,14 @@ class SentinelRedisIT {
                     following));
         }
         servers.stream().skip(1).forEach(Node::awaitUp);
+        // Redis refuses FAILOVER until it has reaped the child that sent the snapshot.
+        for (int i = 0; i < replicas; i++) {
+            String field = "slave" + i;
+            Eventually.match(
+                    "an online replica",
+                    () -> servers.getFirst().info("replication", field),
+                    line -> line.contains("state=online"));
+        }
     }
 
     private void startSentinels(Maker maker, int count, int quorum, String... directives) throws IOException {
@@ -184,6 +192,7 @@ class SentinelRedisIT {
 
     // ------------------------------------------------------------------ checks
 
+    /** Waits until each sentinel knows all nodes, and has the connections and the INFO to promote any replica. */
     private void awaitDiscovery() {
         for (int port : sentinels.keySet()) {
             Eventually.holds("the sentinel at " + port + " knows all nodes", () -> {
@@ -192,6 +201,9 @@ class SentinelRedisIT {
                 assertEquals(servers.size() - 1, master.get("num-slaves").toInteger());
                 assertEquals(
                         sentinels.size() - 1, master.get("num-other-sentinels").toInteger());
+                assertEquals(
+                        Set.of("slave ok"),
+                        ofEach(port, "REPLICAS", node -> node.get("flags") + " " + node.get("master-link-status")));
             });
         }
     }
@@ -284,14 +296,6 @@ class SentinelRedisIT {
 
     private void requestFailover(int sentinel) {
         int port = deployed.get(sentinel).port();
-        Eventually.holds(
-                "the sentinel has the replica's INFO",
-                () -> assertEquals(
-                        "ok",
-                        sentinel(port, "REPLICAS", MASTER)
-                                .get(0)
-                                .get("master-link-status")
-                                .toString()));
         assertEquals("OK", sentinel(port, "FAILOVER", MASTER).toString());
     }
 
@@ -500,7 +504,7 @@ class SentinelRedisIT {
         startSentinels(Maker.VEDETTE, 3, 2);
         awaitDiscovery();
 
-        assertEquals("OK", sentinel(deployed.get(1).port(), "FAILOVER", MASTER).toString());
+        requestFailover(1);
 
         awaitReplicasOf(awaitNewMaster());
         deployed.get(1).log().await("+failover-end master");
@@ -527,8 +531,7 @@ class SentinelRedisIT {
         awaitDiscovery();
 
         // Only Vedette's sentinel gets the command, so it leads, and the Redis sentinels adopt its result.
-        assertEquals(
-                "OK", sentinel(deployed.getFirst().port(), "FAILOVER", MASTER).toString());
+        requestFailover(0);
 
         awaitNewMaster();
     }
