@@ -1,6 +1,7 @@
 package dev.vedette.system.resharding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Node;
@@ -64,10 +65,12 @@ public record ClusterTool(@Nullable String password) {
         return String.valueOf(call(node, command).text());
     }
 
+    /** Sums DBSIZE. An error such as LOADING fails an assertion, so that a wait retries. */
     long keys(List<Node> masters) throws IOException {
         long keys = 0;
         for (Node master : masters) {
-            keys += Long.parseLong(text(master, "DBSIZE"));
+            Reply size = call(master, "DBSIZE");
+            keys += assertInstanceOf(Reply.Int.class, size, size::toString).value();
         }
         return keys;
     }

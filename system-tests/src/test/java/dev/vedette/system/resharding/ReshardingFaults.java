@@ -39,7 +39,7 @@ class ReshardingFaults {
     void aCrashLeavesNoHalfMovedSlotAndTheToolContinues(String victim) throws Exception {
         ClusterTool cluster = new ClusterTool();
         try (Deployment deployment = new Deployment(directory)) {
-            List<Node> nodes = deployment.startClusterNodes(4, "appendonly yes", "cluster-node-timeout 3000");
+            List<Node> nodes = deployment.startClusterNodes(4, "appendonly yes");
             cluster.expect(0, "Created", "create", nodes);
             Node source = nodes.get(0);
             Node target = nodes.get(1);
@@ -61,6 +61,7 @@ class ReshardingFaults {
                         () -> cluster.text(nodes.get(3), "CLUSTER", "COUNTKEYSINSLOT", "10"),
                         count -> !count.equals("0"));
                 assertEquals(2 * visible, cluster.keys(List.of(target, nodes.get(3))));
+                deployment.setFailureTimeout(3000);
                 killed.signal("KILL");
                 killed.awaitExit();
                 if (killed.equals(target)) {

@@ -41,6 +41,8 @@ class ClusterClientsIT {
             writers.add(new VerifyingWriter(ClusterClient.ioredis(seed.port())));
             writers.forEach(VerifyingWriter::awaitProgress);
 
+            // redis-cli does not wait until the cluster can lose a voter.
+            seed.awaitInfo("cluster", "cluster_voters", "5");
             Node killed = nodes.get(1);
             cluster.setFailureTimeout(5000);
             killed.signal("KILL");
