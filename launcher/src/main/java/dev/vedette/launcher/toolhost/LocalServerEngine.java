@@ -146,7 +146,7 @@ public final class LocalServerEngine implements ServerEngine {
     }
 
     @Override
-    public PayloadHasher newPayloadHasher() {
-        return new PayloadDigest();
+    public ModuleHasher newModuleHasher() {
+        return new ModuleDigest();
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,12 +21,12 @@ import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +53,8 @@ class ComparisonIT {
     redis.call('xgroup', 'create', p .. 'stream', 'g', 0)
     redis.call('xreadgroup', 'group', 'g', 'c', 'streams', p .. 'stream', '>')
     """;
+
+    private static final SlotSet ALL = SlotSet.of(0, SlotSet.SLOTS - 1);
 
     private Path scratch;
     private Servers servers;
@@ -246,9 +249,9 @@ class ComparisonIT {
     }
 
     @Test
-    void countsAndSnapshotsFindMissingAndExtraKeys() throws Exception {
+    void countsFindMissingAndExtraKeys() throws Exception {
         Node redis = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
-        for (FileMethod method : List.<FileMethod>of(CountComparison::run, SnapshotComparison::run)) {
+        for (FileMethod method : List.<FileMethod>of(Comparison::counts, Comparison::everything)) {
             run(redis, "FLUSHALL; MSET a 1 b 2; SAVE");
             Path file = redis.file("dump.rdb");
             compare(method, file, redis, Scope.EVERYTHING).expect(0, "2 keys");
@@ -260,30 +263,60 @@ class ComparisonIT {
         }
     }
 
+    @Test
+    void comparesTwoFilesAndListsTheUnequalKeys() throws Exception {
+        Node redis = servers.start(Maker.REDIS);
+        run(redis, "DEBUG POPULATE 2500; SET \"\" \"\" EX 9999; SELECT 1; SET a 1; SAVE");
+        Path first = Files.move(redis.file("dump.rdb"), scratch.resolve("first.rdb"));
+        run(redis, "DEL key:1; SET key:2 other; MOVE key:3 1; SAVE");
+        for (Scope scope : List.of(Scope.EVERYTHING, Scope.MERGED)) {
+            List<String> unequal = new ArrayList<>();
+            Differences found = new Differences(
+                    new PrintWriter(new StringWriter()), (key, database) -> unequal.add(database + " " + key));
+            try (FileKeys source = keysOf(first);
+                    FileKeys target = keysOf(redis.file("dump.rdb"))) {
+                new Comparison(source, target, scope, Traffic.NONE, found).everything();
+            }
+            assertEquals(scope == Scope.EVERYTHING, unequal.remove("1 key:3"));
+            assertEquals(
+                    List.of("0 key:1", "0 key:2", "0 key:3"),
+                    unequal.stream().sorted().toList());
+            assertEquals(2, found.missing());
+        }
+    }
+
+    @Test
+    void largeValuesMatchTheirFileInPagesWithOrWithoutAdministrativeCommands() throws Exception {
+        Node redis = servers.start(Maker.REDIS);
+        run(redis, "EVAL " + Quoting.quote(FILL) + " 0 k: 1500; XDEL k:stream 7-1 1500-1; XADD k:stream * a 1 b -2");
+        run(redis, "XGROUP CREATE k:stream idle $; ZADD k:zset inf a -inf b -0 c; SAVE");
+        compare(redis.file("dump.rdb"), redis, Scope.EVERYTHING).expect(0, "6 keys");
+        run(redis, "ACL SETUSER default -memory -@admin");
+        compare(redis.file("dump.rdb"), redis, Scope.EVERYTHING).expect(0, "6 keys");
+        run(redis, "XCLAIM k:stream g other 0 1400-1; SETRANGE k:string 1400000 y");
+        compare(redis.file("dump.rdb"), redis, Scope.EVERYTHING).expect(1, "2 different");
+        assertFalse(TestClient.text(redis.port(), "INFO", "commandstats").contains("cmdstat_dump"));
+    }
+
+    private static FileKeys keysOf(Path file) {
+        return new FileKeys(List.of(new FileKeys.Part(file, ALL, "the file")), database -> database);
+    }
+
     private interface FileMethod {
-        Differences run(
-                Map<Path, SlotSet> files,
-                IntUnaryOperator databases,
-                DataComparison.Masters target,
-                Scope scope,
-                PrintWriter out)
-                throws ToolException;
+        Differences run(Comparison comparison) throws ToolException;
     }
 
     private static Run compare(Path file, Node node, Scope scope) throws ToolException {
-        return compare(FileComparison::run, file, node, scope);
+        return compare(Comparison::everything, file, node, scope);
     }
 
     private static Run compare(FileMethod method, Path file, Node node, Scope scope) throws ToolException {
-        SlotSet all = SlotSet.of(0, SlotSet.SLOTS - 1);
         StringWriter output = new StringWriter();
-        try (Connector connector = new Connector(new CredentialOptions())) {
+        try (Connector connector = new Connector(new CredentialOptions());
+                FileKeys source = keysOf(file);
+                ServerKeys target = new ServerKeys(connector, Map.of(Endpoint.of("127.0.0.1", node.port()), ALL))) {
             Differences found = method.run(
-                    Map.of(file, all),
-                    database -> database,
-                    new DataComparison.Masters(connector, Map.of(Endpoint.of("127.0.0.1", node.port()), all)),
-                    scope,
-                    new PrintWriter(output));
+                    new Comparison(source, target, scope, Traffic.NONE, new Differences(new PrintWriter(output))));
             return new Run(found.exitStatus(), output.toString() + found);
         }
     }

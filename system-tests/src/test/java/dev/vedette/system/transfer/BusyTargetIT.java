@@ -43,10 +43,10 @@ class BusyTargetIT {
             Object[] restore = {"restore", source.file("dump.rdb"), "-p", port, "--yes", "--no-backup"};
 
             ToolRun.succeed(restore);
-            String output = sending("[5/5]", port, "DEL a", "SET b other", "SET c v EX 9999", "SET e v")
+            String output = sending("[5/5]", port, "DEL a", "SET b other", "SET c v EX 9999", "SET e v", "SWAPDB 0 0")
                     .expect(1, restore)
                     .output();
-            assertTrue(output.contains("4 keys, 3 missing, 1 extra"), output);
+            assertTrue(output.contains("4 keys, 1 missing, 1 extra, 2 different"), output);
         }
     }
 

@@ -111,9 +111,7 @@ public final class CheckCommand extends Tool {
         if (compared.size() == 1) {
             return ReplicaCheck.run(compared.getFirst(), access, out);
         }
-        return DataComparison.deployments(
-                        compared.getFirst(), access, compared.getLast(), secondAccess.orElse(access), out)
-                .exitStatus();
+        return ReplicaCheck.run(compared.getFirst(), access, compared.getLast(), secondAccess.orElse(access), out);
     }
 
     private int checkOrFix(Path path, ServerDirectives config, PrintWriter out) throws IOException, ToolException {

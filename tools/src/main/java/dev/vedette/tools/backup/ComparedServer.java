@@ -4,76 +4,45 @@ import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.Quoting;
-import dev.vedette.tools.host.KeyState;
-import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Reads one server's keys for a comparison, with read-only commands. Keys and arguments have one byte per char. Blocks. */
+/** A comparison's connection to one server, which survives the server's idle timeout. Arguments have one byte per char. Blocks. */
 final class ComparedServer {
 
-    /** The replies to commands that have been sent. Collect them in the order of the requests. */
-    @FunctionalInterface
-    interface Pending<T> {
-        T collect() throws ToolException;
-    }
-
-    /** Receives one page of a scan. */
-    @FunctionalInterface
-    interface PageReceiver {
-        /** Returns false to end the scan. */
-        boolean accept(List<String> keys) throws ToolException;
-    }
-
     /** The number of keys in a database, and of those with a TTL. */
-    record KeyCount(long keys, long expiring) {
-        static final KeyCount NONE = new KeyCount(0, 0);
-    }
-
-    static final int BATCH_KEYS = 1000;
-
-    /** A key whose memory usage exceeds this is read in pages. It also limits the values in one pipeline. */
-    static final long LARGE_BYTES = 1 << 20;
-
-    /** The size of each key on a server that refuses MEMORY USAGE. */
-    private static final long ASSUMED_BYTES = 16 << 10;
+    record KeyCount(long keys, long expiring) {}
 
     private final Connector connector;
     private final Map<String, Boolean> knownCommands = new HashMap<>();
-    private final ServerEngine.PayloadHasher payloads = ServerEngine.get().newPayloadHasher();
     private BlockingConnection connection;
     private String runId = "";
     private boolean clustered;
     private int database;
-    private int unreadReplies;
+    private boolean exactExpiries;
+    private boolean memoryUsage;
 
     private ComparedServer(Connector connector, Endpoint endpoint) throws ToolException {
         this.connector = connector;
         this.connection = connect(connector, endpoint);
     }
 
-    /** Connects to HOST:PORT. The connection ends when the connector is closed. */
-    static ComparedServer open(Connector connector, String address) throws ToolException {
-        ConnectionOptions parsed = ConnectionOptions.of(address, new CredentialOptions());
-        parsed.validate();
-        return open(connector, parsed.endpoint());
-    }
-
+    /** The connection ends with {@link #close}, or with the connector. */
     static ComparedServer open(Connector connector, Endpoint endpoint) throws ToolException {
         ComparedServer server = new ComparedServer(connector, endpoint);
         server.handshake();
+        server.exactExpiries = server.has("PEXPIRETIME");
+        // A redirection means that the command is allowed.
+        Reply usage = server.attempt("MEMORY", "USAGE", "vedette-probe");
+        server.memoryUsage = !usage.isError() || text(usage).startsWith("MOVED");
         return server;
     }
 
@@ -106,16 +75,6 @@ final class ComparedServer {
         } catch (IOException failure) {
             throw ToolException.failed(address(), failure);
         }
-    }
-
-    /** Returns the connection for this many commands. The server's idle timeout may have closed the previous one. */
-    private BlockingConnection connectionFor(int commands) throws ToolException {
-        if (unreadReplies == 0 && !connection.isOpen()) {
-            connection = connect(connector, connection.endpoint());
-            handshake();
-        }
-        unreadReplies += commands;
-        return connection;
     }
 
     String runId() {
@@ -156,6 +115,14 @@ final class ComparedServer {
         return known;
     }
 
+    boolean hasExactExpiries() {
+        return exactExpiries;
+    }
+
+    boolean reportsMemoryUsage() {
+        return memoryUsage;
+    }
+
     /** Returns the number of keys in each database that has some. */
     Map<Integer, KeyCount> keyCounts() throws ToolException {
         Map<Integer, KeyCount> counts = new TreeMap<>();
@@ -163,50 +130,11 @@ final class ComparedServer {
             if (name.matches("db\\d+")) {
                 Map<String, String> parts = InfoFields.parts(value);
                 long keys = InfoFields.whole(parts.getOrDefault("keys", ""), 0);
-                counts.put(
-                        Integer.valueOf(name.substring(2)),
-                        new KeyCount(keys, InfoFields.whole(parts.getOrDefault("expires", ""), keys)));
+                long expiring = InfoFields.whole(parts.getOrDefault("expires", ""), keys);
+                counts.put(Integer.valueOf(name.substring(2)), new KeyCount(keys, expiring));
             }
         });
         return counts;
-    }
-
-    /** Returns whether any key of the database has a TTL. */
-    boolean hasExpiringKeys(int number) throws ToolException {
-        return keyCounts().getOrDefault(number, KeyCount.NONE).expiring() > 0;
-    }
-
-    /** Scans a database for the keys of these slots. The receiver may use this server, but not select another database. */
-    void scan(int number, BitSet slots, PageReceiver receiver) throws ToolException {
-        if (!select(number)) {
-            throw ToolException.failed(address() + " has keys in database " + number + ", but refuses to select it");
-        }
-        String cursor = "0";
-        List<String> keys;
-        do {
-            List<Reply> page =
-                    call("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS)).elements();
-            cursor = text(page.getFirst());
-            keys = page.getLast().elements().stream()
-                    .map(ComparedServer::text)
-                    .filter(key -> !clustered || slots.get(slotOf(key)))
-                    .toList();
-        } while (receiver.accept(keys) && !cursor.equals("0"));
-    }
-
-    static int slotOf(String key) {
-        return HashSlot.of(ByteText.bytes(key));
-    }
-
-    /** Returns the source of each function library, by name. */
-    Map<String, String> libraries() throws ToolException {
-        Map<String, String> sources = new TreeMap<>();
-        if (has("FCALL")) {
-            for (Reply library : call("FUNCTION", "LIST", "WITHCODE").elements()) {
-                sources.put(field(library, "library_name"), field(library, "library_code"));
-            }
-        }
-        return sources;
     }
 
     /** Returns false if the server has no such database. */
@@ -222,93 +150,35 @@ final class ComparedServer {
         return true;
     }
 
-    /** Returns the keys that do not exist. */
-    List<String> lacking(List<String> keys) throws ToolException {
-        long[] exists = requestNumbers(keys, "EXISTS").collect();
-        return IntStream.range(0, exists.length)
-                .filter(i -> exists[i] == 0)
-                .mapToObj(keys::get)
-                .toList();
-    }
-
-    /** Raises each key's size in the map to its memory usage here. */
-    void measure(List<String> keys, Map<String, Long> sizes) throws ToolException {
-        send(forEach(keys, "MEMORY", "USAGE"));
-        for (String key : keys) {
-            Reply usage = reply();
-            sizes.merge(key, usage.isError() ? ASSUMED_BYTES : number(usage), Math::max);
+    /** Returns each key's expiry as a Unix time in milliseconds, or -1. */
+    long[] expiries(List<String> keys) throws ToolException {
+        if (keyCounts().getOrDefault(database, new KeyCount(0, 0)).expiring() == 0) {
+            return keys.stream().mapToLong(_ -> -1).toArray();
         }
-    }
-
-    /** Requests whole values. {@code expiring} is false if the keys are known to have no TTL. */
-    Pending<List<KeyState>> requestStates(List<String> keys, boolean expiring) throws ToolException {
-        Pending<long[]> expiries = requestExpiries(keys, expiring);
-        send(forEach(keys, "DUMP"));
-        return () -> {
-            long[] times = expiries.collect();
-            List<KeyState> states = new ArrayList<>(times.length);
-            for (int i = 0; i < times.length; i++) {
-                states.add(stateOf(keys.get(i), reply(), times[i]));
-            }
-            return states;
-        };
-    }
-
-    /** Returns the state that a reply to DUMP represents. */
-    KeyState stateOf(String key, Reply dump, long expireAtMillis) throws ToolException {
-        try {
-            return require(dump, "DUMP") instanceof Reply.Bulk(byte[] payload)
-                    ? payloads.of(payload, expireAtMillis)
-                    : KeyState.MISSING;
-        } catch (IOException unreadable) {
-            throw ToolException.failed("cannot read the key " + Quoting.quote(key) + " of " + address(), unreadable);
-        }
-    }
-
-    /** Returns false before Redis 7.0, where expiry times are estimated from PTTL. */
-    boolean hasExactExpiries() throws ToolException {
-        return has("PEXPIRETIME");
-    }
-
-    /** Requests each key's expiry as a Unix time in milliseconds, or -1. No other request may be pending. */
-    Pending<long[]> requestExpiries(List<String> keys, boolean expiring) throws ToolException {
-        if (!expiring) {
-            return () -> LongStream.generate(() -> -1).limit(keys.size()).toArray();
-        }
-        long origin = hasExactExpiries() ? 0 : System.currentTimeMillis();
-        Pending<long[]> times = requestNumbers(keys, hasExactExpiries() ? "PEXPIRETIME" : "PTTL");
-        return () -> LongStream.of(times.collect())
+        long origin = exactExpiries ? 0 : System.currentTimeMillis();
+        return LongStream.of(numbers(keys, exactExpiries ? "PEXPIRETIME" : "PTTL"))
                 .map(time -> time < 0 ? -1 : origin + time)
                 .toArray();
     }
 
-    private Pending<long[]> requestNumbers(List<String> keys, String command) throws ToolException {
-        send(forEach(keys, command));
-        return () -> {
-            long[] numbers = new long[keys.size()];
-            for (int i = 0; i < numbers.length; i++) {
-                numbers[i] = number(require(reply(), command));
-            }
-            return numbers;
-        };
+    /** Like {@link #forEach}, for integer replies. Throws for an error. */
+    long[] numbers(List<String> keys, String... start) throws ToolException {
+        LongStream.Builder numbers = LongStream.builder();
+        for (Reply reply : forEach(keys, start)) {
+            numbers.add(number(require(reply, start[0])));
+        }
+        return numbers.build().toArray();
     }
 
-    /** Returns the command once for each key, which becomes its last argument. */
-    private static List<byte[][]> forEach(List<String> keys, String... start) {
+    /** Runs the command once for each key, which becomes its last argument. */
+    List<Reply> forEach(List<String> keys, String... start) throws ToolException {
         byte[][] command = Arrays.copyOf(ByteText.bytes(List.of(start)), start.length + 1);
-        List<byte[][]> pipeline = new ArrayList<>(keys.size());
+        List<byte[][]> commands = new ArrayList<>(keys.size());
         for (String key : keys) {
             command[start.length] = ByteText.bytes(key);
-            pipeline.add(command.clone());
+            commands.add(command.clone());
         }
-        return pipeline;
-    }
-
-    /** Sends commands whose replies fit in memory together. Call {@link #reply} once for each. */
-    void send(List<byte[][]> commands) throws ToolException {
-        if (!commands.isEmpty()) {
-            connectionFor(commands.size()).sendBatch(commands);
-        }
+        return pipeline(commands);
     }
 
     /** Runs a command, and throws if the reply is an error. */
@@ -318,17 +188,28 @@ final class ComparedServer {
 
     /** Runs a command whose reply may be an error. */
     Reply attempt(String... command) throws ToolException {
-        send(List.<byte[][]>of(ByteText.bytes(List.of(command))));
-        return reply();
+        return pipeline(List.<byte[][]>of(ByteText.bytes(List.of(command)))).getFirst();
     }
 
-    Reply reply() throws ToolException {
-        unreadReplies--;
+    List<Reply> pipeline(List<byte[][]> commands) throws ToolException {
+        if (!connection.isOpen()) {
+            connection = connect(connector, connection.endpoint());
+            handshake();
+        }
+        connection.sendBatch(commands);
+        List<Reply> replies = new ArrayList<>(commands.size());
         try {
-            return connection.reply();
+            while (replies.size() < commands.size()) {
+                replies.add(connection.reply());
+            }
+            return replies;
         } catch (IOException failure) {
             throw ToolException.failed(address(), failure);
         }
+    }
+
+    void close() {
+        connection.close();
     }
 
     Reply require(Reply reply, String command) throws ToolException {

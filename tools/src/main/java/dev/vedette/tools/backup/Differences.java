@@ -1,8 +1,8 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.syntax.Quoting;
-import dev.vedette.tools.host.KeyState;
 import java.io.PrintWriter;
+import java.util.function.ObjIntConsumer;
 
 /** Counts the findings of a comparison, and prints the first ones. Function libraries count like keys. */
 public final class Differences {
@@ -10,17 +10,21 @@ public final class Differences {
     private static final int NAMED_MAX = 1000;
     private static final int UNCOMPARED_NAMED_MAX = 10;
 
-    /** Allows for commands such as MSET. */
-    private static final int KEYS_PER_WRITE_MAX = 16;
-
     private final PrintWriter out;
+    private final ObjIntConsumer<String> unequalKeys;
     private long keys;
     private long missing;
     private long extra;
     private long different;
     private long uncompared;
 
-    Differences(PrintWriter out) {
+    public Differences(PrintWriter out) {
+        this(out, (_, _) -> {});
+    }
+
+    /** Also passes each key that differs or was not compared, with its database, to {@code unequalKeys}. */
+    public Differences(PrintWriter out, ObjIntConsumer<String> unequalKeys) {
+        this.unequalKeys = unequalKeys;
         this.out = out;
     }
 
@@ -38,19 +42,9 @@ public final class Differences {
         return missing;
     }
 
-    /** Returns the number of keys that both sides have, with another value or expiry time. */
-    public long different() {
-        return different;
-    }
-
     /** Returns the number of keys that were written too often to be compared. */
     public long uncompared() {
         return uncompared;
-    }
-
-    /** Returns whether this many concurrent write commands could plausibly have caused all differences. */
-    public boolean couldResultFrom(long writes) {
-        return total() <= writes * KEYS_PER_WRITE_MAX;
     }
 
     /** Returns 0 only if every key was compared and is equal. */
@@ -61,36 +55,28 @@ public final class Differences {
         return uncompared > 0 ? ToolException.FAILED : 0;
     }
 
-    void countKeys(long count) {
+    public void countKeys(long count) {
         keys += count;
     }
 
-    void addKey(String key, int database, KeyState original, KeyState copy, ComparedServer target) {
+    void addKey(String key, int database, KeyState original, KeyState copy, String target) {
+        unequalKeys.accept(key, database);
         add(describe(key, database), original.exists(), copy.exists(), original.describeDifference(copy), target);
     }
 
-    /** Counts a key that has no equal copy as missing. */
-    void addUnmatchedKey(String key, int database, ComparedServer target) {
-        add(describe(key, database) + " differs or", true, false, "", target);
-    }
-
-    void addExtraKey(String key, int database, ComparedServer target) {
-        add(describe(key, database), false, true, "", target);
-    }
-
-    void addKeyCount(int database, long expected, long actual, ComparedServer target) {
+    void addKeyCount(int database, long expected, long actual) {
         missing += Math.max(0, expected - actual);
         extra += Math.max(0, actual - expected);
         StatusLine.println(
-                out,
-                "database " + database + " has " + actual + " instead of " + expected + " keys on " + target.address());
+                out, "database " + database + " has " + actual + " instead of " + expected + " keys on the target");
     }
 
-    void addLibrary(String name, boolean onSource, boolean onTarget, ComparedServer target) {
+    void addLibrary(String name, boolean onSource, boolean onTarget, String target) {
         add("function library " + Quoting.quote(name), onSource, onTarget, "has other code", target);
     }
 
     void addUncompared(String key, int database) {
+        unequalKeys.accept(key, database);
         if (++uncompared <= UNCOMPARED_NAMED_MAX) {
             StatusLine.println(out, describe(key, database) + " changes too often to be compared");
         }
@@ -100,7 +86,7 @@ public final class Differences {
         return "key " + Quoting.quote(key) + " in database " + database;
     }
 
-    private void add(String subject, boolean onSource, boolean onTarget, String difference, ComparedServer target) {
+    private void add(String subject, boolean onSource, boolean onTarget, String difference, String target) {
         String finding = difference;
         if (!onTarget) {
             missing++;
@@ -112,7 +98,7 @@ public final class Differences {
             different++;
         }
         if (total() <= NAMED_MAX) {
-            StatusLine.println(out, subject + " " + finding + " on " + target.address());
+            StatusLine.println(out, subject + " " + finding + " on " + target);
         }
     }
 

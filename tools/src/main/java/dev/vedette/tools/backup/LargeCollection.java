@@ -2,11 +2,8 @@ package dev.vedette.tools.backup;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
-import dev.vedette.tools.host.KeyState;
 import dev.vedette.wire.rdb.RdbReader;
-import dev.vedette.wire.rdb.RdbSource;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +18,6 @@ public final class LargeCollection {
         void send(List<byte[][]> commands) throws ToolException;
     }
 
-    private static final int HEADER_BYTES = 9;
     private static final int PIECE_BYTES = 256 * 1024;
     private static final int PIECE_ARGUMENTS = 4000;
 
@@ -65,37 +61,14 @@ public final class LargeCollection {
         }
     }
 
-    /** Returns the state that {@link PagedDigest} finds for a correct copy. */
-    KeyState state(long horizonMillis) throws ToolException {
-        ElementDigest digest = new ElementDigest(horizonMillis);
-        visit(digest);
-        return digest.finish(expireAtMillis);
-    }
-
     private void visit(RdbScan visitor) throws ToolException {
         try {
-            RdbReader reader = new RdbReader(headerAndKey(), false);
+            RdbReader reader = RdbReader.at(file, position);
             reader.next(visitor);
             reader.next(visitor);
         } catch (IOException failure) {
             throw ToolException.failed("cannot read the value at offset " + position, failure);
         }
-    }
-
-    /** Reads the file's header, then continues at the key. Leaves the channel's position unchanged. */
-    private RdbSource headerAndKey() {
-        return new RdbSource() {
-            private long delivered;
-
-            @Override
-            public int fill(byte[] array, int offset, int length) throws IOException {
-                int count = delivered < HEADER_BYTES
-                        ? file.read(ByteBuffer.wrap(array, offset, 1), delivered)
-                        : file.read(ByteBuffer.wrap(array, offset, length), position + delivered - HEADER_BYTES);
-                delivered += Math.max(0, count);
-                return count;
-            }
-        };
     }
 
     /** Carries the sink's exception through the reader. */

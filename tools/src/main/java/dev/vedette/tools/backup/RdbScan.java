@@ -110,16 +110,23 @@ class RdbScan implements RdbVisitor {
         keys++;
     }
 
+    /** Receives the key of each collection, before its elements. */
+    void begin(byte[] key, RdbMeta meta) {}
+
     // The reader validates the elements of collections; the summary does not need them.
 
     @Override
-    public void beginList(byte[] key, RdbMeta meta, int sizeHint) {}
+    public void beginList(byte[] key, RdbMeta meta, int sizeHint) {
+        begin(key, meta);
+    }
 
     @Override
     public void element(byte[] element) {}
 
     @Override
-    public void beginSet(byte[] key, RdbMeta meta, int sizeHint) {}
+    public void beginSet(byte[] key, RdbMeta meta, int sizeHint) {
+        begin(key, meta);
+    }
 
     @Override
     public void member(byte[] member) {}
@@ -128,7 +135,9 @@ class RdbScan implements RdbVisitor {
     public void member(byte[] member, double score) {}
 
     @Override
-    public void beginHash(byte[] key, RdbMeta meta, int sizeHint) {}
+    public void beginHash(byte[] key, RdbMeta meta, int sizeHint) {
+        begin(key, meta);
+    }
 
     @Override
     public void field(byte[] field, byte[] value) {}
@@ -137,10 +146,14 @@ class RdbScan implements RdbVisitor {
     public void field(byte[] field, byte[] value, long expireAtMillis) {}
 
     @Override
-    public void beginZset(byte[] key, RdbMeta meta, int sizeHint) {}
+    public void beginZset(byte[] key, RdbMeta meta, int sizeHint) {
+        begin(key, meta);
+    }
 
     @Override
-    public void beginStream(byte[] key, RdbMeta meta) {}
+    public void beginStream(byte[] key, RdbMeta meta) {
+        begin(key, meta);
+    }
 
     @Override
     public void streamBlock(long millis, long sequence, byte[] listpack) {}

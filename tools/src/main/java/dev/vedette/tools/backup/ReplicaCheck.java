@@ -1,17 +1,24 @@
 package dev.vedette.tools.backup;
 
+import static dev.vedette.tools.backup.ComparedServer.number;
+import static dev.vedette.tools.backup.ComparedServer.text;
+
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code vedette check --replicas} with one address: finds the replicas of a deployment, and compares each with its master. */
+/** {@code vedette check --replicas}: compares each replica of a deployment with its master, or two deployments. */
 final class ReplicaCheck {
+
+    private static final SlotSet ALL_SLOTS = SlotSet.of(0, SlotSet.SLOTS - 1);
 
     private final Connector connector;
     private final PrintWriter out;
@@ -27,7 +34,7 @@ final class ReplicaCheck {
     static int run(String address, CredentialOptions access, PrintWriter out) throws ToolException {
         try (Connector connector = new Connector(access)) {
             ReplicaCheck check = new ReplicaCheck(connector, out);
-            check.deployment(ComparedServer.open(connector, address));
+            check.deployment(ComparedServer.open(connector, endpoint(address)));
             if (check.visited.isEmpty()) {
                 throw ToolException.refused(address + " has no replica to compare with");
             }
@@ -35,18 +42,66 @@ final class ReplicaCheck {
         }
     }
 
+    /** Prints the report and returns the exit status. Each address is that of a server, or of any node of a cluster. */
+    static int run(
+            String first, CredentialOptions access, String second, CredentialOptions secondAccess, PrintWriter out)
+            throws ToolException {
+        try (Connector toSource = new Connector(access);
+                Connector toTarget = new Connector(secondAccess)) {
+            ServerKeys source = new ServerKeys(toSource, masters(ComparedServer.open(toSource, endpoint(first))));
+            ServerKeys target = new ServerKeys(toTarget, masters(ComparedServer.open(toTarget, endpoint(second))));
+            String subject = first + " and " + second;
+            String runId = source.servers().getFirst().runId();
+            CredentialOptions.require(
+                    runId.isEmpty()
+                            || target.servers().stream()
+                                    .map(ComparedServer::runId)
+                                    .noneMatch(runId::equals),
+                    subject + " are the same server or cluster; to check its replicas, specify one address");
+            return new ReplicaCheck(toSource, out).report(subject, source, target);
+        }
+    }
+
+    private int report(String subject, ServerKeys source, ServerKeys target) throws ToolException {
+        Traffic lag =
+                new ReplicationLag(source.servers().getFirst(), target.servers().getFirst(), connector);
+        Differences found = new Comparison(source, target, Scope.EVERYTHING, lag, new Differences(out)).everything();
+        out.println(found.verdict(subject));
+        return found.exitStatus();
+    }
+
+    private static Endpoint endpoint(String address) throws ToolException {
+        ConnectionOptions parsed = ConnectionOptions.of(address, new CredentialOptions());
+        parsed.validate();
+        return parsed.endpoint();
+    }
+
+    /** Returns the masters of the server's cluster with their slots. Outside cluster mode, returns the server itself. */
+    private static Map<Endpoint, SlotSet> masters(ComparedServer seed) throws ToolException {
+        if (!seed.isClustered()) {
+            return Map.of(endpoint(seed.address()), ALL_SLOTS);
+        }
+        Map<Endpoint, SlotSet> masters = new LinkedHashMap<>();
+        for (Reply range : seed.call("CLUSTER", "SLOTS").elements()) {
+            List<Reply> parts = range.elements();
+            List<Reply> master = parts.get(2).elements();
+            SlotSet slots = SlotSet.of((int) number(parts.get(0)), (int) number(parts.get(1)));
+            masters.merge(endpoint(seed.addressOf(text(master.get(0)), text(master.get(1)))), slots, SlotSet::plus);
+        }
+        if (masters.values().stream().mapToInt(SlotSet::size).sum() != SlotSet.SLOTS) {
+            throw ToolException.refused("the cluster of " + seed.address() + " has slots without a master");
+        }
+        return masters;
+    }
+
     private void deployment(ComparedServer seed) throws ToolException {
         InfoFields info = seed.info("replication");
         if (!seed.isClustered() && info.text("role").equals("slave")) {
-            compare(
-                    seed.addressOf(info.text("master_host"), info.text("master_port")),
-                    seed.address(),
-                    SlotOwners.allSlots());
+            compare(seed.addressOf(info.text("master_host"), info.text("master_port")), seed.address(), ALL_SLOTS);
             return;
         }
-        for (Map.Entry<ComparedServer, BitSet> owner :
-                SlotOwners.of(connector, seed).entrySet()) {
-            ComparedServer master = owner.getKey();
+        for (Map.Entry<Endpoint, SlotSet> owner : masters(seed).entrySet()) {
+            ComparedServer master = ComparedServer.open(connector, owner.getKey());
             List<String> replicas = master.isClustered() ? shardReplicas(master) : connectedReplicas(master);
             if (replicas.isEmpty() && master.isClustered()) {
                 out.println("NOTE: " + master.address() + " has no replica");
@@ -56,19 +111,17 @@ final class ReplicaCheck {
     }
 
     /** Uses new connections, because a failure can leave replies unread. Continues with the replica's own replicas. */
-    private void compare(String masterAddress, String address, BitSet slots) {
+    private void compare(String masterAddress, String address, SlotSet slots) {
         if (!visited.add(address)) {
             return;
         }
-        try {
-            ComparedServer master = ComparedServer.open(connector, masterAddress);
-            ComparedServer replica = ComparedServer.open(connector, address);
+        try (ServerKeys original = new ServerKeys(connector, Map.of(endpoint(masterAddress), slots));
+                ServerKeys copy = new ServerKeys(connector, Map.of(endpoint(address), slots))) {
+            ComparedServer replica = copy.servers().getFirst();
             if (!replica.info("replication").text("master_link_status").equals("up")) {
                 throw ToolException.failed("it is disconnected from its master, or in a full sync");
             }
-            Differences found = DataComparison.check(
-                    masterAddress + " and " + address, Map.of(master, slots), Map.of(replica, slots), connector, out);
-            status = Math.max(status, found.exitStatus());
+            status = Math.max(status, report(masterAddress + " and " + address, original, copy));
             connectedReplicas(replica).forEach(next -> compare(masterAddress, next, slots));
         } catch (ToolException failure) {
             out.println("NOT COMPARED: " + address + ": " + failure.getMessage());
@@ -93,9 +146,9 @@ final class ReplicaCheck {
     /** Includes the replicas that are down, which INFO omits. */
     private static List<String> shardReplicas(ComparedServer master) throws ToolException {
         List<String> addresses = new ArrayList<>();
-        for (Reply line : master.call("CLUSTER", "REPLICAS", ComparedServer.text(master.call("CLUSTER", "MYID")))
+        for (Reply line : master.call("CLUSTER", "REPLICAS", text(master.call("CLUSTER", "MYID")))
                 .elements()) {
-            String address = ComparedServer.text(line).split("[ @]", -1)[1];
+            String address = text(line).split("[ @]", -1)[1];
             int colon = address.lastIndexOf(':');
             addresses.add(master.addressOf(address.substring(0, colon), address.substring(colon + 1)));
         }

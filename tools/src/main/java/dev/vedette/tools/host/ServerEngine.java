@@ -1,5 +1,7 @@
 package dev.vedette.tools.host;
 
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -81,10 +83,10 @@ public interface ServerEngine {
             Consumer<String> notes)
             throws IOException;
 
-    /** Hashes the content of DUMP payloads, which different servers encode differently. Not thread-safe. */
-    interface PayloadHasher {
-        KeyState of(byte[] payload, long expireAtMillis) throws IOException;
+    /** Hashes the content of module values, which different servers encode differently. Not thread-safe. */
+    interface ModuleHasher {
+        long of(byte[] key, RdbMeta meta, ModuleReader fields) throws IOException;
     }
 
-    PayloadHasher newPayloadHasher();
+    ModuleHasher newModuleHasher();
 }

@@ -82,6 +82,10 @@ public final class NodeConnections implements AutoCloseable {
         return new NodeConnections(connector, false, timeoutMillis, out);
     }
 
+    public Connector connector() {
+        return connector;
+    }
+
     /** Opens a connection that the caller owns. Thread-safe. */
     public BlockingConnection open(NodeAddress node) throws ToolException {
         try {

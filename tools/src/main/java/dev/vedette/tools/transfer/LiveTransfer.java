@@ -19,6 +19,7 @@ import dev.vedette.tools.transfer.report.Invocation;
 import dev.vedette.tools.transfer.verify.LiveVerification;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ final class LiveTransfer implements Transfer {
         copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
         indexes = new IndexCopy(target, out);
         fence = new Fence(source, copy, out);
-        verification = new LiveVerification(source, copy, target, merge, out);
+        verification = new LiveVerification(source, copy, target, destination.continuity(), merge, out);
     }
 
     @Override
@@ -118,6 +119,9 @@ final class LiveTransfer implements Transfer {
             copyIndexes();
             follow();
         }
+        if (options.fences()) {
+            verification.prepare();
+        }
         copy.catchUp();
     }
 
@@ -145,6 +149,7 @@ final class LiveTransfer implements Transfer {
 
     private void follow() throws ToolException {
         destination.continuity().watchEviction();
+        verification.prepare();
         signals.expectCutOver();
         out.println(
                 options.fences()
@@ -152,6 +157,7 @@ final class LiveTransfer implements Transfer {
                         : "In sync. Stop the clients of the source, then press Ctrl-C to finish.");
         out.flush();
         while (signals.awaitsCutOver()) {
+            verification.keepUp();
             copy.poll();
             destination.continuity().watchEviction();
         }
@@ -173,7 +179,7 @@ final class LiveTransfer implements Transfer {
         destination.endWrites();
         copyIndexes();
         long reloads = copy.reloads();
-        verification.run(options.fences());
+        verification.run(options.fences(), Objects.requireNonNull(spool));
         if (options.fences()) {
             // The fence is confirmed last, which needs the source's streams.
             copy.whilePolling(() -> {
@@ -203,6 +209,7 @@ final class LiveTransfer implements Transfer {
 
     @Override
     public void finish(boolean succeeded, ClosingReport report) {
+        verification.close();
         copy.close();
         if (!succeeded) {
             fence.lift();

@@ -3,6 +3,8 @@ package dev.vedette.wire.rdb;
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +28,7 @@ public final class RdbReader {
     /** The maximum collection size hint passed to a visitor. */
     public static final int SIZE_HINT_MAX = 1 << 16;
 
+    private static final int HEADER_BYTES = 9;
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final int CHECKSUM_SINCE_VERSION = 5;
     private static final int KEY_METADATA_CLASSES_MAX = 64;
@@ -142,8 +145,31 @@ public final class RdbReader {
         return true;
     }
 
+    /**
+     * Returns a reader that reads the file's header and continues at an offset where an opcode or a key starts. It verifies no
+     * checksum, and leaves the channel's position unchanged.
+     */
+    @ApiStatus.Internal
+    public static RdbReader at(FileChannel file, long offset) {
+        RdbSource source = new RdbSource() {
+            private long delivered;
+
+            @Override
+            public int fill(byte[] array, int from, int length) throws IOException {
+                int count = delivered < HEADER_BYTES
+                        ? file.read(
+                                ByteBuffer.wrap(array, from, Math.min(length, HEADER_BYTES - (int) delivered)),
+                                delivered)
+                        : file.read(ByteBuffer.wrap(array, from, length), offset + delivered - HEADER_BYTES);
+                delivered += Math.max(0, count);
+                return count;
+            }
+        };
+        return new RdbReader(source, false);
+    }
+
     private void header(RdbVisitor visitor) throws IOException {
-        String magic = new String(in.exactly(9), StandardCharsets.ISO_8859_1);
+        String magic = new String(in.exactly(HEADER_BYTES), StandardCharsets.ISO_8859_1);
         boolean valkey = magic.startsWith("VALKEY");
         if (!valkey && !magic.startsWith("REDIS")) {
             throw new RdbFormatException(

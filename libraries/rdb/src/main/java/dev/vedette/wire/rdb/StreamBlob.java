@@ -14,8 +14,8 @@ package dev.vedette.wire.rdb;
  */
 final class StreamBlob {
 
-    private static final int DELETED = 1;
-    private static final int SAME_FIELDS = 2;
+    static final int DELETED = 1;
+    static final int SAME_FIELDS = 2;
 
     private final ListpackBlob listpack;
     private long live;

@@ -27,6 +27,7 @@ record CopyContext(
         Findings.Check keepCopy,
         Runnable awaitTarget,
         AtomicLong reloads,
+        ChangedKeys changes,
         Set<String> omissions,
         PrintWriter out) {
 

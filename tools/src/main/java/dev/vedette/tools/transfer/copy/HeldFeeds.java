@@ -1,20 +1,18 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.OffsetComparison;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Patience;
 import java.util.List;
 
 /** Stops and advances the feeds for a comparison. The source's writes queue in the spool meanwhile. Thread-safe. */
-public record HeldFeeds(List<SourceFeed> feeds, NodeConnections nodes) implements OffsetComparison.Streams {
+public record HeldFeeds(List<SourceFeed> feeds, NodeConnections nodes) {
 
-    @Override
     public void hold() {
         feeds.forEach(feed -> feed.gate().limit(0));
     }
 
-    @Override
+    /** Returns once the target has the writes of this slot's master up to exactly this offset. */
     public void advance(int slot, long offset) throws ToolException {
         SourceFeed feed = feeds.stream()
                 .filter(one -> one.slots().contains(slot))
@@ -32,7 +30,6 @@ public record HeldFeeds(List<SourceFeed> feeds, NodeConnections nodes) implement
         }
     }
 
-    @Override
     public void resume() {
         feeds.forEach(feed -> feed.gate().limit(Long.MAX_VALUE));
     }

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveCopy implements AutoCloseable {
 
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_MILLIS = 10;
+    private static final long CHANGED_BYTES_MAX = 128 << 20;
     private static final Duration STOP_WAIT = Duration.ofSeconds(3);
 
     /** Resharding has ended once no slot has moved for this long. */
@@ -45,6 +46,8 @@ public final class LiveCopy implements AutoCloseable {
     private final Findings.Check keepCopy;
     private final PrintWriter out;
     private final MasterWatch watch;
+    private final ChangedKeys changes =
+            new ChangedKeys(Math.min(CHANGED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 8));
     private final AtomicLong reloads = new AtomicLong();
     private final Map<SourceFeed, Background<Boolean>> feeds = new LinkedHashMap<>();
     private final Set<String> omissions = new CopyOnWriteArraySet<>();
@@ -112,6 +115,16 @@ public final class LiveCopy implements AutoCloseable {
         return reloads.get();
     }
 
+    /** Returns a value that changes with {@link #reloads}, and with any master of either side. Thread-safe. */
+    public List<Number> epoch() {
+        return List.of(
+                reloads(), watch.view().generation(), target.watch().view().generation());
+    }
+
+    public ChangedKeys changes() {
+        return changes;
+    }
+
     /** Holds all writes until every shard's snapshot is verified and the action has run, on the command's thread. */
     public void deferWrites(Findings.Check action) {
         beforeWrites = action;
@@ -132,6 +145,7 @@ public final class LiveCopy implements AutoCloseable {
                 this::awaitBackup,
                 this::awaitTarget,
                 reloads,
+                changes,
                 omissions,
                 out);
         spoolPrefix = spool.file("shard");

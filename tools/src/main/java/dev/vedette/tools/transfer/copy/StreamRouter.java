@@ -98,6 +98,7 @@ final class StreamRouter {
             return;
         }
         lastWriteOffset = offset;
+        context.changes().record(command);
         switch (command.name) {
             case "function" -> context.libraries().apply(slots, command, writer);
             case "script" -> {

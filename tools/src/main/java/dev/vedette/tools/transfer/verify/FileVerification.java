@@ -1,73 +1,60 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.Connector;
-import dev.vedette.tools.backup.DataComparison;
 import dev.vedette.tools.backup.Differences;
+import dev.vedette.tools.backup.FileKeys;
 import dev.vedette.tools.backup.Scope;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * The Verify step of a restore, which reads every key back. Clients may keep writing to the target, so differences are
- * accepted, and reported, as far as the target's command statistics show enough writes by others to explain them.
+ * The Verify step of a restore, which reads every key back. Clients may keep writing to the target. Its command statistics can
+ * rule them out as the cause of a difference, but cannot prove them to be. Such keys are reported as not compared.
  */
 public final class FileVerification {
 
-    /** Numbers of write commands that take a key, and of those among them that can remove it. */
-    private record Writes(long all, long removing) {
-        static final Writes NONE = new Writes(0, 0);
-
-        Writes plus(Writes other) {
-            return new Writes(all + other.all, removing + other.removing);
-        }
-    }
-
-    private static final String STATISTIC = "cmdstat_";
     private static final Pattern REMOVING = Pattern.compile("del|unlink|pop|rem|trim|move|rename|expire|[gs]etex");
-    private static final Pattern FLUSHING =
-            Pattern.compile(STATISTIC + "(flushall|flushdb|sflush|swapdb|function\\|flush|cluster\\|flushslot)");
 
     private final TransferTarget target;
+    private final NodeConnections nodes;
     private final PrintWriter out;
-    private Map<String, Writes> writesBefore = Map.of();
+    private final ReadAccess access;
+    private CommandCounts beforeCopy = new CommandCounts(Map.of());
+    private CommandCounts beforeComparison = beforeCopy;
+    private Set<String> runIdsBefore = Set.of();
     private long ownWritesBefore;
-    private long expectedFlushes;
-    private long flushesBeforeComparison;
-    private TargetComparison targetComparison = TargetComparison.KEYS;
+    private long ownFlushes;
     private String caveat = "";
 
     public FileVerification(TransferTarget target, PrintWriter out) {
         this.target = target;
+        this.nodes = target.side().nodes();
         this.out = out;
+        access = new ReadAccess(target, out);
     }
 
     public void check(Findings findings) throws ToolException {
-        targetComparison = ReadAccess.check(target, true, findings);
+        access.check(true, findings);
     }
 
     /** Call this just before a copy in place, with the number of flush commands that it sends to each master. */
-    public void begin(long ownFlushes) throws ToolException {
-        expectedFlushes = flushes() + ownFlushes * target.masters().size();
-        writesBefore = writesByRunId();
+    public void begin(long flushesPerMaster) throws ToolException {
+        ownFlushes = flushesPerMaster * target.masters().size();
         ownWritesBefore = target.keyedWrites();
+        runIdsBefore = runIds();
+        beforeCopy = commandCounts();
     }
 
     /**
@@ -77,105 +64,89 @@ public final class FileVerification {
      */
     public void run(List<BackupManifest.Part> parts, IntUnaryOperator databases, boolean staged, boolean merge)
             throws ToolException {
-        Map<Path, SlotSet> files = new LinkedHashMap<>();
-        parts.forEach(part -> files.merge(part.file(), part.slots(), SlotSet::plus));
+        List<FileKeys.Part> files = parts.stream()
+                .map(part -> new FileKeys.Part(part.file(), part.slots(), "the backup"))
+                .toList();
         Scope scope = staged ? Scope.DATABASES : merge ? Scope.MERGED : Scope.EVERYTHING;
-        flushesBeforeComparison = flushes();
-        Differences found;
-        try (Connector connector = new Connector(target.side().access())) {
-            DataComparison.Masters masters = ReadAccess.masters(target, connector);
-            found = targetComparison.run(files, databases, masters, scope, out);
-        }
+        beforeComparison = commandCounts();
+        Differences found = access.compare(new FileKeys(files, databases), scope);
         if (found.total() == 0) {
-            out.println(targetComparison.describeSuccess(found));
+            out.println(access.describeSuccess(found));
             return;
         }
-        Writes byOthers = staged || flushes() > expectedFlushes ? Writes.NONE : writesByOthers();
-        long others = byOthers.all();
-        if (!found.couldResultFrom(others)
-                || found.missing() > byOthers.removing()
-                || found.missing() + found.different() > others) {
-            throw ToolException.damaged("the target differs from the backup as listed above: " + found
-                    + (others > 0 ? ". Clients have written to it meanwhile; stop them and try again" : ""));
+        if (staged
+                || !runIds().equals(runIdsBefore)
+                || flushesSince(beforeCopy) > ownFlushes
+                || !clientsMayHaveCaused(found)) {
+            throw ToolException.damaged("the target differs from the backup as listed above: " + found);
         }
-        caveat = " Clients have sent " + Table.count(others, "write") + " meanwhile, so it differs from the backup in "
-                + Table.count(found.total(), "key") + ".";
+        caveat = " It differs from the backup in " + Table.count(found.total(), "key")
+                + ". Clients have written meanwhile, so the restored state of those keys was NOT COMPARED.";
         out.println("Warning: the target is in use." + caveat);
     }
 
     /** Throws if the target was flushed after {@link #run} had started, which removes keys that were already compared. */
     public void requireNoLaterFlush() throws ToolException {
-        if (flushes() > flushesBeforeComparison) {
+        if (flushesSince(beforeComparison) > 0) {
             throw ToolException.damaged("a client has flushed or swapped the target's data during the restore");
         }
     }
 
-    /** Returns how often the masters have run commands that remove data without naming keys. */
-    private long flushes() throws ToolException {
-        AtomicLong calls = new AtomicLong();
-        for (Member master : target.masters()) {
-            InfoFields.scan(target.side().nodes().text(master.address(), "INFO", "commandstats"), (name, value) -> {
-                if (FLUSHING.matcher(name).matches()) {
-                    calls.addAndGet(InfoFields.whole(InfoFields.parts(value).getOrDefault("calls", ""), 0));
-                }
-            });
-        }
-        return calls.get();
-    }
-
     /** Returns sentences with a leading space on what the comparison has not proved, or an empty string. */
     public String caveat() {
-        return caveat + targetComparison.caveat();
+        return caveat + access.caveat();
     }
 
-    /** Returns none if a master was replaced, because its statistics are gone. */
-    private Writes writesByOthers() throws ToolException {
-        Map<String, Writes> writesNow = writesByRunId();
-        if (!writesNow.keySet().equals(writesBefore.keySet())) {
-            return Writes.NONE;
+    /** A write command changes one key, or any number if it takes several. */
+    private boolean clientsMayHaveCaused(Differences found) throws ToolException {
+        long writes = ownWritesBefore - target.keyedWrites();
+        long removable = 0;
+        boolean anyNumber = false;
+        for (Map.Entry<String, Long> command : commandCounts().since(beforeCopy).entrySet()) {
+            // The fields are the name, the arity, the flags, and the positions of the first and the last key.
+            List<Reply> fields = nodes
+                    .send(target.masters().getFirst().address(), "COMMAND", "INFO", command.getKey())
+                    .elements()
+                    .stream()
+                    .flatMap(description -> description.elements().stream())
+                    .toList();
+            if (hasFlag(fields, "write")
+                    && (hasFlag(fields, "movablekeys")
+                            || !"0".equals(fields.get(3).text()))) {
+                boolean several =
+                        hasFlag(fields, "movablekeys") || !fields.get(3).equals(fields.get(4));
+                anyNumber |= several;
+                writes += command.getValue();
+                if (REMOVING.matcher(command.getKey()).find()) {
+                    removable += several ? found.missing() : command.getValue();
+                }
+            }
         }
-        Writes before = writesBefore.values().stream().reduce(Writes.NONE, Writes::plus);
-        Writes now = writesNow.values().stream().reduce(Writes.NONE, Writes::plus);
-        long own = target.keyedWrites() - ownWritesBefore;
-        return new Writes(now.all() - before.all() - own, now.removing() - before.removing());
+        return writes >= (anyNumber ? 1 : found.total()) && removable >= found.missing();
     }
 
-    private Map<String, Writes> writesByRunId() throws ToolException {
-        Map<String, Writes> writes = new HashMap<>();
+    private static boolean hasFlag(List<Reply> fields, String name) {
+        return !fields.isEmpty() && fields.get(2).elements().stream().anyMatch(flag -> name.equals(flag.text()));
+    }
+
+    private long flushesSince(CommandCounts earlier) throws ToolException {
+        Map<String, Long> calls = commandCounts().since(earlier);
+        return CommandCounts.FLUSHES.stream()
+                .mapToLong(name -> calls.getOrDefault(name, 0L))
+                .sum();
+    }
+
+    private CommandCounts commandCounts() throws ToolException {
+        StringBuilder sections = new StringBuilder();
         for (Member master : target.masters()) {
-            writes.put(target.side().nodes().info(master.address()).text("run_id"), keyedWrites(master.address()));
+            sections.append(nodes.text(master.address(), "INFO", "commandstats"));
         }
-        return writes;
+        return CommandCounts.parse(sections.toString());
     }
 
-    /** Returns how often the node has run write commands that take a key. */
-    private Writes keyedWrites(NodeAddress node) throws ToolException {
-        NodeConnections nodes = target.side().nodes();
-        Map<String, Long> calls = new HashMap<>();
-        InfoFields.scan(nodes.text(node, "INFO", "commandstats"), (name, value) -> {
-            if (name.startsWith(STATISTIC)) {
-                calls.put(
-                        name.substring(STATISTIC.length()),
-                        InfoFields.whole(InfoFields.parts(value).getOrDefault("calls", ""), 0));
-            }
-        });
-        Writes writes = Writes.NONE;
-        for (Map.Entry<String, Long> command : calls.entrySet()) {
-            if (nodes.send(node, "COMMAND", "INFO", command.getKey()).elements().stream()
-                    .anyMatch(FileVerification::isKeyedWrite)) {
-                long count = command.getValue();
-                writes = writes.plus(
-                        new Writes(count, REMOVING.matcher(command.getKey()).find() ? count : 0));
-            }
-        }
-        return writes;
-    }
-
-    /** A command's description starts with its name, arity, flags and the position of its first key. */
-    private static boolean isKeyedWrite(Reply description) {
-        List<Reply> fields = description.elements();
-        return fields.size() > 3
-                && fields.get(2).elements().stream().anyMatch(flag -> "write".equals(flag.text()))
-                && !"0".equals(fields.get(3).text());
+    private Set<String> runIds() throws ToolException {
+        return target.watch().refresh().masters().stream()
+                .map(master -> master.info().text("run_id"))
+                .collect(Collectors.toSet());
     }
 }

@@ -1,140 +1,246 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.socket.RawConnection;
-import dev.vedette.tools.backup.Connector;
-import dev.vedette.tools.backup.DataComparison;
+import dev.vedette.tools.backup.Comparison;
 import dev.vedette.tools.backup.Differences;
+import dev.vedette.tools.backup.FileKeys;
 import dev.vedette.tools.backup.Scope;
-import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.backup.ServerKeys;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.backup.Traffic;
 import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.copy.HeldFeeds;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.deployment.SourceShard;
+import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.Phaser;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The Verify step of an import or export. It compares the two deployments while the copy keeps running. */
-public final class LiveVerification {
+/** Verifies an import or export: all keys while the source accepts writes, and in the outage only those that have changed since. */
+public final class LiveVerification implements AutoCloseable {
 
     /** Lets the deletion of an expired key or field reach the target. */
     private static final long FENCED_LAG_MILLIS = 20;
+
+    /** Few keys change during a round that is this short. */
+    private static final Duration SHORT_ROUND = Duration.ofMillis(200);
+
+    private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
+    private static final int ROUNDS_MAX = 8;
+    private static final int FAILED_ROUNDS_MAX = 3;
 
     private final Side source;
     private final LiveCopy copy;
     private final TransferTarget target;
     private final Scope scope;
     private final PrintWriter out;
-    private boolean sourceIsReadable = true;
-    private TargetComparison targetComparison = TargetComparison.KEYS;
+    private final ReadAccess targetAccess;
+    private final CopySupervisor supervisor;
+    private boolean bothReadable;
+    private boolean incremental;
+    private @Nullable RunningComparison running;
+    private int failedRounds;
+    private long dueNanos = System.nanoTime();
 
-    public LiveVerification(Side source, LiveCopy copy, TransferTarget target, boolean merge, PrintWriter out) {
+    public LiveVerification(
+            Side source, LiveCopy copy, TransferTarget target, Continuity continuity, boolean merge, PrintWriter out) {
         this.source = source;
         this.copy = copy;
         this.target = target;
         this.scope = merge ? Scope.MERGED : Scope.FIRST_DATABASE;
         this.out = out;
+        targetAccess = new ReadAccess(target, out);
+        supervisor = new CopySupervisor(copy, continuity);
     }
 
     /** {@code compareValues} is true to refuse a target whose keys can only be counted. */
     public void check(boolean compareValues, Findings findings) throws ToolException {
-        targetComparison = ReadAccess.check(target, !compareValues, findings);
+        bothReadable = targetAccess.check(!compareValues, findings);
         for (SourceShard shard : copy.shards()) {
             String refusal = ReadAccess.refusal(source.nodes(), shard.master(), true);
             if (refusal != null) {
-                sourceIsReadable = false;
+                bothReadable = false;
                 findings.warning(refusal + ", so the comparison needs a second snapshot. " + ReadAccess.REMEDY
                         + " to avoid that.");
             }
+        }
+        incremental = bothReadable;
+        try {
+            for (Member master : target.masters()) {
+                new TargetTracking(target.side().nodes(), master.address(), copy.changes()).close();
+            }
+        } catch (ToolException refused) {
+            incremental = false;
+            findings.warning(refused.getMessage() + ". Allow CLIENT TRACKING for a shorter outage.");
+        }
+        if (!incremental) {
+            findings.warning("all keys are compared at the end, so a cut-over's outage grows with the data.");
         }
     }
 
     /** Returns a sentence with a leading space on what was not compared, or an empty string. */
     public String caveat() {
-        return targetComparison.caveat();
+        return targetAccess.caveat();
     }
 
-    /** Throws unless the comparison is complete and has found no difference. */
-    public void run(boolean fenced) throws ToolException {
-        HeldFeeds feeds = new HeldFeeds(copy.feeds(), source.nodes());
-        Differences found;
-        try (Connector toTarget = new Connector(target.side().access())) {
-            DataComparison.Masters targets = ReadAccess.masters(target, toTarget);
-            found = sourceIsReadable && targetComparison == TargetComparison.KEYS
-                    ? compareServers(targets, feeds, fenced)
-                    : null;
-            if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
-                out.println("Comparing the target with a second snapshot of the source.");
-                out.flush();
-                found = copy.whilePolling(() -> compareSnapshots(targets, feeds));
-                copy.catchUp();
+    /** Compares until few keys are left for {@link #run}, or until that proves impossible. Throws for a difference. */
+    public void prepare() throws ToolException {
+        failedRounds = 0;
+        for (int i = 0; incremental && i < ROUNDS_MAX && failedRounds < FAILED_ROUNDS_MAX; i++) {
+            long startNanos = System.nanoTime();
+            if (round(true) && System.nanoTime() - startNanos < SHORT_ROUND.toNanos()) {
+                return;
             }
         }
+    }
+
+    /** Compares the changed keys if that is due. Only warns of a difference, because the operator may still remove it. */
+    public void keepUp() throws ToolException {
+        if (incremental && (System.nanoTime() - dueNanos >= 0 || copy.changes().isFillingUp())) {
+            round(false);
+        }
+    }
+
+    /** Returns false if the next round must start over. Each such failure doubles the pause before it. */
+    private boolean round(boolean failOnDifference) throws ToolException {
+        copy.catchUp();
+        if (running == null) {
+            report("Comparing all keys while the source accepts writes.");
+            running = new RunningComparison(copy, target, scope, supervisor, out);
+        }
+        RunningComparison current = running;
+        ToolException failure = supervisor
+                .run(() -> attempt(current), () -> current.gap() != null)
+                .orElseGet(() -> Optional.of(ToolException.failed(String.valueOf(current.gap()))))
+                .orElse(null);
+        failedRounds = failure == null ? 0 : Math.min(failedRounds + 1, ROUNDS_MAX);
+        dueNanos = System.nanoTime() + (ROUND_INTERVAL.toNanos() << failedRounds);
+        if (failure != null) {
+            close();
+            if (failOnDifference && failure.status() == ToolException.DAMAGED) {
+                throw failure;
+            }
+            report("Warning: all keys must be compared again: " + failure.getMessage() + ".");
+        }
+        return failure == null;
+    }
+
+    private Optional<ToolException> attempt(RunningComparison comparison) {
+        try {
+            comparison.round(source);
+            return Optional.empty();
+        } catch (ToolException failure) {
+            return Optional.of(failure);
+        }
+    }
+
+    /** The Verify step. Throws unless the comparison is complete and has found no difference. */
+    public void run(boolean fenced, Staging spool) throws ToolException {
+        Differences found = bothReadable ? compareServers(fenced, new Differences(out)) : null;
+        if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
+            report("Comparing the target with a second snapshot of the source.");
+            HeldFeeds feeds = new HeldFeeds(copy.feeds(), source.nodes());
+            found = copy.whilePolling(() -> compareSnapshots(feeds, spool));
+            copy.catchUp();
+        }
+        requireEqual(found);
+        out.println(targetAccess.describeSuccess(found));
+    }
+
+    static void requireEqual(Differences found) throws ToolException {
         if (found.total() > 0) {
             throw ToolException.damaged("the target differs from the source as listed above: " + found);
         }
-        out.println(targetComparison.describeSuccess(found));
     }
 
-    private Differences compareServers(DataComparison.Masters targets, HeldFeeds feeds, boolean fenced)
-            throws ToolException {
-        // Only the command's thread may drive the copy, so the comparison waits at this barrier while it catches up.
-        Phaser caughtUp = new Phaser(2);
-        try (Connector toSource = new Connector(source.access())) {
-            DataComparison.Masters sources = new DataComparison.Masters(
-                    toSource,
-                    copy.shards().stream()
-                            .collect(Collectors.toMap(shard -> shard.master().endpoint(), shard -> shard.slots())));
-            DataComparison.Lag lag =
-                    fenced ? () -> source.nodes().pause(FENCED_LAG_MILLIS) : caughtUp::arriveAndAwaitAdvance;
-            Background<Differences> comparison = new Background<>(() -> DataComparison.transfer(
-                    sources, targets, new DataComparison.Conditions(lag, feeds, scope, fenced), out));
-            try {
-                while (!comparison.isDone()) {
-                    copy.poll();
-                    if (caughtUp.getArrivedParties() > 0) {
-                        copy.catchUp();
-                        caughtUp.arrive();
-                    }
+    /** Compares the keys that earlier rounds have not covered, or all without such rounds. Records the result in {@code found}. */
+    public Differences compareServers(boolean writersStopped, Differences found) throws ToolException {
+        Traffic still = () -> {
+            source.nodes().pause(FENCED_LAG_MILLIS);
+            return true;
+        };
+        try (ServerKeys originals = ReadAccess.keysOf(source, copy.shards());
+                ServerKeys copies = ReadAccess.keysOf(target)) {
+            Comparison comparison =
+                    new Comparison(originals, copies, scope, writersStopped ? still : supervisor, found);
+            List<String> changed = takeLastChanges();
+            Background.Task<Differences> task = () -> {
+                if (changed != null) {
+                    comparison.keys(changed);
                 }
-                return comparison.result();
-            } finally {
-                caughtUp.forceTermination();
-                comparison.cancel();
-            }
+                if (changed == null || (writersStopped && found.total() == 0 && !countsAgree(originals, copies))) {
+                    return comparison.everything();
+                }
+                found.countKeys(originals.keyCount(_ -> true));
+                comparison.libraries();
+                return found;
+            };
+            return supervisor.run(task, () -> false).orElseThrow();
         }
     }
 
+    /** Ends the running comparison. Returns the keys that it has left, or null for all. */
+    private @Nullable List<String> takeLastChanges() {
+        if (running == null) {
+            return null;
+        }
+        List<String> changed = running.takeChanges();
+        String gap = running.gap();
+        close();
+        report(
+                gap == null
+                        ? "Comparing " + Table.count(changed.size(), "recently changed key") + "."
+                        : "Comparing all keys again: " + gap + ".");
+        return gap == null ? changed : null;
+    }
+
+    /** Detects keys that the source has gained or lost outside its replication stream, by the number of those without a TTL. */
+    private boolean countsAgree(ServerKeys originals, ServerKeys copies) throws ToolException {
+        return scope == Scope.MERGED
+                || copies.persistentKeys()
+                        .entrySet()
+                        .containsAll(originals.persistentKeys().entrySet());
+    }
+
     /** Stops the copy at each snapshot point, so the result is exact whatever clients write. */
-    private Differences compareSnapshots(DataComparison.Masters targets, HeldFeeds feeds)
-            throws ToolException, IOException {
+    private Differences compareSnapshots(HeldFeeds feeds, Staging spool) throws ToolException, IOException {
         feeds.hold();
-        try (Staging staging = Staging.temporary("compare")) {
-            Map<Path, SlotSet> files = new LinkedHashMap<>();
+        try {
+            List<FileKeys.Part> files = new ArrayList<>();
             for (SourceShard shard : copy.shards()) {
-                Path file = staging.file(files.size() + ".rdb");
-                try (RawConnection master = source.nodes().openForSync(shard.master())) {
-                    feeds.advance(
-                            shard.slots().first(),
-                            SnapshotDownload.to(file, master, source.nodes().saveWatch(shard.master()))
-                                    .offset());
-                }
-                files.put(file, shard.slots());
+                Path file = spool.file("compared-" + files.size() + ".rdb");
+                feeds.advance(shard.slots().first(), ReadAccess.download(source.nodes(), shard.master(), file));
+                files.add(new FileKeys.Part(file, shard.slots(), shard.master().toString()));
             }
-            return targetComparison.run(files, IntUnaryOperator.identity(), targets, scope, out);
+            return targetAccess.compare(new FileKeys(files, IntUnaryOperator.identity()), scope);
         } finally {
             feeds.resume();
+        }
+    }
+
+    private void report(String line) {
+        out.println(line);
+        out.flush();
+    }
+
+    /** Discards the running comparison. */
+    @Override
+    public void close() {
+        if (running != null) {
+            running.close();
+            running = null;
         }
     }
 }

@@ -1,21 +1,37 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.Connector;
-import dev.vedette.tools.backup.DataComparison;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.tools.backup.Comparison;
+import dev.vedette.tools.backup.Differences;
+import dev.vedette.tools.backup.FileKeys;
+import dev.vedette.tools.backup.KeySource;
+import dev.vedette.tools.backup.Scope;
+import dev.vedette.tools.backup.ServerKeys;
+import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.backup.Traffic;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The access to a deployment that the Verify step needs. */
+/** Reads a target for the Verify step, in the best way that its user's permissions allow. */
 final class ReadAccess {
 
     static final String REMEDY = "Grant the permissions %R~* +@read +function|list";
@@ -27,7 +43,22 @@ final class ReadAccess {
     /** The comparison works with a server that lacks these commands, but not with one that forbids them. */
     private static final List<String> NEWER = List.of("PEXPIRETIME " + KEY, "FUNCTION LIST");
 
-    private ReadAccess() {}
+    private enum Method {
+        KEYS,
+        SNAPSHOT,
+        COUNTS
+    }
+
+    private final TransferTarget target;
+    private final NodeConnections nodes;
+    private final PrintWriter out;
+    private Method method = Method.KEYS;
+
+    ReadAccess(TransferTarget target, PrintWriter out) {
+        this.target = target;
+        this.nodes = target.side().nodes();
+        this.out = out;
+    }
 
     /**
      * Describes the first read that the node forbids, or returns null. A redirection means that the read is allowed.
@@ -47,13 +78,11 @@ final class ReadAccess {
     }
 
     /**
-     * Returns the best comparison that the target permits.
+     * Selects the method. Returns whether single keys can be read.
      *
      * @param countsSuffice false if the user has asked for a comparison of the values
      */
-    static TargetComparison check(TransferTarget target, boolean countsSuffice, Findings findings)
-            throws ToolException {
-        NodeConnections nodes = target.side().nodes();
+    boolean check(boolean countsSuffice, Findings findings) throws ToolException {
         String refusal = null;
         for (Member master : target.masters()) {
             if (refusal == null && refusal(nodes, master.address(), true) != null) {
@@ -61,7 +90,7 @@ final class ReadAccess {
             }
         }
         if (refusal == null) {
-            return TargetComparison.KEYS;
+            return true;
         }
         for (Member master : target.masters()) {
             if (!CommandProbe.permitsPsync(nodes, master.address())) {
@@ -71,11 +100,13 @@ final class ReadAccess {
                 } else {
                     findings.problem("cannot verify the copy: " + refusal + ". " + REMEDY + ", or +psync");
                 }
-                return TargetComparison.COUNTS;
+                method = Method.COUNTS;
+                return false;
             }
         }
         findings.warning(refusal + ", so the comparison needs a snapshot of the target. " + REMEDY + " to avoid that.");
-        return TargetComparison.SNAPSHOT;
+        method = Method.SNAPSHOT;
+        return false;
     }
 
     /** The ACL is checked before the invalid expiry time, which keeps this SET from writing. */
@@ -84,10 +115,59 @@ final class ReadAccess {
         return !CommandProbe.isUnavailable(String.valueOf(reply.text()));
     }
 
-    static DataComparison.Masters masters(TransferTarget target, Connector connector) {
-        return new DataComparison.Masters(
-                connector,
+    /** Compares the target with the files, and closes them. */
+    Differences compare(FileKeys files, Scope scope) throws ToolException {
+        try (files;
+                Staging staging = method == Method.SNAPSHOT ? Staging.temporary("compare") : null;
+                KeySource copies = staging == null ? keysOf(target) : snapshots(staging)) {
+            Comparison comparison = new Comparison(files, copies, scope, Traffic.NONE, new Differences(out));
+            return method == Method.COUNTS ? comparison.counts() : comparison.everything();
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot store a snapshot of the target in TMPDIR", failure);
+        }
+    }
+
+    private FileKeys snapshots(Staging staging) throws ToolException, IOException {
+        List<FileKeys.Part> parts = new ArrayList<>();
+        for (Member master : target.masters()) {
+            Path file = staging.file(parts.size() + ".rdb");
+            download(nodes, master.address(), file);
+            parts.add(new FileKeys.Part(file, master.slots(), master.address().toString()));
+        }
+        return new FileKeys(parts, IntUnaryOperator.identity());
+    }
+
+    /** Downloads a snapshot, and returns its replication offset. */
+    static long download(NodeConnections nodes, NodeAddress node, Path file) throws ToolException, IOException {
+        try (RawConnection server = nodes.openForSync(node)) {
+            return SnapshotDownload.to(file, server, nodes.saveWatch(node)).offset();
+        }
+    }
+
+    static ServerKeys keysOf(TransferTarget target) throws ToolException {
+        return keysOf(
+                target.side(),
                 target.masters().stream()
-                        .collect(Collectors.toMap(master -> master.address().endpoint(), Member::slots)));
+                        .map(master -> new SourceShard(master.address(), master.slots()))
+                        .toList());
+    }
+
+    static ServerKeys keysOf(Side side, List<SourceShard> shards) throws ToolException {
+        return new ServerKeys(
+                side.nodes().connector(),
+                shards.stream().collect(Collectors.toMap(shard -> shard.master().endpoint(), SourceShard::slots)));
+    }
+
+    /** Describes a comparison that has found no difference. */
+    String describeSuccess(Differences found) {
+        String keys = Table.count(found.keys(), "key");
+        return method == Method.COUNTS
+                ? "Counted " + keys + ", and the target has acknowledged every write." + caveat()
+                : "Compared " + keys + " and found no difference.";
+    }
+
+    /** Returns a sentence with a leading space for the closing report, or an empty string. */
+    String caveat() {
+        return method == Method.COUNTS ? " Its data was NOT COMPARED, because its user may not read it." : "";
     }
 }

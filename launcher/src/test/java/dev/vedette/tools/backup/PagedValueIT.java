@@ -2,6 +2,7 @@ package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.backup.ScriptedServer.bulk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Reads values that grow faster than they are read: every page is full, unless the request limits it. */
-class PagedDigestIT {
+class PagedValueIT {
 
     private static final int SIZE = 700;
     private static final int PAGE = 500;
@@ -26,7 +27,9 @@ class PagedDigestIT {
             ComparedServer server = ComparedServer.open(connector, Endpoint.of("127.0.0.1", fake.port()));
             for (String type : List.of("string", "list", "zset", "set", "hash", "stream")) {
                 commands.set(0);
-                assertEquals(type, PagedDigest.of(server, type, 0).type());
+                ValueHash hash = new ValueHash();
+                assertTrue(new PagedValue(server, type, hash, _ -> false).read(PagedValue.PAGE_BYTES));
+                assertEquals(type, hash.state(-1).type());
             }
         }
     }
@@ -39,9 +42,8 @@ class PagedDigestIT {
         String lastId = bulk(SIZE + "-0");
         return switch (command.getFirst()) {
             case "INFO" -> bulk("# Replication\r\nrole:master\r\n");
-            case "PTTL" -> ":-1\r\n";
             case "TYPE" -> bulk(command.get(1));
-            case "STRLEN", "LLEN", "ZCARD", "SCARD", "HLEN" -> ":" + SIZE + "\r\n";
+            case "STRLEN", "LLEN", "ZCARD", "SCARD", "HLEN", "XLEN" -> ":" + SIZE + "\r\n";
             case "GETRANGE" -> bulk("1".repeat(rangeLength(command)));
             case "LRANGE" -> ones(rangeLength(command));
             case "ZRANGE" -> ones(2 * rangeLength(command));

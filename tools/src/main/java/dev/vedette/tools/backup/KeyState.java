@@ -1,4 +1,4 @@
-package dev.vedette.tools.host;
+package dev.vedette.tools.backup;
 
 import java.time.Instant;
 
@@ -10,16 +10,21 @@ import java.time.Instant;
  */
 public record KeyState(String type, long digest, long expireAtMillis) {
 
-    public static final KeyState MISSING = new KeyState("none", 0, -1);
+    static final KeyState MISSING = new KeyState("none", 0, -1);
 
     /** Allows for clock skew, and for copies that were made with relative TTLs. */
-    public static final long CLOCK_SKEW_MILLIS = 1000;
+    static final long CLOCK_SKEW_MILLIS = 1000;
 
-    public boolean exists() {
+    /** Returns a Unix time at which a reading will have ended, given the duration of an earlier one or 0. */
+    static long horizon(long readingMillis) {
+        return System.currentTimeMillis() + 2 * readingMillis + CLOCK_SKEW_MILLIS;
+    }
+
+    boolean exists() {
         return !type.equals(MISSING.type);
     }
 
-    public boolean matches(KeyState other, long toleranceMillis) {
+    boolean matches(KeyState other, long toleranceMillis) {
         return type.equals(other.type)
                 && digest == other.digest
                 && (expireAtMillis < 0) == (other.expireAtMillis < 0)
@@ -27,7 +32,7 @@ public record KeyState(String type, long digest, long expireAtMillis) {
     }
 
     /** Like {@link #matches}, but a key whose expiry time has come also matches a missing one. */
-    public boolean matchesOrExpired(KeyState other, long toleranceMillis) {
+    boolean matchesOrExpired(KeyState other, long toleranceMillis) {
         if (exists() == other.exists()) {
             return matches(other, toleranceMillis);
         }
@@ -36,7 +41,7 @@ public record KeyState(String type, long digest, long expireAtMillis) {
     }
 
     /** Describes how an existing key's copy differs from this state. */
-    public String describeDifference(KeyState copy) {
+    String describeDifference(KeyState copy) {
         if (!type.equals(copy.type)) {
             return "has the type " + copy.type + " instead of " + type;
         }
@@ -48,7 +53,7 @@ public record KeyState(String type, long digest, long expireAtMillis) {
     }
 
     /** Returns whether the key exists and does not expire before this Unix time. */
-    public boolean existsUntil(long timeMillis) {
+    boolean existsUntil(long timeMillis) {
         return exists() && (expireAtMillis < 0 || expireAtMillis >= timeMillis);
     }
 }

@@ -1,0 +1,226 @@
+package dev.vedette.tools.backup;
+
+import static dev.vedette.tools.backup.ComparedServer.field;
+import static dev.vedette.tools.backup.ComparedServer.number;
+import static dev.vedette.tools.backup.ComparedServer.text;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.resp.HashSlot;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The keys of a server, or of one node per shard. It sends only read commands, so it works on replicas and hosted services. */
+public final class ServerKeys implements KeySource {
+
+    /** The size of a collection's element on a server that refuses MEMORY USAGE. */
+    private static final long ASSUMED_ELEMENT_BYTES = 1024;
+
+    private final Map<ComparedServer, SlotSet> servers = new LinkedHashMap<>();
+    private final ComparedServer[] bySlot = new ComparedServer[SlotSet.SLOTS];
+    private final ValueHash hash = new ValueHash();
+    private Predicate<String> abandoned = _ -> false;
+
+    /** Connects to each server. Its keys outside the given slots are ignored. */
+    public ServerKeys(Connector connector, Map<Endpoint, SlotSet> shards) throws ToolException {
+        try {
+            for (Map.Entry<Endpoint, SlotSet> shard : shards.entrySet()) {
+                ComparedServer server = ComparedServer.open(connector, shard.getKey());
+                servers.put(server, shard.getValue());
+                shard.getValue().bits().stream().forEach(slot -> bySlot[slot] = server);
+            }
+        } catch (ToolException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    /** Stops reading a large value as soon as its key matches. The returned state is then invalid. */
+    public void abandon(Predicate<String> keys) {
+        abandoned = keys;
+    }
+
+    List<ComparedServer> servers() {
+        return List.copyOf(servers.keySet());
+    }
+
+    @Override
+    public Map<Integer, Long> keyCounts() throws ToolException {
+        return counts(ComparedServer.KeyCount::keys);
+    }
+
+    /** Returns the number of keys without a TTL in each database that has some. */
+    public Map<Integer, Long> persistentKeys() throws ToolException {
+        return counts(count -> count.keys() - count.expiring());
+    }
+
+    private Map<Integer, Long> counts(ToLongFunction<ComparedServer.KeyCount> measure) throws ToolException {
+        Map<Integer, Long> counts = new TreeMap<>();
+        for (ComparedServer server : servers()) {
+            server.keyCounts()
+                    .forEach((database, count) -> counts.merge(database, measure.applyAsLong(count), Long::sum));
+        }
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
+    @Override
+    public void scan(IntPredicate databases, BatchReceiver receiver) throws ToolException {
+        for (ComparedServer server : servers()) {
+            for (int database : server.keyCounts().keySet()) {
+                if (databases.test(database)) {
+                    scan(server, database, receiver);
+                }
+            }
+        }
+    }
+
+    private void scan(ComparedServer server, int database, BatchReceiver receiver) throws ToolException {
+        String cursor = "0";
+        do {
+            if (!server.select(database)) {
+                throw ToolException.failed(server.address() + " refuses to select its database " + database);
+            }
+            Reply page = server.call("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS));
+            cursor = text(page.elements().getFirst());
+            List<String> keys = page.elements().getLast().elements().stream()
+                    .map(ComparedServer::text)
+                    .filter(key -> server.equals(ownerOf(key)))
+                    .toList();
+            receiver.accept(batch(database, keys, KeyState.horizon(0)));
+        } while (!cursor.equals("0"));
+    }
+
+    @Override
+    public List<KeyState> read(int database, List<String> keys, long horizonMillis) throws ToolException {
+        Map<String, KeyState> states = HashMap.newHashMap(keys.size());
+        for (Map.Entry<ComparedServer, List<String>> shard : byOwner(keys)) {
+            if (shard.getKey().select(database)) {
+                read(shard.getKey(), shard.getValue(), horizonMillis, states);
+            }
+        }
+        return keys.stream()
+                .map(key -> states.getOrDefault(key, KeyState.MISSING))
+                .toList();
+    }
+
+    /** Reads small values in pipelines of at most one page, and each large one in pages. */
+    private void read(ComparedServer server, List<String> keys, long horizonMillis, Map<String, KeyState> states)
+            throws ToolException {
+        long[] sizes = sizes(server, keys);
+        long[] expiries = server.expiries(keys);
+        for (int at = 0; at < keys.size(); ) {
+            long bytes = sizes[at];
+            hash.reset(horizonMillis);
+            if (bytes > PagedValue.PAGE_BYTES && new PagedValue(server, keys.get(at), hash, abandoned).read(bytes)) {
+                states.put(keys.get(at), hash.state(expiries[at]));
+                at++;
+                continue;
+            }
+            int end = at + 1;
+            while (end < keys.size() && bytes + sizes[end] <= PagedValue.PAGE_BYTES) {
+                bytes += sizes[end++];
+            }
+            for (Reply dump : server.forEach(keys.subList(at, end), "DUMP")) {
+                hash.reset(horizonMillis);
+                hashPayload(keys.get(at), server.require(dump, "DUMP"));
+                states.put(keys.get(at), hash.state(expiries[at]));
+                at++;
+            }
+        }
+    }
+
+    private void hashPayload(String key, Reply dump) throws ToolException {
+        try {
+            if (dump instanceof Reply.Bulk(byte[] payload)) {
+                DumpPayload.read(payload, false, hash);
+            }
+        } catch (IOException invalid) {
+            throw ToolException.failed("cannot read the key " + Quoting.quote(key) + " of " + locationOf(key), invalid);
+        }
+    }
+
+    /** Estimates each value's bytes from its memory usage, or else from its length. */
+    private static long[] sizes(ComparedServer server, List<String> keys) throws ToolException {
+        if (server.reportsMemoryUsage()) {
+            return server.numbers(keys, "MEMORY", "USAGE");
+        }
+        List<Reply> types = server.forEach(keys, "TYPE");
+        List<byte[][]> commands = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            String command = PagedValue.LENGTH_COMMANDS.getOrDefault(text(types.get(i)), "EXISTS");
+            commands.add(ByteText.bytes(List.of(command, keys.get(i))));
+        }
+        List<Reply> lengths = server.pipeline(commands);
+        return IntStream.range(0, keys.size())
+                .mapToLong(
+                        i -> number(lengths.get(i)) * (text(types.get(i)).equals("string") ? 1 : ASSUMED_ELEMENT_BYTES))
+                .toArray();
+    }
+
+    @Override
+    public List<String> lacking(int database, List<String> keys) throws ToolException {
+        List<String> lacking = new ArrayList<>();
+        for (Map.Entry<ComparedServer, List<String>> shard : byOwner(keys)) {
+            ComparedServer server = shard.getKey();
+            List<String> own = shard.getValue();
+            long[] exists = server.select(database) ? server.numbers(own, "EXISTS") : new long[own.size()];
+            IntStream.range(0, own.size()).filter(i -> exists[i] == 0).forEach(i -> lacking.add(own.get(i)));
+        }
+        return lacking;
+    }
+
+    @Override
+    public List<Libraries> libraries() throws ToolException {
+        List<Libraries> all = new ArrayList<>();
+        for (Map.Entry<ComparedServer, SlotSet> shard : servers.entrySet()) {
+            ComparedServer server = shard.getKey();
+            Map<String, String> code = new TreeMap<>();
+            if (server.has("FCALL")) {
+                for (Reply library : server.call("FUNCTION", "LIST", "WITHCODE").elements()) {
+                    code.put(field(library, "library_name"), field(library, "library_code"));
+                }
+            }
+            all.add(new Libraries(server.address(), shard.getValue(), code));
+        }
+        return all;
+    }
+
+    @Override
+    public String locationOf(String key) {
+        return ownerOf(key).address();
+    }
+
+    @Override
+    public boolean hasExactExpiries() {
+        return servers().stream().allMatch(ComparedServer::hasExactExpiries);
+    }
+
+    private ComparedServer ownerOf(String key) {
+        return bySlot[HashSlot.of(ByteText.bytes(key))];
+    }
+
+    private Set<Map.Entry<ComparedServer, List<String>>> byOwner(List<String> keys) {
+        return keys.stream().collect(Collectors.groupingBy(this::ownerOf)).entrySet();
+    }
+
+    @Override
+    public void close() {
+        servers().forEach(ComparedServer::close);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.vedette.tools.transfer.verify;
+
+import dev.vedette.tools.backup.Comparison;
+import dev.vedette.tools.backup.Differences;
+import dev.vedette.tools.backup.Scope;
+import dev.vedette.tools.backup.ServerKeys;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.backup.Traffic;
+import dev.vedette.tools.nodes.Member;
+import dev.vedette.tools.transfer.copy.ChangedKeys;
+import dev.vedette.tools.transfer.copy.LiveCopy;
+import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.TransferTarget;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the two sides of a live copy while the source accepts writes. Invariant: after a {@link #round}, and while {@link #gap}
+ * is null, each key was found equal after its last change on either side, or is among the {@link ChangedKeys}. One thread at a
+ * time; only {@link #gap} is thread-safe.
+ */
+final class RunningComparison implements Traffic, AutoCloseable {
+
+    private final LiveCopy copy;
+    private final TransferTarget target;
+    private final Scope scope;
+    private final Traffic lag;
+    private final ChangedKeys changes;
+    private final List<Number> epoch;
+    private final Differences found;
+    private final List<TargetTracking> trackers = new ArrayList<>();
+    private @Nullable ServerKeys originals;
+    private @Nullable ServerKeys copies;
+
+    RunningComparison(LiveCopy copy, TransferTarget target, Scope scope, Traffic lag, PrintWriter out) {
+        this.copy = copy;
+        this.target = target;
+        this.scope = scope;
+        this.lag = lag;
+        changes = copy.changes();
+        epoch = copy.epoch();
+        found = new Differences(out, (key, _) -> changes.add(key));
+        changes.restart();
+    }
+
+    /** Compares all keys in the first round, and the changed ones afterwards. Throws for a difference. */
+    void round(Side source) throws ToolException {
+        if (originals == null) {
+            for (Member master : target.masters()) {
+                trackers.add(new TargetTracking(target.side().nodes(), master.address(), changes));
+            }
+            originals = ReadAccess.keysOf(source, copy.shards());
+            copies = ReadAccess.keysOf(target);
+            originals.abandon(this::defers);
+            copies.abandon(this::defers);
+            comparison().allKeys();
+        }
+        comparison().keys(takeChanges());
+        LiveVerification.requireEqual(found);
+    }
+
+    private Comparison comparison() {
+        return new Comparison(Objects.requireNonNull(originals), Objects.requireNonNull(copies), scope, this, found);
+    }
+
+    /** Returns the keys that the caller must compare. Call {@link #gap} afterwards. */
+    List<String> takeChanges() {
+        trackers.forEach(TargetTracking::receive);
+        return changes.take();
+    }
+
+    /** Returns why all keys must be compared again, or null. */
+    @Nullable
+    String gap() {
+        if (!epoch.equals(copy.epoch())) {
+            changes.invalidate("a master has changed, or the data was copied again");
+        }
+        return changes.gap();
+    }
+
+    @Override
+    public boolean awaitCopy() throws ToolException {
+        return lag.awaitCopy();
+    }
+
+    @Override
+    public boolean defers(String key) {
+        return gap() != null || changes.mayContain(key);
+    }
+
+    @Override
+    public void afterBatch() throws ToolException {
+        if (changes.isFillingUp()) {
+            comparison().keys(takeChanges());
+        }
+        LiveVerification.requireEqual(found);
+    }
+
+    @Override
+    public void close() {
+        changes.invalidate("the earlier comparison has ended");
+        trackers.forEach(TargetTracking::close);
+        Stream.of(originals, copies).filter(Objects::nonNull).forEach(ServerKeys::close);
+    }
+}
