@@ -2,6 +2,8 @@
 # The checks before anything is stopped, and the verification after the start.
 
 trial=vedette-takeover-trial.service
+query_seconds=10
+snapshot=''
 
 problem() {
   echo "$*" >> "$work/problems"
@@ -27,7 +29,7 @@ query() (
     set -- -h "$host" -p "$(setting tls-port)" --tls --insecure --cert "$(absolute "$(setting tls-cert-file)")" \
       --key "$(absolute "$(setting tls-key-file)")" "$@"
   fi
-  timeout 10 redis-cli "$@" 2> /dev/null < /dev/null | tr -d '\r' || true
+  timeout "$query_seconds" redis-cli "$@" 2> /dev/null < /dev/null | tr -d '\r' || true
 )
 
 # Prints the number of keys without a TTL.
@@ -56,8 +58,8 @@ check_instance() {
   sed -e "s/^r/  $ours reads/" -e "s/^w/  $ours writes/" -e "s/^x/  $ours uses/" "$state.access"
   [ -z "$(socket_path)" ] || echo "  $ours creates the socket $(socket_path) with the group $group"
   [ "$(setting cluster-enabled)" != yes ] || problem "$theirs is a Redis Cluster node. Migrate a cluster as the manual describes."
-  # The JSON and Bloom modules are built in.
-  module=$(values loadmodule | grep -Ev '^([^ ]*/)?(lib)?((re|redis|valkey[-_]?)?json|(re|redis|valkey[-_]?)bloom)([.-][^/ ]*)?\.so"?$' | head -n 1)
+  # The JSON, Bloom and search modules are built in.
+  module=$(values loadmodule | grep -Ev '^([^ ]*/)?(lib)?((re|redis|valkey[-_]?)?json|(re|redis|valkey[-_]?)bloom|(redi|valkey[-_]?)?search)([.-][^/ ]*)?\.so"?$' | head -n 1)
   [ -z "$module" ] || problem "$theirs loads a module that Vedette lacks, or passes arguments to a module: $module"
   # The log file is opened after each included file, before a later line could replace it.
   list_includes | grep -v '^/etc/redis/' | while IFS= read -r outside; do
@@ -74,6 +76,46 @@ check_instance() {
   check_drop_ins
   [ -z "$active" ] || [ -n "$named" ] || inspect_running_redis
   run_trial
+}
+
+# Finds data that Vedette would refuse, or load without being able to serve it. Damage is left to the verified start.
+check_data() {
+  [ "$kind" = server ] && { [ -n "$active$enabled" ] || [ -z "$systemd" ]; } || return 0
+  data=$root$(redis_directory)/$(setting dbfilename dump.rdb)
+  if setting appendonly | grep -qix yes; then
+    data=$root$(redis_directory)/$(setting appenddirname appendonlydir)
+    [ -e "$data" ] || data=$root$(redis_directory)/$(setting appendfilename appendonly.aof)
+  elif [ -n "$active" ] && [ -z "$named" ]; then
+    download_snapshot
+  fi
+  [ -e "$data" ] || return 0
+  vedette check --config "$root/etc/redis/$file" "$data" > "$state.data" 2>&1 < /dev/null || true
+  rm -f "$snapshot"
+  grep -qE '^(OK|UNSUPPORTED): ' "$state.data" || echo "  The data of $theirs was NOT checked: $(head -n 1 "$state.data")"
+  sed -nE 's/.*: unsupported( at offset [0-9]+)?: //p' "$state.data" | while IFS= read -r finding; do
+    problem "$theirs has data that Vedette cannot load: $finding"
+  done
+  sed 's/; WARNING: /\n/g' "$state.data" | grep '^Vedette has no commands' | while IFS= read -r finding; do
+    if [ -n "$allow_unusable" ]; then
+      echo "  WARNING: $theirs: $finding"
+    else
+      problem "$theirs: $finding. Delete these keys, or pass --allow-unusable."
+    fi
+  done
+}
+
+# The dump of a running server lacks its recent keys. The snapshot is too large for the work directory, which is in memory.
+download_snapshot() {
+  snapshot=$(mktemp "$root/var/tmp/vedette-takeover.XXXXXX.rdb")
+  query_seconds=3600
+  query --rdb "$snapshot" > /dev/null
+  query_seconds=10
+  if [ -s "$snapshot" ]; then
+    data=$snapshot
+  else
+    rm -f "$snapshot"
+    echo "  $theirs refuses SYNC, so the keys written since its last save were NOT checked."
+  fi
 }
 
 # systemd applies the drop-ins of Redis's unit to Vedette too, once the name is an alias.

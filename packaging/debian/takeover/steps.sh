@@ -33,6 +33,7 @@ finish() {
     done < "$work/rollback"
     [ -z "$complete" ] || echo "Rolled back: the services run as before." >&2
   fi
+  rm -f "$snapshot"
   rm -rf "$work"
 }
 

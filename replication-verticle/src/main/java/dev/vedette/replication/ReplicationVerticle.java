@@ -117,7 +117,7 @@ public final class ReplicationVerticle extends VerticleBase {
             }
             case ToReplication.StreamRejected rejected -> {
                 if (rejected.term() == term) {
-                    follower.streamRejected();
+                    follower.streamRejected(rejected.resyncs());
                 }
             }
             case ToReplication.AskMasterNow now -> {

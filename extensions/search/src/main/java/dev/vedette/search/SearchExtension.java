@@ -1,12 +1,16 @@
 package dev.vedette.search;
 
+import dev.vedette.commands.Args;
+import dev.vedette.search.admin.DefinitionHandlers;
 import dev.vedette.search.index.Catalog;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.ModuleCommand;
 import dev.vedette.store.extension.ModuleType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The counterpart of Redis's search module. */
 public final class SearchExtension implements Extension {
@@ -34,6 +38,11 @@ public final class SearchExtension implements Extension {
     @Override
     public ExtensionState newState(ExtensionHost host) {
         return SearchHandlers.newState(host);
+    }
+
+    @Override
+    public @Nullable String definitionError(Args command, JsonDocument.PathSyntax paths) {
+        return DefinitionHandlers.error(command, paths);
     }
 
     @Override

@@ -88,6 +88,11 @@ public final class LocalServerEngine implements ServerEngine {
     }
 
     @Override
+    public UnusableData newUnusableData() {
+        return new UnusableParts();
+    }
+
+    @Override
     public AofListing parseManifest(String text) {
         try {
             Manifest manifest = Manifest.parse(text);

@@ -64,9 +64,8 @@ final class SourceData extends ValueInspector {
 
     @Override
     public void moduleRecord(ModuleRecord record) {
-        if (record.content() != ModuleRecord.Content.EMPTY) {
-            report.problem("a sync would fail: " + ModuleRecords.refusal(record));
-        }
+        ModuleRecords.definitions(
+                record, content -> report.problem("a sync would fail: " + ModuleRecords.refusal(record, content)));
     }
 
     @Override
@@ -99,8 +98,8 @@ final class SourceData extends ValueInspector {
         if (value instanceof OpaqueValue opaque) {
             keyProblem(
                     key,
-                    "the type " + opaque.typeName() + ", which is copied but cannot be read or modified; each write on"
-                            + " the source interrupts replication");
+                    "the type " + opaque.typeName() + ", which is copied but cannot be read or modified; a write on"
+                            + " the source stops replication");
         }
     }
 

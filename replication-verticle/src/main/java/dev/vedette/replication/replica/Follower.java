@@ -96,14 +96,18 @@ public final class Follower {
         }
     }
 
-    /** Drops the link because the store could not apply its stream, and schedules a full sync. */
-    public void streamRejected() {
+    /** Drops the link because the store could not apply its stream. Schedules a full sync, or else waits for {@link #follow}. */
+    public void streamRejected(boolean resyncs) {
         Follow to = master;
         if (to == null) {
             return;
         }
         endLink();
         node.store().tell(new ToStore.MasterLink(to.term(), LinkState.CONNECT, node.nowMillis(), 0, 0, null));
+        if (!resyncs) {
+            master = null;
+            return;
+        }
         long pauseMillis = backoff.afterRejectedStream(node.nowMillis());
         if (pauseMillis > 0) {
             node.log().log(

@@ -1,6 +1,8 @@
 package dev.vedette.store.config;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.extension.Extension;
+import dev.vedette.store.extension.JsonDocument;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,10 +41,31 @@ public final class InstalledExtensions {
                 : installOnce(ServiceLoader.load(Extension.class, Extension.class.getClassLoader()));
     }
 
-    /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh accepts only the JSON and Bloom names. */
-    static boolean replace(String path) {
+    /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh repeats these names. */
+    public static boolean replace(String path) {
         Matcher file = Pattern.compile("(?:.*/)?(?:lib)?([^/]+)\\.(?:so|dylib)").matcher(path);
         return file.matches() && all().stream().anyMatch(extension -> extension.replaces(file.group(1)));
+    }
+
+    /** Returns the reason why an extension would refuse a definition, or null. */
+    public static @Nullable String definitionError(Args command) {
+        for (Extension extension : all()) {
+            String error = extension.definitionError(command, path -> jsonPathError(all(), path));
+            if (error != null) {
+                return error.replaceAll("\\p{Cntrl}", "?");
+            }
+        }
+        return null;
+    }
+
+    /** Returns the syntax error of a JSON path, or null. */
+    public static @Nullable String jsonPathError(List<Extension> extensions, String path) {
+        for (Extension extension : extensions) {
+            if (extension instanceof JsonDocument.PathSyntax syntax) {
+                return syntax.pathError(path);
+            }
+        }
+        return "the JSON extension is not installed";
     }
 
     /** Returns a notice for each {@code loadmodule} line that an extension replaces. */

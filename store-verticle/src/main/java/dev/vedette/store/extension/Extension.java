@@ -1,6 +1,8 @@
 package dev.vedette.store.extension;
 
+import dev.vedette.commands.Args;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The counterpart of one Redis module, declared as a {@link java.util.ServiceLoader} provider. Implementations are
@@ -25,6 +27,11 @@ public interface Extension {
     /** Creates this extension's state in one server. Called for the first {@link ModuleCall#state} or the first loaded definition. */
     default ExtensionState newState(ExtensionHost host) {
         throw new UnsupportedOperationException(name() + " keeps no state");
+    }
+
+    /** Returns the reason why this extension would refuse a definition, or null. Ignores others' commands. Thread-safe. */
+    default @Nullable String definitionError(Args command, JsonDocument.PathSyntax paths) {
+        return null;
     }
 
     /**

@@ -122,4 +122,8 @@ public final class DataTypes {
     public static PackableValue emptyPackable(ValueType kind) {
         return named(kind.word()).emptyPackable();
     }
+
+    public static boolean hasModuleType(String name) {
+        return moduleType(name) != null;
+    }
 }

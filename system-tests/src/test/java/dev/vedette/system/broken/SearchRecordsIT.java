@@ -79,7 +79,14 @@ class SearchRecordsIT {
                 directory.resolve("data"));
         Tools.expect(4, INDEX, new ConvertCommand(), "--to", "vedette", dump, converted);
         Tools.expect(
-                0, "SKIPPED: " + INDEX, new ConvertCommand(), "--to", "vedette", "--skip-unsupported", dump, converted);
+                0,
+                "SKIPPED: the unknown encoding of " + INDEX,
+                new ConvertCommand(),
+                "--to",
+                "vedette",
+                "--skip-unsupported",
+                dump,
+                converted);
         assertRestoresAndLoads(converted);
     }
 

@@ -29,7 +29,7 @@ class ScriptsTest {
 
     @BeforeEach
     void standInPrograms() throws IOException {
-        for (String name : List.of("vedette-server", "vedette-sentinel", "redis-server", "other", "chown")) {
+        for (String name : List.of("vedette-server", "vedette-sentinel", "redis-server", "vedette", "other", "chown")) {
             Path program = Files.createDirectories(directory.resolve("bin")).resolve(name);
             Files.writeString(program, "#!/bin/sh\necho \"${0##*/} $*\"\n");
             Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -116,6 +116,8 @@ class MigrationLive {
 
         run(source, "ARSET numbers 6 changed");
         vedette.awaitLog("writes to key 'numbers' of the type array");
+        vedette.awaitLog("Replication is stopped");
+        run(vedette, "REPLICAOF 127.0.0.1 " + source.port());
         Eventually.equal("the write arrives by a full sync", "changed", () -> run(redis, "ARGET numbers 6"));
     }
 

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands from the AOF or the master that this server cannot apply. */
 class UnappliedCommandsIT {
@@ -81,6 +83,31 @@ class UnappliedCommandsIT {
             run(replica, "CONFIG SET propagation-error-behavior panic-on-replicas");
             run(master, "APPEND log c");
             assertEquals(1, replica.awaitExit());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TS.ADD t 1 1, 1, time series", "_FT.SYNUPDATE i g a, 1, search", "NEWCOMMAND k, 3, NEWCOMMAND"})
+    void aReplicaStopsIfFullSyncsDoNotHelpUntilReplicaofIsRepeated(String command, int syncs, String cause)
+            throws Exception {
+        try (Servers servers = InProcess.servers(directory)) {
+            Node master = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+            Node replica = servers.start(Maker.VEDETTE);
+            attach(replica, master);
+            for (int i = 0; i < syncs; i++) {
+                assertSameData(master, replica);
+                run(master, "MULTI", "DEBUG REPLICATE " + command, "INCR n", "EXEC");
+            }
+            replica.awaitLog("Replication is stopped");
+            assertEquals("0", run(master, "INCR n", "WAIT 1 500"));
+            assertEquals(Integer.toString(syncs), master.info("stats", "sync_full"));
+            assertTrue(String.valueOf(replica.info("replication", "replica_stopped_reason"))
+                    .contains(cause));
+            assertEquals("0", replica.info("replication", "slave_priority"));
+
+            assertEquals("OK", run(replica, "REPLICAOF 127.0.0.1 " + master.port()));
+            assertSameData(master, replica);
+            assertEquals("100", replica.info("replication", "slave_priority"));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.RedisIndexCommands;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.backup.FileReport.Damage;
@@ -8,6 +9,7 @@ import dev.vedette.tools.backup.FileReport.Kind;
 import dev.vedette.tools.host.AofCommands;
 import dev.vedette.tools.host.ServerDirectives;
 import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.host.ServerEngine.UnusableData;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ final class CommandScan {
     private static final int NAME_BYTES_MAX = 256;
 
     private final Map<String, String> originalNames = new HashMap<>();
+    private final UnusableData unusable = ServerEngine.get().newUnusableData();
     private final int databasesMax;
     private final Timeline timeline;
 
@@ -49,7 +52,15 @@ final class CommandScan {
                         "Reading " + DurableFiles.name(part.file()), () -> usableBytes, channel.size())) {
             Damage damage = scan(channel);
             return new FileReport(
-                    part, preamble, usableCommands, usableBytes, databases, firstSeconds, lastSeconds, damage);
+                    part,
+                    preamble,
+                    usableCommands,
+                    usableBytes,
+                    databases,
+                    firstSeconds,
+                    lastSeconds,
+                    unusable.describe(),
+                    damage);
         }
     }
 
@@ -63,7 +74,7 @@ final class CommandScan {
             switch (reader.next()) {
                 case ANNOTATION -> annotation(reader.text());
                 case COMMAND -> {
-                    Damage damage = command(reader.args(), reader.offset());
+                    Damage damage = command(RedisIndexCommands.translate(reader.args()), reader.offset());
                     if (damage != null) {
                         return damage;
                     }
@@ -107,7 +118,7 @@ final class CommandScan {
         if (!ServerEngine.get().hasCommand(name)) {
             String advice = name.matches("_?ft\\..*")
                     ? "Vedette lacks this search command; drop the indexes on the source and run BGREWRITEAOF there"
-                    : "for a renamed command, pass --config";
+                    : "Vedette lacks it; for a renamed command, pass --config";
             return new Damage(
                     Kind.UNSUPPORTED, offset, "unknown command " + Quoting.quote(written) + " (" + advice + ")");
         }
@@ -133,6 +144,14 @@ final class CommandScan {
                 }
                 databases = Math.max(databases, (int) database + 1);
             }
+            case "ft.create", "ft.alter" -> {
+                UnusableData index = ServerEngine.get().newUnusableData();
+                index.addCommand(args.toArrays());
+                if (!index.describe().isEmpty()) {
+                    return new Damage(Kind.UNSUPPORTED, offset, index.describe().getFirst());
+                }
+            }
+            case "restore", "restore-asking" -> unusable.addCommand(args.toArrays());
             default -> {}
         }
         commands++;

@@ -2,6 +2,8 @@ package dev.vedette.tools.backup;
 
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ record FileReport(
         int databases,
         long firstSeconds,
         long lastSeconds,
+        List<String> warnings,
         @Nullable Damage damage) {
 
     /** The first defect in a file. */
@@ -62,11 +65,12 @@ record FileReport(
     }
 
     static FileReport ofDump(DataFiles.Part part, VerifiedRdb rdb) {
-        return new FileReport(part, rdb, 0, rdb.bytes(), rdb.databases(), Timeline.UNKNOWN, Timeline.UNKNOWN, null);
+        return new FileReport(
+                part, rdb, 0, rdb.bytes(), rdb.databases(), Timeline.UNKNOWN, Timeline.UNKNOWN, List.of(), null);
     }
 
     static FileReport refused(DataFiles.Part part, Damage damage) {
-        return new FileReport(part, null, 0, 0, 0, Timeline.UNKNOWN, Timeline.UNKNOWN, damage);
+        return new FileReport(part, null, 0, 0, 0, Timeline.UNKNOWN, Timeline.UNKNOWN, List.of(), damage);
     }
 
     Path file() {
@@ -74,7 +78,7 @@ record FileReport(
     }
 
     FileReport with(Damage other) {
-        return new FileReport(part, rdb, commands, usableBytes, databases, firstSeconds, lastSeconds, other);
+        return new FileReport(part, rdb, commands, usableBytes, databases, firstSeconds, lastSeconds, warnings, other);
     }
 
     /** Returns the defect for which a server would refuse the file, or null. */
@@ -104,6 +108,7 @@ record FileReport(
                 + (commands == 1 ? " command, " : " commands, ")
                 + (firstSeconds == Timeline.UNKNOWN
                         ? "no timestamps"
-                        : "timestamps from " + Timeline.format(firstSeconds) + " to " + Timeline.format(lastSeconds));
+                        : "timestamps from " + Timeline.format(firstSeconds) + " to " + Timeline.format(lastSeconds))
+                + warnings.stream().map("; WARNING: "::concat).collect(Collectors.joining());
     }
 }

@@ -1,7 +1,10 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
@@ -21,6 +24,7 @@ class RdbScan implements RdbVisitor {
 
     private final List<VerifiedRdb.Range> replicationFields = new ArrayList<>();
     private final List<String> libraries = new ArrayList<>();
+    private final UnusableData unusable = ServerEngine.get().newUnusableData();
     private boolean inReplicationField;
     private long createdSeconds = Timeline.UNKNOWN;
     private long keys;
@@ -65,7 +69,7 @@ class RdbScan implements RdbVisitor {
                     scan.replicationFields,
                     scan.libraries,
                     scan.shardSlots,
-                    List.of());
+                    scan.unusable.describe().stream().map("WARNING: "::concat).toList());
         }
     }
 
@@ -103,6 +107,16 @@ class RdbScan implements RdbVisitor {
     @Override
     public void endValue() {
         keys++;
+    }
+
+    @Override
+    public void module(byte[] key, String type) {
+        unusable.addKey(key, type);
+    }
+
+    @Override
+    public void moduleRecord(ModuleRecord record) throws IOException {
+        definitions(record.indexes().stream().flatMap(List::stream).toList());
     }
 
     @Override

@@ -50,6 +50,19 @@ public interface ServerEngine {
     /** Returns whether a server has a command with this lower-case name. */
     boolean hasCommand(String name);
 
+    /** Collects the keys that a server would store but has no commands for, and the indexes that it would refuse. Thread-safe. */
+    interface UnusableData {
+        void addKey(byte[] key, String moduleType);
+
+        /** Inspects a RESTORE or an index definition, and ignores other commands. */
+        void addCommand(byte[][] command);
+
+        /** Returns a clause for each type and index. */
+        List<String> describe();
+    }
+
+    UnusableData newUnusableData();
+
     /** A file that an AOF manifest lists, with its sequence number. */
     record AofPart(String file, long number, boolean isBase) {}
 

@@ -30,6 +30,9 @@ public final class LiveOptions {
             description = "Refuse a target whose values cannot be read. Any other is always compared.")
     private boolean compare;
 
+    @Option(names = "--allow-unusable", description = "Fence the source even if Vedette cannot serve all its data.")
+    boolean allowsUnusable;
+
     @Option(names = "--merge", description = "Allow a target that has keys. Keys of the same name are replaced.")
     private boolean merge;
 

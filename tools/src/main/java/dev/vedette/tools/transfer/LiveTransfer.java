@@ -17,8 +17,10 @@ import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
 import dev.vedette.tools.transfer.verify.LiveVerification;
+import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ final class LiveTransfer implements Transfer {
     private final IndexCopy indexes;
     private final Fence fence;
     private final LiveVerification verification;
+    private final Findings lateFindings;
     private @Nullable Staging spool;
 
     LiveTransfer(
@@ -54,6 +57,7 @@ final class LiveTransfer implements Transfer {
         this.signals = signals;
         this.summary = summary;
         this.out = out;
+        lateFindings = new Findings(out);
         boolean merge = options.mode() == WriteMode.MERGE;
         copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
         indexes = new IndexCopy(target, out);
@@ -92,6 +96,7 @@ final class LiveTransfer implements Transfer {
         survey.requireDistinct();
         copy.check(findings);
         findings.attempt(() -> indexes.check(copy.indexes(), false, findings));
+        findings.attempt(this::requireUsable);
         if (options.fences()) {
             findings.attempt(() -> fence.check(findings));
         }
@@ -108,7 +113,7 @@ final class LiveTransfer implements Transfer {
     @Override
     public void copy() throws ToolException {
         Staging snapshots = createSpool();
-        if (options.mode().deletes()) {
+        if (options.mode().deletes() || options.fences()) {
             copy.deferWrites(this::prepareTarget);
         } else {
             prepareTarget();
@@ -141,13 +146,27 @@ final class LiveTransfer implements Transfer {
         }
     }
 
+    /** Names the data seen so far that the target cannot serve. A fence would leave its clients without any server. */
+    private void requireUsable() throws ToolException {
+        List<String> found = target.version().equals(ServerVersion.VEDETTE)
+                ? target.unusable().describe()
+                : List.of();
+        if (!found.isEmpty() && options.fences() && !options.allowsUnusable) {
+            throw ToolException.refused(
+                    String.join("; ", found) + ". Remove that data from the source, or pass --allow-unusable");
+        }
+        found.forEach(lateFindings::warning);
+    }
+
     private void prepareTarget() throws ToolException {
+        requireUsable();
         destination.beginWrites();
         destination.importMode().announce(target, out);
         destination.deleteReplacedData();
     }
 
     private void follow() throws ToolException {
+        requireUsable();
         destination.continuity().watchEviction();
         verification.prepare();
         signals.expectCutOver();
@@ -159,12 +178,14 @@ final class LiveTransfer implements Transfer {
         while (signals.awaitsCutOver()) {
             verification.keepUp();
             copy.poll();
+            requireUsable();
             destination.continuity().watchEviction();
         }
     }
 
     @Override
     public void fence() throws ToolException {
+        requireUsable();
         if (options.fences()) {
             destination.continuity().watchEviction();
             fence.engage();
@@ -195,6 +216,7 @@ final class LiveTransfer implements Transfer {
         destination.importMode().requireOff(target);
         long keys = destination.keys();
         destination.continuity().require();
+        requireUsable();
         signals.commit();
         out.println(summary.apply(Table.count(copy.shards().size(), "master"), Table.count(keys, "key")));
     }

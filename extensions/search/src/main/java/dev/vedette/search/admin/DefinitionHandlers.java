@@ -8,9 +8,11 @@ import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.DefinitionParser;
 import dev.vedette.search.schema.DefinitionWriter;
 import dev.vedette.search.schema.IndexDefinition;
+import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.ModuleCall;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that change indexes and aliases in this server. A handler that throws {@link SearchException} has changed
@@ -24,6 +26,22 @@ public final class DefinitionHandlers {
     static final String UNKNOWN_INDEX = "Unknown index name";
 
     private DefinitionHandlers() {}
+
+    /** Returns the error that a command from a file would cause in any server, or null. Thread-safe. */
+    public static @Nullable String error(Args command, JsonDocument.PathSyntax paths) {
+        try {
+            if (command.is(0, "ft.create")) {
+                DefinitionParser.create(command, paths::pathError);
+            } else if (command.is(0, "ft.alter")) {
+                Args anyIndex = Args.of("FT.CREATE", "index", "SCHEMA", "field", "TAG");
+                DefinitionParser.alter(
+                        DefinitionParser.create(anyIndex, paths::pathError), command, true, paths::pathError);
+            }
+            return command.is(0, "ft.synupdate") ? "synonyms are not supported" : null;
+        } catch (SearchException refused) {
+            return refused.reply();
+        }
+    }
 
     /** FT.CREATE. */
     public static void create(ModuleCall call) {

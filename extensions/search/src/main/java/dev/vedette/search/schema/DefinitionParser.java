@@ -147,7 +147,10 @@ public final class DefinitionParser {
         } else if (in.accept("PAYLOAD_FIELD")) {
             throw new SearchException("PAYLOAD_FIELD is not supported; read the field with RETURN instead");
         } else if (in.accept("INDEXALL")) {
-            throw new SearchException("INDEXALL is not supported; remove it, because * always matches all documents");
+            // It only speeds up the query * in Redis.
+            if (!in.accept("ENABLE") && !in.accept("DISABLE")) {
+                throw new SearchException("INDEXALL must be followed by ENABLE or DISABLE");
+            }
         } else {
             throw new SearchException("Unknown argument " + in.quoteNext());
         }

@@ -122,8 +122,8 @@ public sealed interface ToReplication {
     /** Closes the master link and reconnects, after CLIENT KILL TYPE master or a protocol error in the stream. */
     record DropMasterLink(long term, String reason) implements ToReplication {}
 
-    /** The store could not apply a command from the master: drop the link, and reconnect with back-off. */
-    record StreamRejected(long term) implements ToReplication {}
+    /** The store could not apply a command from the master: drop the link, and with {@code resyncs} reconnect with back-off. */
+    record StreamRejected(long term, boolean resyncs) implements ToReplication {}
 
     /**
      * Retries immediately if the replica is backing off after a failed or refused full sync. Sent when REPLICAOF names

@@ -114,7 +114,7 @@ public final class DumpPayload {
     }
 
     /**
-     * Returns a payload for a value that is already serialized, as in an RDB file of this version.
+     * Returns a payload for a value that {@link RdbReader} has read from a file of this version.
      *
      * @param typeAndValue the type byte, followed by the value
      */
@@ -122,7 +122,7 @@ public final class DumpPayload {
     public static byte[] wrap(byte[] typeAndValue, int version) {
         int valueEnd = typeAndValue.length;
         byte[] payload = Arrays.copyOf(typeAndValue, valueEnd + FOOTER_BYTES);
-        payload[valueEnd] = (byte) version;
+        payload[valueEnd] = (byte) RdbFormat.readAs(version);
         LONG_LE.set(payload, valueEnd + 2, Crc64.update(0, payload, 0, valueEnd + 2));
         return payload;
     }
@@ -131,7 +131,7 @@ public final class DumpPayload {
     @ApiStatus.Internal
     public static void writeAsFile(byte[] key, byte[] payload, long expireAtMillis, RdbSink sink) throws IOException {
         int valueEnd = verified(PayloadBytes.of(payload), true);
-        int version = version(payload, valueEnd);
+        int version = RdbFormat.readAs(version(payload, valueEnd));
         RdbWriter writer = new RdbWriter(sink, false, true);
         writer.header(Arrays.stream(RdbVersion.values())
                 .filter(format -> format.number() == version)
@@ -212,8 +212,13 @@ public final class DumpPayload {
             case 12 -> found.add(new Requirement(subject, redis(7, 4), null));
             case 13 -> found.add(new Requirement(subject, redis(8, 6), null));
             case 14 -> found.add(new Requirement(subject, redis(8, 8), null));
+            case 15 -> found.add(new Requirement(subject, redis(8, 10), null));
             case RdbFormat.VERSION_VALKEY_9 -> found.add(new Requirement(subject, null, valkey(9, 0)));
-            default -> {}
+            default -> {
+                if (RdbFormat.isLater(version)) {
+                    found.add(new Requirement(subject, null, null));
+                }
+            }
         }
         if (version >= 0 && payload[0] == RdbFormat.TYPE_MODULE_2) {
             DataFeature feature = DataFeature.ofModuleType(
@@ -233,6 +238,15 @@ public final class DumpPayload {
                 : Optional.empty();
     }
 
+    /** Returns the name that {@link RdbVisitor#module} would receive for a payload, if any. */
+    @ApiStatus.Internal
+    public static Optional<String> opaqueType(byte[] payload) {
+        if (payload.length < FOOTER_BYTES) {
+            return Optional.empty();
+        }
+        return payload[0] == RdbFormat.TYPE_ARRAY ? Optional.of(OpaqueData.ARRAY_TYPE_NAME) : moduleType(payload);
+    }
+
     /** Returns the footer of a valid payload, which suffices for {@link #version} and {@link #isPortable}. */
     @ApiStatus.Internal
     public static byte[] footer(PayloadBytes payload) {
@@ -243,7 +257,7 @@ public final class DumpPayload {
         return Byte.toUnsignedInt(payload[footer]) | (Byte.toUnsignedInt(payload[footer + 1]) << 8);
     }
 
-    /** Verifies the footer's version and, if {@code checked}, its checksum. Returns the footer's offset. */
+    /** Verifies the checksum if {@code checked}, or if the version is unknown. Returns the footer's offset. */
     private static int verified(PayloadBytes payload, boolean checked) throws RdbFormatException {
         int valueEnd = payload.length() - FOOTER_BYTES;
         if (valueEnd < 0) {
@@ -252,13 +266,13 @@ public final class DumpPayload {
         }
         byte[] footer = footer(payload);
         int version = version(footer);
-        if (version > RdbFormat.VERSION_READ_MAX && version != RdbFormat.VERSION_VALKEY_9) {
-            throw new RdbFormatException(
-                    RdbFormatException.Kind.VERSION, valueEnd, "Can't handle RDB format version " + version);
-        }
         long stored = (long) LONG_LE.get(footer, 2);
         // As in an RDB file, zero means that the writer computed no checksum.
-        if (!checked || stored == 0) {
+        if (RdbFormat.isLater(version)) {
+            if (stored == 0) {
+                throw RdbFormatException.laterWithoutChecksum(valueEnd, version);
+            }
+        } else if (!checked || stored == 0) {
             return valueEnd;
         }
         long expected = payload.checksum(valueEnd + 2);

@@ -17,14 +17,18 @@ import org.jetbrains.annotations.ApiStatus;
  * @param typeName the nine-character name of the module type
  * @param count the number of indexes, or of dictionaries with terms; 0 for other content
  * @param names the first names of those, shortened, one byte per char
+ * @param indexes for {@link Content#TRANSLATED_INDEXES}, the commands that recreate each index, starting with FT.CREATE
  */
 @ApiStatus.Internal
-public record ModuleRecord(String typeName, Content content, long count, List<String> names) {
+public record ModuleRecord(
+        String typeName, Content content, long count, List<String> names, List<List<byte[][]>> indexes) {
 
     /** The kind of data in a record. */
     public enum Content {
         /** A record of the search module without an index or a dictionary term. */
         EMPTY,
+        TRANSLATED_INDEXES,
+        /** Indexes in an unknown layout. */
         SEARCH_INDEXES,
         SEARCH_DICTIONARIES,
         UNKNOWN
@@ -34,6 +38,10 @@ public record ModuleRecord(String typeName, Content content, long count, List<St
     private static final String DICTIONARIES_TYPE = "scdtype00";
     private static final int NAMES_MAX = 5;
     private static final int NAME_BYTES_MAX = 200;
+
+    ModuleRecord(String typeName, Content content, long count, List<String> names) {
+        this(typeName, content, count, names, List.of());
+    }
 
     /** Reads the type ID and the position that follow a record's opcode, and returns the type ID. */
     static long readHeader(RdbInput in) throws IOException {
@@ -57,20 +65,32 @@ public record ModuleRecord(String typeName, Content content, long count, List<St
             return unknown(typeName, opcode, in);
         }
         long count = in.count64();
-        return typeName.equals(INDEXES_TYPE) ? indexes(count, in) : dictionaries(in);
+        return typeName.equals(INDEXES_TYPE)
+                ? readIndexes(count, (int) typeId & OpaqueData.VERSION_MAX, in)
+                : dictionaries(in);
     }
 
-    /** A definition starts with the index name. Its other fields vary by version, so later names cannot be found. */
-    private static ModuleRecord indexes(long count, RdbInput in) throws IOException {
-        long opcode = in.count64();
-        if (count == 0 && opcode == MODULE_EOF) {
-            return empty(INDEXES_TYPE);
-        } else if (count <= 0 || opcode != MODULE_STRING) {
-            return unknown(INDEXES_TYPE, opcode, in);
+    /** A definition has no length, so nothing after one in an unknown layout can be found. That one is named. */
+    private static ModuleRecord readIndexes(long count, int version, RdbInput in) throws IOException {
+        RecordFields fields = new RecordFields(in);
+        List<List<byte[][]>> indexes = new ArrayList<>();
+        List<String> current = List.of();
+        try {
+            while (indexes.size() != count) {
+                String name = fields.text();
+                current = List.of(name.substring(0, Math.min(name.length(), NAME_BYTES_MAX)));
+                indexes.add(new RedisIndexReader(fields, version, name).read());
+            }
+            RecordFields.require(fields.isAtEnd());
+        } catch (RecordFields.LayoutException unknown) {
+            fields.skipRest();
+            return current.isEmpty()
+                    ? new ModuleRecord(INDEXES_TYPE, Content.UNKNOWN, 0, current)
+                    : new ModuleRecord(INDEXES_TYPE, Content.SEARCH_INDEXES, count, current);
         }
-        String first = name(in);
-        OpaqueData.skipModuleParts(in);
-        return new ModuleRecord(INDEXES_TYPE, Content.SEARCH_INDEXES, count, List.of(first));
+        return count == 0
+                ? empty(INDEXES_TYPE)
+                : new ModuleRecord(INDEXES_TYPE, Content.TRANSLATED_INDEXES, count, List.of(), List.copyOf(indexes));
     }
 
     /** A dictionary is a name, a number of terms, and a string and a score for each term. */

@@ -9,8 +9,8 @@ public final class RdbFormat {
     /** The version written if any hash field has an expiry. Redis 7.4 and later can load it. */
     public static final int VERSION_WITH_EXPIRING_FIELDS = 12;
 
-    /** The highest Redis RDB version that {@link RdbReader} supports; used by Redis 8.8. */
-    public static final int VERSION_READ_MAX = 14;
+    /** The highest known RDB version of Redis, that of 8.10. {@link RdbReader} reads later ones if they have a checksum. */
+    public static final int VERSION_READ_MAX = 15;
 
     /** The RDB version of Valkey 9.0, which has a different magic string and some different type bytes. */
     public static final int VERSION_VALKEY_9 = 80;
@@ -83,6 +83,12 @@ public final class RdbFormat {
     /** Type byte of a sparse array from Redis 8.8. */
     static final int TYPE_ARRAY = 28;
 
+    /** The types after {@link #TYPE_ARRAY}, up to this one, are Redis 8.10's hashes with shared field names. */
+    static final int TYPE_HASH_TEMPLATE_LAST = 32;
+
+    /** The shared field names of such hashes. */
+    static final int OPCODE_HASH_TEMPLATE = 242;
+
     /** In Redis's formats: annotations that modules attached to the next key. */
     static final int OPCODE_KEY_METADATA = 243;
 
@@ -124,4 +130,19 @@ public final class RdbFormat {
     static final int MODULE_STRING = 5;
 
     private RdbFormat() {}
+
+    /** Valkey numbers its versions from 80, and leaves the lower numbers to Redis. */
+    static boolean isValkey(int version) {
+        return version >= VERSION_VALKEY_9;
+    }
+
+    /** Returns whether the version is later than the known ones. Such data is accepted only with a matching checksum. */
+    static boolean isLater(int version) {
+        return version > VERSION_READ_MAX && version != VERSION_VALKEY_9;
+    }
+
+    /** Returns the version, lowered to the last one that has added an encoding that this codec reads. */
+    static int readAs(int version) {
+        return isValkey(version) ? VERSION_VALKEY_9 : Math.min(version, RdbVersion.REDIS_8_8.number());
+    }
 }

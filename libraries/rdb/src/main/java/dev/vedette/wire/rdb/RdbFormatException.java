@@ -44,6 +44,27 @@ public final class RdbFormatException extends IOException {
                 Kind.CORRUPT, offset, "Internal error in RDB reading offset " + offset + " -> " + expectation);
     }
 
+    static RdbFormatException laterWithoutChecksum(long offset, int version) {
+        return new RdbFormatException(
+                Kind.VERSION,
+                offset,
+                "Can't handle RDB format version " + version + " without a checksum; write it with 'rdbchecksum yes'");
+    }
+
+    /** Names a type or opcode that this codec cannot read. That is damage only if the version has no such encodings. */
+    static RdbFormatException unknownEncoding(long offset, int version, int type) {
+        boolean template = type == RdbFormat.OPCODE_HASH_TEMPLATE
+                || (type > RdbFormat.TYPE_ARRAY && type <= RdbFormat.TYPE_HASH_TEMPLATE_LAST);
+        String message = "Can't handle the encoding type " + type + " of RDB format version " + version;
+        if (RdbFormat.readAs(version) == version) {
+            return corruptAt(offset, "Unknown RDB encoding type " + type);
+        } else if (template && !RdbFormat.isValkey(version)) {
+            message += ": hash templates are not supported. On the source, stop using HIMPORT and the"
+                    + " hash-*-template-* directives, and recreate these hashes with HSET";
+        }
+        return new RdbFormatException(Kind.CORRUPT, offset, message, true);
+    }
+
     /**
      * Creates an exception for corruption that a visitor detects, such as duplicates.
      *

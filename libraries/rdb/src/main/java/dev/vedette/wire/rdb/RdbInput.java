@@ -23,7 +23,7 @@ final class RdbInput {
     private static final byte[] EMPTY = {};
 
     private final RdbSource source;
-    private final boolean verifyChecksum;
+    private boolean verifyChecksum;
     private final byte[] buffer;
     private int at;
     private int limit;
@@ -59,8 +59,15 @@ final class RdbInput {
         return Arrays.copyOfRange(buffer, at, limit);
     }
 
-    /** Reads the stored checksum and compares it with the computed one. A stored 0 means that there is no checksum. */
-    void checksum() throws IOException {
+    /** Verifies the checksum even if that was turned off. The header must be all that has been read. */
+    void enableChecksum(byte[] header) throws IOException {
+        account();
+        crc = Crc64.update(0, header, 0, header.length);
+        verifyChecksum = true;
+    }
+
+    /** Reads the checksum and verifies it, if that is enabled. Returns false if the writer computed none. */
+    boolean checksum() throws IOException {
         account();
         long expected = crc;
         long footerOffset = position();
@@ -72,6 +79,7 @@ final class RdbInput {
                     "Wrong RDB checksum expected: (" + Long.toHexString(expected) + ") but got ("
                             + Long.toHexString(stored) + "). Aborting now.");
         }
+        return stored != 0;
     }
 
     // ---- Zero-copy path for string keys --------------------------------------------------------------------------

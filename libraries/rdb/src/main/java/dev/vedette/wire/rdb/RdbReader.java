@@ -12,9 +12,12 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Parses an RDB file of any version up to {@link RdbFormat#VERSION_READ_MAX}, or from Valkey 9, and passes its contents
+ * Parses an RDB file of Redis or Valkey, and passes its contents
  * to an {@link RdbVisitor}. {@link #read} parses the whole file, and {@link #next} parses one key or opcode. Calls
  * block if the source blocks. The reader is not thread-safe and is unusable after an exception.
+ *
+ * <p>A new RDB version adds types and opcodes, but does not redefine any. A later version than the known ones is therefore
+ * read if it uses only known encodings and has a matching checksum.
  *
  * <p>The input is untrusted, and invalid data causes an {@link RdbFormatException}. A declared length allocates at most
  * {@link #ALLOCATE_UNSEEN_BYTES_MAX} bytes before its data arrives. Every loop consumes input, and no value can exceed
@@ -40,6 +43,8 @@ public final class RdbReader {
     private boolean ended;
     // True when reading a DUMP payload, in which an empty collection is an error instead of a skipped key.
     private boolean bare;
+    // True if a part of the file is skipped, so that no checksum can be computed.
+    private boolean partial;
     private long expireAtMillis = -1;
     private long idleSeconds = -1;
     private int frequency = -1;
@@ -54,7 +59,7 @@ public final class RdbReader {
     /**
      * Creates a reader.
      *
-     * @param verifyChecksum false to skip the checksum (rdbchecksum no)
+     * @param verifyChecksum false to skip the checksum (rdbchecksum no), unless the version is unknown
      */
     public RdbReader(RdbSource source, boolean verifyChecksum) {
         this(source, verifyChecksum, new byte[BUFFER_BYTES], 0);
@@ -123,7 +128,7 @@ public final class RdbReader {
             case OPCODE_FUNCTION_PRE_GA -> visitor.function(functionOfReleaseCandidate());
             case OPCODE_MODULE_AUX -> moduleRecord(visitor);
             case OPCODE_KEY_METADATA -> {
-                if (version == VERSION_VALKEY_9) {
+                if (isValkey(version)) {
                     slotImport(visitor);
                 } else {
                     keyMetadata();
@@ -165,11 +170,14 @@ public final class RdbReader {
                 return count;
             }
         };
-        return new RdbReader(source, false);
+        RdbReader reader = new RdbReader(source, false);
+        reader.partial = true;
+        return reader;
     }
 
     private void header(RdbVisitor visitor) throws IOException {
-        String magic = new String(in.exactly(HEADER_BYTES), StandardCharsets.ISO_8859_1);
+        byte[] header = in.exactly(HEADER_BYTES);
+        String magic = new String(header, StandardCharsets.ISO_8859_1);
         boolean valkey = magic.startsWith("VALKEY");
         if (!valkey && !magic.startsWith("REDIS")) {
             throw new RdbFormatException(
@@ -179,24 +187,24 @@ public final class RdbReader {
         for (int i = valkey ? 6 : 5; i < 9 && magic.charAt(i) >= '0' && magic.charAt(i) <= '9'; i++) {
             declared = declared * 10 + magic.charAt(i) - '0';
         }
-        if (valkey ? declared != VERSION_VALKEY_9 : !isReadable(declared)) {
+        if (declared == 0 || valkey != isValkey(declared)) {
             throw new RdbFormatException(
                     RdbFormatException.Kind.VERSION, 5, "Can't handle RDB format version " + declared);
         }
+        if (isLater(declared) && !partial) {
+            in.enableChecksum(header);
+        }
         version = declared;
         visitor.version(declared);
-    }
-
-    /** Returns true if this Redis RDB version is supported. */
-    static boolean isReadable(int version) {
-        return version >= 1 && version <= VERSION_READ_MAX;
     }
 
     private void footer() throws IOException {
         if (version < CHECKSUM_SINCE_VERSION) {
             return;
         }
-        in.checksum();
+        if (!in.checksum() && isLater(version)) {
+            throw RdbFormatException.laterWithoutChecksum(in.position(), version);
+        }
     }
 
     /** Reads Valkey's {@link RdbFormat#OPCODE_SLOT_IMPORT}. */
@@ -227,9 +235,9 @@ public final class RdbReader {
     }
 
     private void requireKnown(int type) throws RdbFormatException {
-        int last = version == VERSION_VALKEY_9 ? TYPE_HASH_VALKEY : TYPE_ARRAY;
+        int last = isValkey(version) ? TYPE_HASH_VALKEY : TYPE_ARRAY;
         if (type > last || (type > TYPE_MODULE_2 && type < TYPE_HASH_ZIPMAP)) {
-            throw in.corrupt("Unknown RDB encoding type " + type);
+            throw RdbFormatException.unknownEncoding(in.position(), version, type);
         }
     }
 
@@ -251,7 +259,7 @@ public final class RdbReader {
         version = payloadVersion;
         bare = true;
         int type = in.unsignedByte();
-        if (type == OPCODE_KEY_METADATA && version != VERSION_VALKEY_9) {
+        if (type == OPCODE_KEY_METADATA && !isValkey(version)) {
             keyMetadata();
             type = in.unsignedByte();
         }
@@ -398,7 +406,7 @@ public final class RdbReader {
 
     /** Reads a hash with field expiry. Redis stores each time before the field, and Valkey after the value. */
     private void expiringHash(int type, byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
-        boolean valkey = version == VERSION_VALKEY_9;
+        boolean valkey = isValkey(version);
         // Each time is stored as its offset from the earliest time, plus one; 0 means no expiry.
         long origin = type == TYPE_HASH_METADATA ? in.longLittleEndian() - 1 : 0;
         long count = in.count("a number of fields");

@@ -20,7 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 public interface RdbVisitor {
 
-    /** Receives the RDB version: 1 to {@link RdbFormat#VERSION_READ_MAX}, or {@link RdbFormat#VERSION_VALKEY_9}. */
+    /** Receives the RDB version. Valkey's own versions start at {@link RdbFormat#VERSION_VALKEY_9}. */
     default void version(int version) throws IOException {}
 
     /** Receives an auxiliary field, such as redis-ver, ctime or repl-id. Unknown names must be ignored. */

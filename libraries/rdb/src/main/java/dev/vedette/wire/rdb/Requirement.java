@@ -30,6 +30,8 @@ public record Requirement(
     public String toString() {
         if (module != null) {
             return subject + ", which needs " + module;
+        } else if (redis == null && valkey == null) {
+            return subject + ", which only Vedette is known to accept";
         }
         return subject + ", which needs "
                 + Stream.of(redis, valkey)

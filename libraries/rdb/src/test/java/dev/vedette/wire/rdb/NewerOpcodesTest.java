@@ -1,17 +1,20 @@
 package dev.vedette.wire.rdb;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The opcodes and types of Redis 8.6, Redis 8.8 and Valkey 9 that only modules or cluster nodes produce. */
+/** The opcodes and types that only modules, cluster nodes or servers after Redis 8.8 and Valkey 9 produce. */
 class NewerOpcodesTest {
 
     private static final int CLASS_ABCD = 0x001083 << 8;
@@ -62,6 +65,41 @@ class NewerOpcodesTest {
                 .string("x")
                 .end();
         assertThrows(RdbFormatException.class, () -> Transcript.of(dump));
+    }
+
+    private static DumpBytes oneKey(String header, int type) {
+        return new DumpBytes().raw(DumpBytes.ascii(header)).key(type, "k").string("v");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS0015, false", "REDIS0016, true", "REDIS0079, true", "VALKEY081, true"})
+    void aLaterVersionNeedsAMatchingChecksumWhateverTheSetting(String header, boolean later) throws IOException {
+        byte[] dump = oneKey(header, 0).end();
+        assertTrue(Transcript.of(dump).lines.contains("string k = v"));
+        Executable unchecked = () -> new RdbReader(RdbSource.of(dump), false).read(new Transcript());
+        assertDoesNotThrow(unchecked);
+        for (byte checksum : new byte[] {0, 1}) {
+            Arrays.fill(dump, dump.length - 8, dump.length, checksum);
+            if (later) {
+                assertThrows(RdbFormatException.class, unchecked);
+            } else {
+                assertDoesNotThrow(unchecked);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REDIS0015, 242, hash templates",
+        "REDIS0015, 30, hash templates",
+        "REDIS0016, 40, type 40",
+        "VALKEY081, 28, type 28"
+    })
+    void aNewEncodingIsNamedAndIsNoDamage(String header, int type, String name) {
+        RdbFormatException refusal = assertThrows(
+                RdbFormatException.class,
+                () -> Transcript.of(oneKey(header, type).end()));
+        assertTrue(refusal.isUnsupported() && refusal.getMessage().contains(name), refusal.getMessage());
     }
 
     @ParameterizedTest

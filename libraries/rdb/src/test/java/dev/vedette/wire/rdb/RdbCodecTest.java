@@ -233,7 +233,7 @@ class RdbCodecTest {
                 assertThrows(RdbFormatException.class, () -> Transcript.of(bytes("RODIS0009 and so on")));
         assertEquals(RdbFormatException.Kind.SIGNATURE, signature.kind());
         assertEquals("Wrong signature trying to load DB from file", signature.getMessage());
-        for (String version : List.of("0000", "0015", "0999", "abcd")) {
+        for (String version : List.of("0000", "0080", "0999", "abcd")) {
             RdbFormatException failure =
                     assertThrows(RdbFormatException.class, () -> Transcript.of(bytes("REDIS" + version + "\377")));
             assertEquals(RdbFormatException.Kind.VERSION, failure.kind());

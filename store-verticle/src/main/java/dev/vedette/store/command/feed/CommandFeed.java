@@ -1,6 +1,7 @@
 package dev.vedette.store.command.feed;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.RedisIndexCommands;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.PagedArgument;
@@ -211,7 +212,7 @@ public abstract class CommandFeed implements SessionTransport {
     /** Returns false if the command has to wait, or if it failed with a fatal error. */
     private boolean runAndRelease(Args args) {
         try {
-            if (run(args)) {
+            if (run(RedisIndexCommands.translate(args))) {
                 passOn();
                 return true;
             }

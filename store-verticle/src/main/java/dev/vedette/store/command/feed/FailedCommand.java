@@ -60,8 +60,16 @@ public record FailedCommand(String name, String error, String explanation) {
         return switch (command) {
             case "ARSET", "ARMSET", "ARDEL", "ARDELRANGE", "ARINSERT", "ARRING", "ARSEEK" -> "the type array";
             case "VADD", "VREM", "VSETATTR" -> "the type vectorset";
+            case String other when other.startsWith("TS.") -> "the type time series";
             default -> command.contains(".") ? "a module type" : null;
         };
+    }
+
+    /** Returns one line for INFO. It omits the arguments, because INFO needs no permission for keys. */
+    public String cause() {
+        String type = changesIndexes(name) ? "a search feature" : unimplementedType(name.toUpperCase(Locale.ROOT));
+        return name + " needs " + (type == null || explanation.isEmpty() ? "a command or option" : type)
+                + " that Vedette lacks";
     }
 
     public boolean isUnknown() {

@@ -318,6 +318,10 @@ public final class DumpCommands {
                 call.fail("ERR DUMP payload version or checksum are wrong");
                 return null;
             }
+            if (bad.isUnsupported()) {
+                call.fail("ERR Bad data format: " + bad.getMessage());
+                return null;
+            }
             instance.log.log(System.Logger.Level.DEBUG, bad.getMessage());
         } catch (IOException impossible) {
             throw new AssertionError("reading from memory cannot fail", impossible);

@@ -184,7 +184,10 @@ public final class ReplicationCommands {
             return;
         }
         String host = call.args().text(1);
-        if (state.isReplica() && host.equalsIgnoreCase(state.masterHost()) && state.masterPort() == port) {
+        if (state.isReplica()
+                && state.haltCause() == null
+                && host.equalsIgnoreCase(state.masterHost())
+                && state.masterPort() == port) {
             log.log(Level.INFO, "Ignoring REPLICAOF: this server is already a replica of that master.");
             outbox.tell(new ToReplication.AskMasterNow(state.term()));
             call.out().simple("OK Already connected to specified master");

@@ -597,6 +597,9 @@ public final class InfoReport {
             field("replica_apply_failed", true);
             field("replica_apply_failed_command", state.rejectedCommand());
         }
+        if (state.haltCause() != null) {
+            field("replica_stopped_reason", state.haltCause());
+        }
     }
 
     private void replicas(ReplicationState state) {

@@ -160,9 +160,7 @@ final class DumpCheck extends ValueInspector implements DumpReading.Pass {
 
     @Override
     public void moduleRecord(ModuleRecord record) throws IOException {
-        if (record.content() != ModuleRecord.Content.EMPTY) {
-            throw FatalDumpException.moduleData(record);
-        }
+        ModuleRecords.load(record);
     }
 
     private void key(byte[] array, int offset, int length) throws IOException {

@@ -111,11 +111,12 @@ public final class DumpConverter extends ValueInspector {
     }
 
     @Override
-    public void moduleRecord(ModuleRecord record) {
+    public void moduleRecord(ModuleRecord record) throws IOException {
         if (record.content() == ModuleRecord.Content.EMPTY) {
             note(ModuleRecords.describe(record) + " is left out");
         } else {
-            findings.omitted(ModuleRecords.describe(record) + ", which only its module can read");
+            definitions(ModuleRecords.definitions(
+                    record, content -> findings.omitted(content + ", which only its module can read")));
         }
     }
 

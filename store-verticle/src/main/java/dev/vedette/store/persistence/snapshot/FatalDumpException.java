@@ -22,9 +22,9 @@ final class FatalDumpException extends IOException {
                 + databases + " databases. Exiting");
     }
 
-    static FatalDumpException moduleData(ModuleRecord record) {
+    static FatalDumpException moduleData(ModuleRecord record, String content) {
         return new FatalDumpException("The RDB file contains AUX module data I can't load: no matching module '"
-                + record.typeName() + "'. " + ModuleRecords.refusal(record));
+                + record.typeName() + "'. " + ModuleRecords.refusal(record, content));
     }
 
     static FatalDumpException duplicatedKey() {

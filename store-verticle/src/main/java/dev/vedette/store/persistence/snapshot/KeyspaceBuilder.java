@@ -226,10 +226,8 @@ final class KeyspaceBuilder extends ValueBuilder {
 
     @Override
     public void moduleRecord(ModuleRecord record) throws IOException {
-        if (record.content() != ModuleRecord.Content.EMPTY) {
-            throw FatalDumpException.moduleData(record);
-        }
-        log.log(INFO, "Skipping " + ModuleRecords.describe(record));
+        definitions.addAll(ModuleRecords.load(record));
+        log.log(INFO, (record.indexes().isEmpty() ? "Skipping " : "Translated ") + ModuleRecords.describe(record));
     }
 
     private void logOpaque(byte[] name, String type) {

@@ -231,6 +231,12 @@ public final class Roles {
         if (!replication().isReplica()) {
             return;
         }
+        if (replication().rejectedCommand() != null) {
+            instance.log.log(
+                    Level.WARNING,
+                    "Promoting an outdated replica: it lacks its master's writes since the "
+                            + replication().rejectedCommand() + " that it could not apply.");
+        }
         outbox.sendPersistedChanges();
         replication().lead(instance.clock.nowMillis());
         formerMaster.promoted();

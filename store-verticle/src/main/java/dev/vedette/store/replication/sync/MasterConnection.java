@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MasterConnection extends CommandFeed implements Roles.MasterFeed {
 
+    /** The number of consecutive full syncs that unsupported commands may cause. */
+    private static final int RESYNCS_MAX = 2;
+
+    /** A link that has lasted this long resets that count. */
+    private static final long STABLE_LINK_MILLIS = 300_000;
+
     private final Instance instance;
     private final Dataset dataset;
     private final ClientRegistry registry;
@@ -35,6 +41,8 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     private final Runnable exit;
     private @Nullable Session session;
     private boolean linked;
+    private long linkedAtMillis;
+    private int resyncs;
     /** Set after a protocol error, so that the rest of that stream is ignored. */
     private boolean ignoring;
 
@@ -131,7 +139,27 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         log("This replica could not apply its master's stream at offset "
                 + dataset.changes.offset()
                 + ". It stops acknowledging and cannot be promoted until a full sync succeeds.");
+        if (isResyncFutile(failure)) {
+            resyncs = 0;
+            dataset.replication.halt(failure.cause());
+            log("Replication is stopped, because Vedette cannot apply " + failure.name()
+                    + ". This replica's data is outdated. Stop using that command on the master, then run REPLICAOF "
+                    + dataset.replication.masterHost() + " " + dataset.replication.masterPort() + " here.");
+        }
         outbox.rejectMasterStream(failure.name());
+    }
+
+    /**
+     * A full sync repairs diverged data, and gets past a rare unknown command, but cannot supply a missing type or index.
+     * A node under a controller always resyncs: its master is Vedette, and it refuses REPLICAOF.
+     */
+    private boolean isResyncFutile(FailedCommand failure) {
+        if (failure.isUnderstood() || dataset.control.isManaged()) {
+            return false;
+        }
+        boolean wasStable = linked && instance.clock.nowMillis() - linkedAtMillis > STABLE_LINK_MILLIS;
+        resyncs = wasStable ? 1 : resyncs + 1;
+        return !failure.explanation().isEmpty() || resyncs > RESYNCS_MAX;
     }
 
     private void log(String warning) {
@@ -167,6 +195,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         }
         linked = up;
         if (up) {
+            linkedAtMillis = instance.clock.nowMillis();
             int database = session().database();
             Session fresh = newSession();
             fresh.select(database);

@@ -42,6 +42,7 @@ public final class ReplicationState {
     private boolean isSettled;
     private String failoverState = "no-failover";
     private @Nullable String rejectedCommand;
+    private @Nullable String haltCause;
     private @Nullable String replacedDataFile;
     private @Nullable String replacedDataError;
     private long lostWrites;
@@ -89,6 +90,16 @@ public final class ReplicationState {
     public void reject(String command, long offset) {
         rejectedCommand = command;
         shift(offset, RandomId.next());
+    }
+
+    /** Records that this replica does not reconnect until its role is set again. */
+    public void halt(String cause) {
+        haltCause = cause;
+    }
+
+    /** Returns the reason why replication is stopped, or null. */
+    public @Nullable String haltCause() {
+        return haltCause;
     }
 
     public void keepStream() {
@@ -174,6 +185,7 @@ public final class ReplicationState {
         masterHost = host;
         masterPort = port;
         link = NO_LINK;
+        haltCause = null;
     }
 
     /** Becomes a master and starts a new term. */
@@ -184,6 +196,7 @@ public final class ReplicationState {
         masterSocket = null;
         masterHost = null;
         masterPort = 0;
+        haltCause = null;
         replacedDataError = null;
         emptied = false;
         rejectedCommand = null;

@@ -7,9 +7,9 @@ import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.KeyObserver;
 import dev.vedette.keyspace.ValueType;
+import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionState;
-import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.disk.ExtensionDefinitions;
 import dev.vedette.store.state.instance.Instance;
@@ -77,22 +77,13 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
                 database,
                 pauses,
                 Objects.requireNonNull(services),
-                this::jsonPathError,
+                path -> InstalledExtensions.jsonPathError(installed, path),
                 this::updateObserver);
         host.createState();
         hosts = Arrays.copyOf(hosts, hosts.length + 1);
         hosts[hosts.length - 1] = host;
         updateObserver();
         return host;
-    }
-
-    private @Nullable String jsonPathError(String path) {
-        for (Extension extension : installed) {
-            if (extension instanceof JsonDocument.PathSyntax syntax) {
-                return syntax.pathError(path);
-            }
-        }
-        return "the JSON extension is not installed";
     }
 
     /** Closes all states, because the server is stopping. Idempotent. */

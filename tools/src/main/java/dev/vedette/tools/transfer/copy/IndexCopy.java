@@ -54,6 +54,7 @@ public final class IndexCopy {
      * @param demandsPermission whether an ACL that forbids FT.CREATE is a problem instead of a warning
      */
     public void check(SearchIndexes source, boolean demandsPermission, Findings findings) throws ToolException {
+        source.definitions().forEach(target.unusable()::addCommand);
         Map<String, String> omitted = new TreeMap<>(source.unreadable());
         List<byte[][]> probes = List.of(
                 NodeConnections.utf8("FT.CREATE", "probe", "SCHEMA", "field", "TEXT"),
@@ -73,6 +74,7 @@ public final class IndexCopy {
 
     /** Makes the target's indexes match the source's. A later call also removes those that the source has dropped or changed. */
     public void apply(SearchIndexes source) throws ToolException {
+        source.definitions().forEach(target.unusable()::addCommand);
         Retries retries = new Retries(target.side(), out);
         while (true) {
             try {
@@ -202,7 +204,7 @@ public final class IndexCopy {
         }
         if (source.isApproximate()) {
             sentences.add(
-                    "the source's FT.INFO omits aliases, synonyms, PHONETIC and some vector options, so the copied search indexes lack them.");
+                    "the source's FT.INFO omits aliases, synonyms, PHONETIC and some vector options, so a search index lacks them unless it is copied by replication.");
         }
         return sentences;
     }

@@ -91,8 +91,14 @@ public final class LiveCopy implements AutoCloseable {
 
     /** Returns the source's current search indexes. */
     public SearchIndexes indexes() throws ToolException {
-        return source.indexes(
-                watch.view().masters().stream().map(MasterWatch.Master::member).toList());
+        List<MasterWatch.Master> masters = watch.view().masters();
+        SearchIndexes replicated = new SearchIndexes();
+        // Only Vedette's FT.INFO is complete.
+        if (masters.getFirst().info().text("vedette_version").isEmpty()) {
+            feeds.keySet().forEach(feed -> replicated.add(feed.indexes.definitions()));
+        }
+        return source.addIndexes(
+                masters.stream().map(MasterWatch.Master::member).toList(), replicated);
     }
 
     /** Returns the sentences for the closing report about data that is not copied, or an empty string. */

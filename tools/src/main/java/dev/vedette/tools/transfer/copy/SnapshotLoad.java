@@ -8,7 +8,9 @@ import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.HashSlot;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /** Copies the keys of some slots from RDB files to the target. */
@@ -26,13 +28,20 @@ record SnapshotLoad(
      * Verifies a file that may only use database 0, and returns its number of keys in these slots.
      *
      * @param origin the name of the data in messages
+     * @param observer receives the commands for the index definitions and the keys, except for large collections
      */
-    static long count(Path file, String origin, SlotSet slots) throws ToolException {
+    static long count(Path file, String origin, SlotSet slots, Consumer<byte[][]> observer) throws ToolException {
         AtomicLong keys = new AtomicLong();
         RdbKeys.read(file, new RdbKeys.Receiver() {
             @Override
             public void key(int database, byte[][] command) throws ToolException {
                 add(database, command[1]);
+                observer.accept(command);
+            }
+
+            @Override
+            public void indexes(List<byte[][]> definitions) {
+                definitions.forEach(observer);
             }
 
             @Override

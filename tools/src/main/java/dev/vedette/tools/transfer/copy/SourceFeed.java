@@ -1,5 +1,7 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.ReplicatedIndexes;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -50,6 +52,8 @@ final class SourceFeed {
     private record Download(NodeAddress master, RawConnection connection) {}
 
     private record FullSync(SourceLink.Session session, Buffer firstBytes) {}
+
+    final ReplicatedIndexes indexes = new ReplicatedIndexes();
 
     private final CopyContext context;
     private final SlotSet slots;
@@ -219,7 +223,11 @@ final class SourceFeed {
     private void verify(SourceLink.Session session) throws ToolException {
         context.target().convert(file);
         keysCopied.set(0);
-        keysTotal = SnapshotLoad.count(file, session.master().toString(), slots);
+        indexes.clear();
+        keysTotal = SnapshotLoad.count(file, session.master().toString(), slots, command -> {
+            context.target().unusable().addCommand(command);
+            indexes.apply(Args.of(command));
+        });
     }
 
     /** Replaces any earlier copy with the verified snapshot. */
@@ -244,7 +252,7 @@ final class SourceFeed {
     private @Nullable String follow(
             long startOffset, SourceLink link, Background<String> receiver, StreamSpool spool, StaleKeys stale)
             throws ToolException, IOException, FullSyncNeeded {
-        StreamRouter router = new StreamRouter(context, slots, writer, stale, startOffset);
+        StreamRouter router = new StreamRouter(context, slots, writer, stale, indexes, startOffset);
         gate.startAt(startOffset);
         while (true) {
             boolean ended = receiver.isDone();

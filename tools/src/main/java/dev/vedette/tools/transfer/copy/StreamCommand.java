@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class StreamCommand {
 
     private static final Pattern SEARCH_STATE =
-            Pattern.compile("_?ft\\._?(create|alter|drop|alias|define|syn|dict|config)");
+            Pattern.compile("_?ft\\._?(create|restore|alter|drop|alias|define|syn|dict|config)");
 
     /** The name and the arguments. */
     final byte[][] arguments;

@@ -1,6 +1,8 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.RedisIndexCommands;
+import dev.vedette.commands.ReplicatedIndexes;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.nodes.Table;
@@ -35,6 +37,7 @@ final class StreamRouter {
     private final SlotSet slots;
     private final ClusterWriter writer;
     private final StaleKeys stale;
+    private final ReplicatedIndexes indexes;
     private final CrossSlotCommands crossSlot;
     private final CommandDecoder decoder = new CommandDecoder(Long.MAX_VALUE);
 
@@ -48,11 +51,18 @@ final class StreamRouter {
     private long offset;
     private long lastWriteOffset;
 
-    StreamRouter(CopyContext context, SlotSet slots, ClusterWriter writer, StaleKeys stale, long startOffset) {
+    StreamRouter(
+            CopyContext context,
+            SlotSet slots,
+            ClusterWriter writer,
+            StaleKeys stale,
+            ReplicatedIndexes indexes,
+            long startOffset) {
         this.context = context;
         this.slots = slots;
         this.writer = writer;
         this.stale = stale;
+        this.indexes = indexes;
         crossSlot = new CrossSlotCommands(writer);
         offset = startOffset;
         lastWriteOffset = startOffset;
@@ -128,6 +138,9 @@ final class StreamRouter {
 
     /** Changes of indexes are not forwarded, because {@link IndexCopy} copies the final definitions. */
     private void routeSearch(StreamCommand command) throws ToolException, FullSyncNeeded {
+        Args change = RedisIndexCommands.translate(Args.of(command.arguments));
+        indexes.apply(change);
+        context.target().unusable().addCommand(change.toArrays());
         if (!StreamCommand.isSearchState(command.name)) {
             routeByDatabase(command);
         } else if (command.name.matches(".*drop(ifx)?")
@@ -154,6 +167,7 @@ final class StreamRouter {
         context.report(
                 "The source ran " + command + ". Deleting the copied keys of the slots " + Table.slots(slots) + ".");
         writer.clear(slots);
+        indexes.clear();
         stale.discardReads();
     }
 

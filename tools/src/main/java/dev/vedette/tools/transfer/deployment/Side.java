@@ -16,7 +16,10 @@ public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions ac
 
     /** Returns the search indexes of these nodes. Throws for a transient error. */
     public SearchIndexes indexes(List<Member> masters) throws ToolException {
-        SearchIndexes indexes = new SearchIndexes();
+        return addIndexes(masters, new SearchIndexes());
+    }
+
+    public SearchIndexes addIndexes(List<Member> masters, SearchIndexes indexes) throws ToolException {
         for (Member master : masters) {
             indexes.add(command -> query(master.address(), command));
         }

@@ -3,6 +3,7 @@ package dev.vedette.tools.transfer.destination;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.LargeCollection;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -30,6 +31,7 @@ public final class ClusterWriter implements AutoCloseable {
     private final TargetLinks links;
     private final Supplier<Retries> newRetries;
     private final AtomicLong keyedWrites;
+    private final UnusableData unusable;
 
     // One batch is filled while the previous one is in flight.
     private List<Write> unsent = new ArrayList<>();
@@ -37,10 +39,11 @@ public final class ClusterWriter implements AutoCloseable {
     private long unsentBytes;
     private int database;
 
-    ClusterWriter(TargetLinks links, Supplier<Retries> newRetries, AtomicLong keyedWrites) {
+    ClusterWriter(TargetLinks links, Supplier<Retries> newRetries, AtomicLong keyedWrites, UnusableData unusable) {
         this.links = links;
         this.newRetries = newRetries;
         this.keyedWrites = keyedWrites;
+        this.unusable = unusable;
     }
 
     /** Queues an idempotent command. A later call throws if the target refuses it. */
@@ -48,6 +51,7 @@ public final class ClusterWriter implements AutoCloseable {
         for (byte[] argument : write.command) {
             unsentBytes += argument.length;
         }
+        unusable.addCommand(write.command);
         unsent.add(write);
         if (unsent.size() >= BATCH_COMMANDS || unsentBytes >= BATCH_BYTES) {
             sendQueued();
@@ -64,6 +68,7 @@ public final class ClusterWriter implements AutoCloseable {
     /** Sends commands at most once, after the queued ones. Returns their replies, which may be errors. */
     public List<Reply> once(List<Write> batch) throws ToolException {
         flush();
+        batch.forEach(write -> unusable.addCommand(write.command));
         links.send(batch);
         return links.receive(batch);
     }

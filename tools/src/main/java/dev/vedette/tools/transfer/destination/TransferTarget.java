@@ -2,6 +2,7 @@ package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -20,6 +21,7 @@ public final class TransferTarget {
     private final PrintWriter out;
     private final MasterWatch watch;
     private final AtomicLong keyedWrites = new AtomicLong();
+    private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
 
     public TransferTarget(Side side, ImportMode importMode, PrintWriter out) {
@@ -81,10 +83,15 @@ public final class TransferTarget {
         return keyedWrites.get();
     }
 
+    /** Returns the data that Vedette cannot serve. Every writer adds to it. */
+    public ServerEngine.UnusableData unusable() {
+        return unusable;
+    }
+
     /** Returns a new writer, which connects on first use. Thread-safe. */
     public ClusterWriter writer() {
         return new ClusterWriter(
-                new TargetLinks(side, watch, importMode, out), () -> new Retries(side, out), keyedWrites);
+                new TargetLinks(side, watch, importMode, out), () -> new Retries(side, out), keyedWrites, unusable);
     }
 
     /** Rewrites a snapshot in the target's format. Throws with the names of any keys that the target cannot hold. */

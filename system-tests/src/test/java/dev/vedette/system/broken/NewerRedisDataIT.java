@@ -1,0 +1,211 @@
+package dev.vedette.system.broken;
+
+import static dev.vedette.system.broken.RedisData.ARRAY;
+import static dev.vedette.system.broken.RedisData.PHONETIC;
+import static dev.vedette.system.broken.RedisData.PLAIN;
+import static dev.vedette.system.broken.RedisData.USER;
+import static dev.vedette.system.broken.RedisData.commands;
+import static dev.vedette.system.broken.RedisData.dump;
+import static dev.vedette.system.broken.RedisData.index;
+import static dev.vedette.system.broken.RedisData.indexRecord;
+import static dev.vedette.system.broken.RedisData.payload;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.system.inprocess.Tools;
+import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.backup.CheckCommand;
+import dev.vedette.tools.backup.ConvertCommand;
+import dev.vedette.tools.shards.RestoreCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Newer RDB versions, Redis's search indexes and missing types, on each way into a server. */
+class NewerRedisDataIT {
+
+    private static final String INDEXED = indexRecord(index("users", PLAIN)) + USER;
+    private static final String PARTLY_SUPPORTED = indexRecord(index("sounds", PHONETIC), index("users", PLAIN)) + USER;
+    private static final String REFUSAL = "the search index \"sounds\" (PHONETIC is not supported";
+    private static final String UNUSABLE = "no commands for keys of the type array, such as \"seats\"";
+
+    /** Leaves the index later, with the alias moved. */
+    private static final String[] CHANGES = {
+        "_FT._CREATEIFNX later PREFIX 1 user: INDEXALL ENABLE SCHEMA age NUMERIC",
+        "FT._CREATEIFNX dropped SCHEMA name TEXT",
+        "FT._ALIASADDIFNX moved dropped",
+        "_FT._ALIASADDIFNX deleted later",
+        "_FT._ALIASDELIFX deleted",
+        "_FT._ALTERIFNX later SCHEMA ADD name TEXT",
+        "_FT.ALIASUPDATE moved later",
+        "_FT._DROPINDEXIFX dropped _FORCEKEEPDOCS"
+    };
+
+    private final Path directory;
+    private final Servers servers;
+
+    NewerRedisDataIT(@TempDir Path directory) {
+        this.directory = directory;
+        this.servers = InProcess.servers(directory);
+    }
+
+    @AfterEach
+    void stopServers() throws IOException {
+        servers.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 16})
+    void aDumpLoadsAndRestoresWithItsIndexes(int version) throws IOException {
+        Path dump = write("data/dump.rdb", dump(version, INDEXED));
+        Node target = servers.start(Maker.VEDETTE);
+        Tools.expect(0, "RDB version " + version, new RestoreCommand(), dump, "-p", target.port());
+        assertFinds(target, "users-alias");
+        assertFinds(servers.start(Maker.VEDETTE, "dir " + dump.getParent()), "users-alias");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 16, 81})
+    void payloadsAreRestored(int version) throws IOException {
+        String library = "#!lua name=l\nredis.register_function('f',function()return 7 end)";
+        Node server = servers.start(Maker.VEDETTE);
+        assertEquals("OK", send(server, "RESTORE", "k", "0", payload(version, "\0\1v")));
+        assertEquals(
+                "OK",
+                send(server, "FUNCTION", "RESTORE", payload(version, "\365\100" + (char) library.length() + library)));
+        assertEquals("v 7", send(server, "GET", "k") + " " + send(server, "FCALL", "f", "0"));
+        assertTrue(send(server, "RESTORE", "h", "0", payload(version, "\35\1v")).contains("encoding type 29"));
+        String withoutChecksum = "\0\1v" + (char) version + "\0".repeat(9);
+        assertEquals(
+                version == 15,
+                send(server, "RESTORE", "z", "0", withoutChecksum).equals("OK"));
+    }
+
+    @Test
+    void anAofChangesTheIndexesOfItsBase() throws IOException {
+        Path aof = write(
+                "data/appendonly.aof", dump(15, INDEXED) + commands("MULTI") + commands(CHANGES) + commands("EXEC"));
+        Tools.expect(0, "10 commands", new CheckCommand(), aof);
+        assertChanged(servers.start(Maker.VEDETTE, "dir " + aof.getParent(), "appendonly yes"));
+    }
+
+    @Test
+    void aReplicaFollowsTheIndexesAndKeepsItsDataIfOneIsUnsupported() throws IOException {
+        Node replica = servers.start(Maker.VEDETTE, "replica-refuse-empty-master no");
+        try (FalseMaster good = master(INDEXED, commands(CHANGES) + commands("TS.ADD t 1 1"));
+                FalseMaster unsupported = master(PARTLY_SUPPORTED, "")) {
+            send(replica, "REPLICAOF", "127.0.0.1", Integer.toString(good.port()));
+            replica.awaitLog("Replication is stopped");
+            assertChanged(replica);
+            assertEquals(
+                    Integer.toString(commands(CHANGES).length()), replica.info("replication", "master_repl_offset"));
+
+            send(replica, "REPLICAOF", "127.0.0.1", Integer.toString(unsupported.port()));
+            replica.awaitLog(REFUSAL);
+            assertChanged(replica);
+        }
+    }
+
+    @Test
+    void onlyAnUnsupportedIndexIsLeftOutAndOnlyOnRequest() throws IOException {
+        Path dump = write("in.rdb", dump(15, PARTLY_SUPPORTED));
+        Tools.expect(1, REFUSAL, new CheckCommand(), dump);
+        for (String command : List.of("_FT._CREATEIFNX sounds SCHEMA", "FT._ALTERIFNX sounds SCHEMA ADD")) {
+            Tools.expect(1, REFUSAL, new CheckCommand(), write("in.aof", commands(command + " f TEXT PHONETIC dm:en")));
+        }
+        Tools.expect(
+                0,
+                REFUSAL,
+                new ConvertCommand(),
+                "--to",
+                "vedette",
+                "--skip-unsupported",
+                dump,
+                directory.resolve("dump.rdb"));
+        assertFinds(servers.start(Maker.VEDETTE, "dir " + directory), "users-alias");
+    }
+
+    @Test
+    void checkAndRestoreNameAMissingType() throws IOException {
+        Path dump = write("in.rdb", dump(14, ARRAY));
+        Path aof = write("in.aof", commands("RESTORE seats 0 \34\1\0\0\3\1a\16" + "\0".repeat(9)));
+        Tools.expect(0, UNUSABLE, new CheckCommand(), dump);
+        Tools.expect(0, UNUSABLE, new CheckCommand(), aof);
+        Tools.expect(0, UNUSABLE, new RestoreCommand(), dump, "--dir", directory.resolve("data"), "--dry-run");
+        Tools.expect(
+                0,
+                UNUSABLE,
+                new RestoreCommand(),
+                dump,
+                "-p",
+                servers.start(Maker.VEDETTE).port());
+    }
+
+    @Test
+    void aTakeoverAcceptsTheSearchModuleAndNamesUnusableData() throws IOException {
+        write("etc/redis/redis.conf", "dir /var/lib/redis\nloadmodule /opt/redis-stack/lib/redisearch.so\n");
+        write("var/lib/redis/dump.rdb", dump(15, PARTLY_SUPPORTED));
+        takeOver(1, REFUSAL, "--allow-unusable");
+        write("var/lib/redis/dump.rdb", dump(15, INDEXED + ARRAY));
+        takeOver(1, UNUSABLE);
+        assertFalse(Files.exists(directory.resolve("var/lib/vedette")));
+        takeOver(0, UNUSABLE, "--allow-unusable");
+    }
+
+    private void takeOver(int status, String text, String... arguments) throws IOException {
+        Program.Result result = Program.of(Checkout.file("packaging/debian/vedette-takeover"), List.of(arguments))
+                .env("VEDETTE_ROOT", directory.toString())
+                .env("VEDETTE_NO_BUILD", "1")
+                .env("PATH", Checkout.file("bin") + ":" + System.getenv("PATH"))
+                .run();
+        assertEquals(status, result.status(), result.output());
+        assertTrue(result.output().contains(text), result.output());
+    }
+
+    private static FalseMaster master(String content, String stream) throws IOException {
+        String dump = dump(15, content);
+        return new FalseMaster(
+                "PSYNC", "+FULLRESYNC " + "a".repeat(40) + " 0\r\n$" + dump.length() + "\r\n" + dump + stream, false);
+    }
+
+    private static void assertChanged(Node server) throws IOException {
+        assertFinds(server, "users-alias");
+        assertFinds(server, "moved");
+        assertEquals(List.of("later", "users"), TestClient.list(server.port(), "FT._LIST"));
+        assertTrue(send(server, "FT.SEARCH", "deleted", "*").contains("No such index"));
+    }
+
+    private static void assertFinds(Node server, String index) {
+        Eventually.equal(
+                "the search",
+                List.of("1", "user:1"),
+                () -> TestClient.list(server.port(), "FT.SEARCH", index, "@name:ada", "NOCONTENT"));
+    }
+
+    private static String send(Node server, String... command) throws IOException {
+        try (TestClient client = server.connect()) {
+            return String.valueOf(client.call(ByteText.bytes(List.of(command))).text());
+        }
+    }
+
+    private Path write(String name, String content) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.write(file, ByteText.bytes(content));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.vedette.system.peers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Peer;
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.backup.Tool;
+import dev.vedette.tools.shards.ClusterCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** An import from Redis 8 translates indexes, and names unusable data before the fence. DEBUG REPLICATE stands in for modules. */
+class UnusableDataLive {
+
+    @TempDir
+    Path directory;
+
+    private Servers servers;
+    private Node source;
+    private Node target;
+
+    @BeforeEach
+    void startServers() throws IOException {
+        servers = InProcess.servers(directory);
+        source = servers.start(Peer.REDIS8);
+        send(source, "CONFIG SET repl-diskless-sync-delay 0");
+        target = servers.start(Maker.VEDETTE, "cluster-enabled yes", "cluster-port " + Ports.reserve());
+        Eventually.equal("the slots", "OK", () -> send(target, "CLUSTER ADDSLOTSRANGE 0 16383"));
+        Eventually.equal("a write", "0", () -> send(target, "DEL k"));
+    }
+
+    @AfterEach
+    void stopServers() throws IOException {
+        servers.close();
+    }
+
+    @Test
+    void existingKeysPreventTheFenceUnlessTheyAreAllowed() throws IOException {
+        send(source, "ARSET seats 0 a");
+        send(source, "VADD points VALUES 2 1 2 a");
+        String[] named = {"type array, such as \"seats\"", "type vectorset, such as \"points\""};
+        new Import("--fence").assertEnds(false, named);
+        assertEquals("0", send(target, "DBSIZE"));
+        assertNeverFenced();
+
+        new Import().assertEnds(true, named);
+        new Import("--fence", "--replace", "--allow-unusable").assertEnds(true, named);
+        assertEquals("array", send(target, "TYPE seats"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "VADD points VALUES 2 1 2 a, VADD \"points\"",
+        "RESTORE seats 0 ARRAY, type array",
+        "DEBUG REPLICATE _FT._CREATEIFNX areas SCHEMA f GEOSHAPE, index \"areas\""
+    })
+    void dataThatAppearsInTheStreamEndsTheImport(String command, String named) throws IOException {
+        Import running = new Import("--fence", "--follow");
+        running.awaitSync();
+        send(source, command.replace("ARRAY", "\34\1\0\0\3\1a\16" + "\0".repeat(9)));
+        running.assertEnds(false, named);
+        assertNeverFenced();
+    }
+
+    @Test
+    void replicatedDefinitionsAreCopiedWithTheirAliases() throws IOException {
+        send(source, "HSET parcel name box weight 3");
+        Import running = new Import("--fence", "--follow");
+        running.awaitSync();
+        for (String change : List.of(
+                "_FT._CREATEIFNX parcels SKIPINITIALSCAN SCHEMA name TEXT",
+                "_FT._CREATEIFNX dropped SCHEMA name TEXT",
+                "_FT._ALIASADDIFNX current dropped",
+                "_FT.ALIASUPDATE current parcels",
+                "_FT._ALTERIFNX current SCHEMA ADD weight NUMERIC",
+                "_FT._DROPINDEXIFX dropped _FORCEKEEPDOCS")) {
+            send(source, "DEBUG REPLICATE " + change);
+        }
+        running.signals.join().accept("INT");
+        running.assertEnds(true);
+        assertEquals(List.of("parcels"), TestClient.list(target.port(), "FT._LIST"));
+        Eventually.equal(
+                "the search",
+                List.of("1", "parcel"),
+                () -> TestClient.list(target.port(), "FT.SEARCH", "current", "box @weight:[3 3]", "NOCONTENT"));
+    }
+
+    /** Lifting a fence would leave the same settings, but CONFIG REWRITE is logged. */
+    private void assertNeverFenced() throws IOException {
+        assertEquals("0", send(source, "DEL absent"));
+        assertFalse(source.log().contains("CONFIG REWRITE"), source.log());
+    }
+
+    private static String send(Node node, String command) throws IOException {
+        try (TestClient client = node.connect()) {
+            return String.valueOf(
+                    client.call(ByteText.bytes(List.of(command.split(" ", -1)))).text());
+        }
+    }
+
+    private final class Import {
+        final StringWriter output = new StringWriter();
+        final CompletableFuture<Consumer<String>> signals = new CompletableFuture<>();
+        final CompletableFuture<Integer> status;
+
+        Import(String... options) {
+            List<String> arguments = new ArrayList<>(List.of("import", "127.0.0.1:" + target.port(), "--no-backup"));
+            arguments.addAll(List.of("--from", "127.0.0.1:" + source.port(), "--spool-dir", directory.toString()));
+            arguments.addAll(List.of(options));
+            PrintWriter writer = new PrintWriter(output, true);
+            CommandLine tool =
+                    new CommandLine(new ClusterCommand()).setOut(writer).setErr(writer);
+            Objects.requireNonNull(tool.getSubcommands().get("import"))
+                    .<Tool>getCommand()
+                    .useSignals(signals::complete);
+            status = CompletableFuture.supplyAsync(
+                    () -> tool.execute(arguments.toArray(String[]::new)),
+                    Thread.ofPlatform().daemon()::start);
+        }
+
+        void awaitSync() {
+            Eventually.match("the import", output::toString, text -> text.contains("In sync"));
+        }
+
+        void assertEnds(boolean succeeds, String... texts) {
+            Eventually.match("the import's end", output::toString, _ -> status.isDone());
+            assertEquals(succeeds, status.join() == 0, output::toString);
+            for (String text : texts) {
+                assertTrue(output.toString().contains(text), output::toString);
+            }
+        }
+    }
+}
