@@ -9,13 +9,14 @@ import dev.vedette.tools.backup.CheckCommand;
 import dev.vedette.tools.backup.ConvertCommand;
 import dev.vedette.tools.cli.CliCommand;
 import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.shards.ImportCommand;
 import dev.vedette.tools.shards.RestoreCommand;
 import dev.vedette.wire.resp.RedisVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code vedette}: the demo, the client, cluster management, backup, restore, data file checks, conversion and AOT caches. */
+/** {@code vedette}: the demo, the client, cluster management, backup, restore, import, data file checks, conversion and AOT caches. */
 @Command(
         name = "vedette",
         mixinStandardHelpOptions = true,
@@ -26,6 +27,7 @@ import picocli.CommandLine.IVersionProvider;
             ClusterCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            ImportCommand.class,
             CheckCommand.class,
             ConvertCommand.class,
             CachesCommand.class

@@ -78,7 +78,9 @@ class InterruptedTransfersIT {
         Iterator<Interruption> remaining = cases(route).iterator();
         for (int i = 0; i < FAILURES_MAX && remaining.hasNext(); i++) {
             Path home = directory.resolve(route + "-" + i);
-            try (Deployment servers = route.isClusterCommand() ? new Deployment(home) : InProcess.deployment(home)) {
+            try (Deployment servers = route.isClusterCommand() && !route.importsAllDatabases()
+                    ? new Deployment(home)
+                    : InProcess.deployment(home)) {
                 runUntilFailure(remaining, route.startSource(servers), route.startTarget(servers), home);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);

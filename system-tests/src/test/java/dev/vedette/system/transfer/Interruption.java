@@ -90,7 +90,7 @@ record Interruption(Route route, Point point, Fault fault, long seed) {
                 sample.add(each);
             }
         }
-        return sample;
+        return route.importsAllDatabases() ? sample.subList(0, Round.choose(5, sample.size())) : sample;
     }
 
     /** Returns true for the main faults, unless they start a JVM. */

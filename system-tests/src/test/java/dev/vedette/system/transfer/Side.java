@@ -19,9 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The masters on one side of a transfer. Each method opens new connections, so it also works after a fault. */
-record Side(List<Node> masters) {
+/**
+ * The masters on one side of a transfer. Each method opens new connections, so it also works after a fault.
+ *
+ * @param entry the node that the tool is given: a master, a replica or a sentinel
+ */
+record Side(List<Node> masters, Node entry) {
     private static final long DISTANT_EXPIRY_MILLIS = 4_000_000_000_000L;
+
+    Side(List<Node> masters) {
+        this(masters, masters.getFirst());
+    }
 
     static Side of(Node master) {
         return new Side(List.of(master));
@@ -43,7 +51,7 @@ record Side(List<Node> masters) {
     }
 
     String address() {
-        return masters.getFirst().address();
+        return entry.address();
     }
 
     int port() {
@@ -65,6 +73,13 @@ record Side(List<Node> masters) {
                         info -> info.contains("cluster_state:ok"));
             }
         }
+        if (hasReplicaAsEntry()) {
+            entry.awaitSynced(masters.getFirst());
+        }
+    }
+
+    boolean hasReplicaAsEntry() {
+        return entry.kind() == Node.Kind.SERVER && !masters.contains(entry);
     }
 
     /** Sends the commands to every master, of which only the slot's owner accepts each. Returns the number accepted. */

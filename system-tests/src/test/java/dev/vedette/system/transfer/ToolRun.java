@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Program;
+import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.shards.ImportCommand;
 import dev.vedette.tools.shards.RestoreCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -98,10 +100,13 @@ final class ToolRun {
         if (words.getFirst().equals("cluster")) {
             return ClusterCommand.execute(arguments, out, handler -> signalHandler = handler);
         }
-        assertEquals("restore", words.getFirst());
-        RestoreCommand restore = new RestoreCommand();
-        restore.useSignals(handler -> signalHandler = handler);
-        return new CommandLine(restore).setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
+        Tool tool = switch (words.getFirst()) {
+            case "restore" -> new RestoreCommand();
+            case "import" -> new ImportCommand();
+            default -> throw new AssertionError("needs a process: " + words);
+        };
+        tool.useSignals(handler -> signalHandler = handler);
+        return new CommandLine(tool).setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
     }
 
     private int runProcess(List<String> words) {

@@ -59,7 +59,9 @@ final class Trial {
         this.directory = directory;
         route = interruption.route();
         random = new Random(interruption.seed());
-        OldData other = route.isClusterCommand() ? OldData.MERGED : OldData.REPLACED;
+        // A hosted service allows no fence, and no merge under writes.
+        boolean hosted = route == Route.SCAN_IMPORT;
+        OldData other = route.isClusterCommand() && !hosted ? OldData.MERGED : OldData.REPLACED;
         oldData = switch (interruption.fault()) {
             // A server that evicts would delete old keys without the tool's help.
             case EVICTION -> OldData.NONE;
@@ -67,8 +69,9 @@ final class Trial {
             case PROCESS_KILL -> oneOf(List.of(OldData.REPLACED, other));
             default -> oneOf(List.of(OldData.NONE, OldData.REPLACED, other));
         };
-        fences = route.isLive() && (interruption.point() == Point.FENCE || random.nextInt(4) > 0);
-        victim = oneOf((interruption.fault() == Fault.SOURCE_CRASH ? source : target).masters());
+        fences = route.isLive() && !hosted && (interruption.point() == Point.FENCE || random.nextInt(4) > 0);
+        Side hit = interruption.fault() == Fault.SOURCE_CRASH ? source : target;
+        victim = hit.hasReplicaAsEntry() && random.nextBoolean() ? hit.entry() : oneOf(hit.masters());
         tool = new ToolRun(interruption.fault().needsProcess(), (_, line) -> onLine(line));
     }
 
@@ -116,10 +119,16 @@ final class Trial {
         if (!route.isLive()) {
             writeBackup();
         }
+        if (route.importsAllDatabases()) {
+            source.write(List.of("SELECT 3", "SET third new"));
+        }
         if (oldData == OldData.NONE) {
             target.clear();
         } else {
             target.fill("old", KEYS, random);
+            if (route.importsAllDatabases()) {
+                target.write(List.of("SELECT 3", "SET third old", "SELECT 4", "SET fourth old"));
+            }
         }
         saveTarget();
     }
@@ -215,7 +224,7 @@ final class Trial {
             case SIGNAL, PROCESS_SIGNAL -> tool.signal(oneOf(List.of("INT", "TERM", "HUP")));
             case PROCESS_KILL -> tool.signal("KILL");
             case LOST_CONNECTIONS -> {
-                for (Side side : List.of(source, target)) {
+                for (Side side : List.of(source.hasReplicaAsEntry() ? Side.of(source.entry()) : source, target)) {
                     side.sendToAll("CLIENT", "KILL", "TYPE", "normal");
                     side.sendToAll("CLIENT", "KILL", "TYPE", "replica");
                 }

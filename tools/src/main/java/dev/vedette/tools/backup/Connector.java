@@ -58,7 +58,7 @@ public final class Connector implements AutoCloseable {
         this(options, true);
     }
 
-    private Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
+    public Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
         options.validate();
         if (ownsLog) {
             logOnlyWarnings();

@@ -72,7 +72,7 @@ public final class ScanBackup {
                 && FORBIDDEN.matcher(text).find();
     }
 
-    /** Writes all keys, function libraries and search indexes, without a checksum. */
+    /** Writes all keys, function libraries and search indexes. */
     public void writeAll() throws IOException, ToolException {
         String info = String.valueOf(call("INFO").text());
         if (!info.contains("# Keyspace") || info.contains("master_link_status:down") || info.contains("\nloading:1")) {
@@ -96,7 +96,7 @@ public final class ScanBackup {
         });
     }
 
-    /** Like {@link #writeAll}, but verifies the file, adds its checksum, and prints its limits. */
+    /** Like {@link #writeAll}, but verifies the file and prints its limits. */
     public VerifiedRdb writeVerified(PrintWriter out) throws IOException, ToolException {
         writeAll();
         out.println(
@@ -145,7 +145,7 @@ public final class ScanBackup {
         return indexes;
     }
 
-    /** The header is completed last, because only the values reveal the server's RDB version. */
+    /** The header and the checksum are written last, because only the values reveal the server's RDB version. */
     private void write(Contents contents) throws IOException, ToolException {
         Files.deleteIfExists(file);
         try (FileChannel channel = SnapshotDownload.createPrivate(file)) {
@@ -163,6 +163,7 @@ public final class ScanBackup {
             String header =
                     String.format(Locale.ROOT, versions.last() >= valkey ? "VALKEY%03d" : "REDIS%04d", versions.last());
             DurableFiles.write(channel.position(0), ByteBuffer.wrap(ByteText.bytes(header)));
+            VerifiedRdb.storeChecksum(file, channel.size() - Long.BYTES);
         }
     }
 

@@ -6,6 +6,8 @@ public enum Scope {
     EVERYTHING,
     /** Database 0, and the source's libraries. */
     FIRST_DATABASE,
+    /** All databases, and the source's libraries. */
+    ALL_DATABASES,
     /** The source's keys and libraries. */
     MERGED,
     /** The databases in which the source has keys. */
@@ -17,7 +19,7 @@ public enum Scope {
 
     boolean forbidsExtraKeys(int database, boolean sourceHasKeysThere) {
         return switch (this) {
-            case EVERYTHING -> true;
+            case EVERYTHING, ALL_DATABASES -> true;
             case FIRST_DATABASE -> database == 0;
             case MERGED -> false;
             case DATABASES -> sourceHasKeysThere;

@@ -3,7 +3,10 @@ package dev.vedette.tools.backup;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.RdbReader;
+import dev.vedette.wire.rdb.RdbSource;
 import dev.vedette.wire.rdb.ReplicaProfile;
 import dev.vedette.wire.resp.TransferDecoder;
 import io.vertx.core.buffer.Buffer;
@@ -14,13 +17,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Receives a point-in-time snapshot from a server through the replication protocol, and verifies it. */
 public final class SnapshotDownload implements TransferDecoder.Sink {
+
+    private static final String STREAM_DATABASE = "repl-stream-db";
 
     private final SaveWatch watch;
     private final List<Buffer> decoded = new ArrayList<>();
@@ -107,6 +114,24 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     /** Returns the replication ID to which {@link #offset} refers. */
     public String replicationId() {
         return replicationId;
+    }
+
+    /** Returns the database that is selected at a snapshot's point. Unlike a master, a replica starts its stream without SELECT. */
+    public static int streamDatabase(Path file) throws IOException {
+        Map<String, String> fields = new HashMap<>();
+        RdbScan header = new RdbScan() {
+            @Override
+            public void aux(byte[] name, byte[] value) {
+                fields.put(ByteText.of(name), ByteText.of(value));
+            }
+        };
+        try (FileChannel channel = FileChannel.open(file)) {
+            RdbReader reader = new RdbReader(RdbSource.of(channel));
+            while (!fields.containsKey(STREAM_DATABASE) && reader.next(header)) {
+                // The field precedes the keys.
+            }
+        }
+        return (int) Math.max(0, InfoFields.whole(fields.getOrDefault(STREAM_DATABASE, ""), 0));
     }
 
     /** Returns the first bytes of the replication stream, which arrived with the end of the snapshot. */

@@ -77,13 +77,16 @@ public record VerifiedRdb(
 
     /** Stores a checksum in a file from a server with {@code rdbchecksum no}. */
     void addChecksum() throws IOException {
-        if (checksum != 0 || version < CHECKSUM_SINCE_VERSION) {
-            return;
+        if (checksum == 0 && version >= CHECKSUM_SINCE_VERSION) {
+            storeChecksum(path, contentBytes());
         }
-        try (Source source = new Source(path);
-                FileChannel out = FileChannel.open(path, WRITE)) {
-            source.readTo(contentBytes(), (array, offset, length) -> {});
-            writeChecksum(out.position(contentBytes()), source.crc);
+    }
+
+    static void storeChecksum(Path file, long contentBytes) throws IOException {
+        try (Source source = new Source(file);
+                FileChannel out = FileChannel.open(file, WRITE)) {
+            source.readTo(contentBytes, (array, offset, length) -> {});
+            writeChecksum(out.position(contentBytes), source.crc);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.tools.nodes;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
@@ -34,6 +35,11 @@ public record NodeAddress(String host, int port) {
             addresses.add(parse(text));
         }
         return addresses;
+    }
+
+    /** Returns the master that a replica's INFO names. */
+    public static NodeAddress ofMaster(InfoFields replica) {
+        return new NodeAddress(replica.text("master_host"), (int) replica.number("master_port", 0));
     }
 
     public Endpoint endpoint() {

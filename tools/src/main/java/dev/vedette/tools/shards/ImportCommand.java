@@ -1,6 +1,9 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.tools.backup.ConnectionOptions;
+import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
@@ -15,24 +18,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
-/** {@code vedette cluster import}. */
+/** {@code vedette import}, which is also {@code vedette cluster import}. */
 @Command(
         name = "import",
         description = {
-            "Copies a running Redis, Valkey or Vedette server or cluster into a cluster, by replicating from it.",
+            "Copies a running Redis, Valkey or Vedette deployment into a server, a Sentinel group or a cluster.",
             "The source keeps serving until --fence makes it refuse writes."
         })
-final class ImportCommand extends ClusterTool {
+public final class ImportCommand extends Tool {
 
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST:PORT",
+            description = "The target: a master, or any node of a cluster.")
+    private @Nullable String seed;
 
     @Option(
             names = "--from",
             required = true,
             paramLabel = "HOST:PORT",
-            description = "The source: a master, or any node of a cluster.")
+            description = "The source: a master, a replica, or any node of a cluster.")
     private String from = "";
 
     @Mixin
@@ -59,20 +66,43 @@ final class ImportCommand extends ClusterTool {
     @Option(names = "--from-key", paramLabel = "FILE", description = "Like --key, for the source.")
     private @Nullable Path fromKey;
 
+    @Mixin
+    private final ConnectionOptions target = new ConnectionOptions();
+
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
+
+    @ParentCommand
+    private @Nullable Object parent;
+
+    /** Instantiated by picocli. */
+    public ImportCommand() {}
+
     @Override
-    int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
+    public String commandName() {
+        return parent instanceof ClusterCommand ? "cluster import" : "import";
+    }
+
+    @Override
+    protected int run(PrintWriter out) throws ToolException {
+        CredentialOptions.require(
+                target.isGiven() == (seed == null), "specify one target: HOST:PORT, or --sentinel with --master-name");
+        Connector connector =
+                new Connector(target, parent instanceof ClusterCommand cluster ? cluster.ownsProcess : parent != null);
+        CredentialOptions access = connector.access();
         CredentialOptions otherAccess =
                 access.with(fromUser, fromPasswordFile, fromTls, fromCaFile, fromCertificate, fromKey);
-        try (NodeConnections others = new NodeConnections(otherAccess, out)) {
-            Side other = new Side(others, NodeAddress.parse(from), otherAccess);
-            new Pipeline(this, options, out)
-                    .requiringClusterMode(cluster)
-                    .move(
-                            other,
-                            cluster,
-                            live,
-                            (masters, keys) -> "Imported from " + masters + ". The cluster has " + keys + ".");
+        try (NodeConnections nodes = new NodeConnections(connector, out);
+                NodeConnections others = new NodeConnections(otherAccess, out)) {
+            Side source = new Side(others, NodeAddress.parse(from), otherAccess);
+            Pipeline pipeline = new Pipeline(this, options, out);
+            NodeAddress master =
+                    seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(() -> RestoreCommand.address(connector));
+            pipeline.move(
+                    source,
+                    new Side(nodes, master, access),
+                    live,
+                    (masters, keys) -> "Imported from " + masters + ". The target has " + keys + ".");
             return 0;
         }
     }

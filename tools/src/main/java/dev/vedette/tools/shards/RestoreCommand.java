@@ -90,7 +90,7 @@ public final class RestoreCommand extends Tool {
         }
     }
 
-    private static NodeAddress address(Connector connector) throws ToolException {
+    static NodeAddress address(Connector connector) throws ToolException {
         try (BlockingConnection server = connector.open()) {
             return server.endpoint() instanceof Endpoint.Unix
                     ? new NodeAddress(server.address(), NodeAddress.UNIX_SOCKET)

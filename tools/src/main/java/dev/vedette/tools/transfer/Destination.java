@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The target's part in each step, which is the same for files and for a running source. */
 final class Destination {
@@ -100,7 +99,8 @@ final class Destination {
             case REPLACE_ALL -> false;
             case FILL, REPLACE_KEYS ->
                 contents.stream()
-                        .anyMatch(master -> master.libraries() > 0 || !Set.of(0).containsAll(master.databases()));
+                        .anyMatch(master -> master.libraries() > 0
+                                || !master.databases().stream().allMatch(target::takes));
         };
     }
 
@@ -169,7 +169,7 @@ final class Destination {
     List<byte[][]> deletions() {
         List<byte[][]> commands = new ArrayList<>();
         if (mode.deletes()) {
-            String flush = mode == WriteMode.REPLACE_ALL ? "FLUSHALL" : "FLUSHDB";
+            String flush = mode == WriteMode.REPLACE_ALL || target.takesAllDatabases() ? "FLUSHALL" : "FLUSHDB";
             boolean beforeRedis7 = RdbVersion.of(target.version()) == RdbVersion.REDIS_5;
             commands.add(beforeRedis7 ? NodeConnections.utf8(flush) : NodeConnections.utf8(flush, "SYNC"));
             if (mode == WriteMode.REPLACE_ALL && !beforeRedis7) {
@@ -226,7 +226,10 @@ final class Destination {
     long keys() throws ToolException {
         long keys = 0;
         for (Member master : target.masters()) {
-            keys += NodeConnections.keysByDatabase(nodes.info(master.address())).getOrDefault("db0", 0L);
+            MasterContents now = MasterContents.of(nodes, master);
+            keys += target.takesAllDatabases()
+                    ? now.keys()
+                    : NodeConnections.keysByDatabase(now.info()).getOrDefault("db0", 0L);
         }
         return keys;
     }

@@ -33,10 +33,13 @@ public final class LiveOptions {
     @Option(names = "--allow-unusable", description = "Fence the source even if Vedette cannot serve all its data.")
     boolean allowsUnusable;
 
+    @Option(names = "--scan", description = "Copy with SCAN and DUMP. Default: only if the source forbids replication")
+    boolean scan;
+
     @Option(names = "--merge", description = "Allow a target that has keys. Keys of the same name are replaced.")
     private boolean merge;
 
-    @Option(names = "--replace", description = "Allow a target that has keys. Database 0 is backed up, then emptied.")
+    @Option(names = "--replace", description = "Allow a target that has keys. They are backed up, then deleted.")
     private boolean replace;
 
     @Option(

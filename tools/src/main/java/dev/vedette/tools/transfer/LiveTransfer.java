@@ -17,6 +17,7 @@ import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
 import dev.vedette.tools.transfer.verify.LiveVerification;
+import dev.vedette.tools.transfer.verify.ScanVerification;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,6 +41,7 @@ final class LiveTransfer implements Transfer {
     private final Fence fence;
     private final LiveVerification verification;
     private final Findings lateFindings;
+    private final ScanVerification scanVerification;
     private @Nullable Staging spool;
 
     LiveTransfer(
@@ -63,12 +65,17 @@ final class LiveTransfer implements Transfer {
         indexes = new IndexCopy(target, out);
         fence = new Fence(source, copy, out);
         verification = new LiveVerification(source, copy, target, destination.continuity(), merge, out);
+        scanVerification = new ScanVerification(copy, verification, merge, out);
     }
 
     @Override
     public void check(Findings findings) throws ToolException {
+        if (options.pauseSeconds != null) {
+            findings.warning("--pause-source does not end after " + options.pauseSeconds
+                    + " s. Like --fence, it blocks the source's writes until you run the printed undo command.");
+        }
         boolean hasTarget = findings.attempt(destination::inspect);
-        boolean hasSource = findings.attempt(copy::locate);
+        boolean hasSource = findings.attempt(() -> copy.locate(options.scan));
         findings.attempt(this::createSpool);
         if (hasTarget) {
             Demands demands = hasSource ? checkSource(findings) : new Demands();
@@ -78,7 +85,10 @@ final class LiveTransfer implements Transfer {
                 spool.close();
             }
             destination.checkBackup(false, findings);
-            destination.importMode().check(target, findings);
+            // A scan copies whole values, so an early expiry on the target loses nothing.
+            if (!copy.scans()) {
+                destination.importMode().check(target, findings);
+            }
         }
     }
 
@@ -92,9 +102,12 @@ final class LiveTransfer implements Transfer {
     }
 
     private Demands checkSource(Findings findings) throws ToolException {
-        SourceSurvey survey = new SourceSurvey(source, copy.shards(), target, out);
+        SourceSurvey survey = new SourceSurvey(source, copy.shards(), copy.scans(), target, out);
         survey.requireDistinct();
         copy.check(findings);
+        if (copy.scans()) {
+            scanVerification.check(options.follow, options.fences(), findings);
+        }
         findings.attempt(() -> indexes.check(copy.indexes(), false, findings));
         findings.attempt(this::requireUsable);
         if (options.fences()) {
@@ -200,7 +213,11 @@ final class LiveTransfer implements Transfer {
         destination.endWrites();
         copyIndexes();
         long reloads = copy.reloads();
-        verification.run(options.fences(), Objects.requireNonNull(spool));
+        if (copy.scans()) {
+            scanVerification.run();
+        } else {
+            verification.run(options.fences(), Objects.requireNonNull(spool));
+        }
         if (options.fences()) {
             // The fence is confirmed last, which needs the source's streams.
             copy.whilePolling(() -> {
@@ -212,6 +229,9 @@ final class LiveTransfer implements Transfer {
         } else {
             finishCopy(reloads);
             destination.makeDurable();
+        }
+        if (copy.scans()) {
+            scanVerification.requireNoWrites();
         }
         destination.importMode().requireOff(target);
         long keys = destination.keys();

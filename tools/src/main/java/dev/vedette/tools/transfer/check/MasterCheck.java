@@ -36,7 +36,7 @@ public record MasterCheck(
 
     /** Runs all checks. {@code deletions} are the commands that will delete the replaced data. */
     public void run(List<byte[][]> deletions) throws ToolException {
-        if (mode == WriteMode.FILL && master.databases().contains(0)) {
+        if (mode == WriteMode.FILL && master.databases().stream().anyMatch(target::takes)) {
             problem("has keys; use --replace to delete them, or --merge to replace only keys of the same name");
         }
         if (mode.deletes() && master.hasSearchIndexes()) {

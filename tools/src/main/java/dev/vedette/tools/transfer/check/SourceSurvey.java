@@ -3,6 +3,7 @@ package dev.vedette.tools.transfer.check;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
@@ -11,6 +12,7 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.Conversion;
@@ -27,20 +29,22 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds out which demands a running source makes on the target. */
-public record SourceSurvey(Side source, List<SourceShard> shards, TransferTarget target, PrintWriter out) {
+public record SourceSurvey(
+        Side source, List<SourceShard> shards, boolean scans, TransferTarget target, PrintWriter out) {
 
     private static final long DEFAULT_ARGUMENT_BYTES_MAX = 512L << 20;
 
     public void requireDistinct() throws ToolException {
-        Set<String> runIds = new HashSet<>();
+        Set<String> ids = new HashSet<>();
         for (SourceShard shard : shards) {
-            runIds.add(source.nodes().info(shard.master()).text("run_id"));
+            InfoFields info = source.nodes().info(shard.master());
+            ids.add(info.text(MasterWatch.isMaster(info) ? "run_id" : "master_replid"));
         }
         for (Member master : target.masters()) {
+            InfoFields info = target.side().nodes().info(master.address());
             CredentialOptions.require(
-                    !runIds.contains(
-                            target.side().nodes().info(master.address()).text("run_id")),
-                    "the source and the target are the same cluster");
+                    !ids.contains(info.text("run_id")) && !ids.contains(info.text("master_replid")),
+                    "the source and the target are the same cluster or replication group");
         }
     }
 
@@ -105,8 +109,14 @@ public record SourceSurvey(Side source, List<SourceShard> shards, TransferTarget
     }
 
     private void download(NodeAddress master, Path file) throws ToolException {
-        try (RawConnection server = source.nodes().openForSync(master)) {
-            SnapshotDownload.to(file, server, source.nodes().saveWatch(master));
+        try {
+            if (scans) {
+                new ScanBackup(source.nodes().open(master), file).writeAll();
+                return;
+            }
+            try (RawConnection server = source.nodes().openForSync(master)) {
+                SnapshotDownload.to(file, server, source.nodes().saveWatch(master));
+            }
         } catch (IOException failure) {
             throw ToolException.failed("cannot spool the snapshot of " + master + " (--spool-dir)", failure);
         }

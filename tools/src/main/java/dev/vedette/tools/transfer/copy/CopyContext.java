@@ -3,8 +3,11 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +37,15 @@ record CopyContext(
     void report(String line) {
         out.println(line);
         out.flush();
+    }
+
+    /** Deletes the copied keys of these slots, in all databases. */
+    void clear(SlotSet slots, ClusterWriter writer) throws ToolException {
+        if (target.takesAllDatabases()) {
+            writer.sendToAll(Write.command("FLUSHALL"));
+        } else {
+            writer.clear(slots);
+        }
     }
 
     /** Throws if deleting the copied keys, which the cause requires, would delete the target's own. */

@@ -6,7 +6,7 @@ import dev.vedette.tools.nodes.Patience;
 import java.util.List;
 
 /** Stops and advances the feeds for a comparison. The source's writes queue in the spool meanwhile. Thread-safe. */
-public record HeldFeeds(List<SourceFeed> feeds, NodeConnections nodes) {
+public record HeldFeeds(List<ReplicationFeed> feeds, NodeConnections nodes) {
 
     public void hold() {
         feeds.forEach(feed -> feed.gate().limit(0));
@@ -14,7 +14,7 @@ public record HeldFeeds(List<SourceFeed> feeds, NodeConnections nodes) {
 
     /** Returns once the target has the writes of this slot's master up to exactly this offset. */
     public void advance(int slot, long offset) throws ToolException {
-        SourceFeed feed = feeds.stream()
+        ReplicationFeed feed = feeds.stream()
                 .filter(one -> one.slots().contains(slot))
                 .findAny()
                 .orElseThrow();

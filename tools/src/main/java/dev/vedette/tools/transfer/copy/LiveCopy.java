@@ -4,18 +4,22 @@ import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.nodes.ProgressBar;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.deployment.SourceShard;
+import dev.vedette.tools.transfer.deployment.WriteCount;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +52,7 @@ public final class LiveCopy implements AutoCloseable {
     private final MasterWatch watch;
     private final ChangedKeys changes =
             new ChangedKeys(Math.min(CHANGED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 8));
+    private final Upstream upstream;
     private final AtomicLong reloads = new AtomicLong();
     private final Map<SourceFeed, Background<Boolean>> feeds = new LinkedHashMap<>();
     private final Set<String> omissions = new CopyOnWriteArraySet<>();
@@ -61,6 +66,8 @@ public final class LiveCopy implements AutoCloseable {
     private @Nullable CopyContext context;
     private Path spoolPrefix = Path.of("");
     private int feedsStarted;
+    private boolean scans;
+    private boolean awaitsUpstream;
 
     /** Non-null while the source's shards differ from the feeds. */
     private @Nullable Patience resharding;
@@ -76,17 +83,71 @@ public final class LiveCopy implements AutoCloseable {
         this.keepCopy = keepCopy;
         this.out = out;
         watch = new MasterWatch(source, "the source");
+        upstream = new Upstream(source, watch);
     }
 
-    /** Discovers the source's shards. Refuses a replica and an unstable cluster. */
-    public void locate() throws ToolException {
-        watch.discover();
+    /** Discovers the source's shards and selects the method, after the target is located. Refuses an unstable cluster. */
+    public void locate(boolean scanRequested) throws ToolException {
+        watch.discover(true);
+        if (!watch.isClustered() && !target.watch().isClustered()) {
+            target.takeAllDatabases();
+        }
+        scans = scanRequested;
+        for (MasterWatch.Master master : watch.view().masters()) {
+            if (!scans && !CommandProbe.permitsReplication(source.nodes(), master.address())) {
+                out.println(master.address() + " forbids PSYNC or REPLCONF.");
+                scans = true;
+            }
+        }
+    }
+
+    /** Returns true if the copy uses SCAN instead of replication. It may then lack any write, until the key is repaired. */
+    public boolean scans() {
+        return scans;
     }
 
     public void check(Findings findings) {
         for (MasterWatch.Master master : watch.view().masters()) {
-            new SourceChecks(source.nodes(), master, findings).run();
+            new SourceChecks(source.nodes(), master, target, findings).run(scans);
+            if (!MasterWatch.isMaster(master.info())) {
+                checkReplica(master, findings);
+            }
         }
+    }
+
+    private void checkReplica(MasterWatch.Master replica, Findings findings) {
+        if (!MasterWatch.isServing(replica.info())) {
+            findings.problem(replica.address() + " is a replica without a link to its master, so it may lack writes");
+            return;
+        }
+        try {
+            out.println("The source is a replica of " + upstream.of(replica).address()
+                    + ", which takes the writes and any fence.");
+            awaitsUpstream = true;
+        } catch (ToolException unreachable) {
+            String limit = "the source is a replica, and its master cannot be queried or fenced ("
+                    + unreachable.getMessage() + "). Writes that have not reached the replica are not copied.";
+            findings.warning(limit);
+            omissions.add(" Warning: " + limit);
+        }
+    }
+
+    /** Returns the current count of each shard. */
+    public List<WriteCount> writeCounts() throws ToolException {
+        return watch.refresh().masters().stream()
+                .map(master -> WriteCount.of(master.info()))
+                .toList();
+    }
+
+    /** Returns the nodes that take the source's writes. */
+    public List<NodeAddress> writableMasters() throws ToolException {
+        List<NodeAddress> masters = new ArrayList<>();
+        for (MasterWatch.Master master : watch.view().masters()) {
+            masters.add(upstream.of(master).address());
+        }
+        awaitsUpstream |=
+                !MasterWatch.isMaster(watch.view().masters().getFirst().info());
+        return masters;
     }
 
     /** Returns the source's current search indexes. */
@@ -95,7 +156,7 @@ public final class LiveCopy implements AutoCloseable {
         SearchIndexes replicated = new SearchIndexes();
         // Only Vedette's FT.INFO is complete.
         if (masters.getFirst().info().text("vedette_version").isEmpty()) {
-            feeds.keySet().forEach(feed -> replicated.add(feed.indexes.definitions()));
+            feeds(ReplicationFeed.class).forEach(feed -> replicated.add(feed.indexes.definitions()));
         }
         return source.addIndexes(
                 masters.stream().map(MasterWatch.Master::member).toList(), replicated);
@@ -106,8 +167,9 @@ public final class LiveCopy implements AutoCloseable {
         return String.join("", omissions);
     }
 
-    public List<SourceFeed> feeds() {
-        return List.copyOf(feeds.keySet());
+    /** Returns the current feeds of one kind. */
+    public <T> List<T> feeds(Class<T> kind) {
+        return feeds.keySet().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     public List<SourceShard> shards() {
@@ -165,8 +227,11 @@ public final class LiveCopy implements AutoCloseable {
 
     private void startFeed(MasterWatch.Master master, boolean replaces) {
         feedsStarted++;
-        SourceFeed feed = new SourceFeed(
-                Objects.requireNonNull(context), master, replaces, Path.of(spoolPrefix + "-" + feedsStarted + ".rdb"));
+        CopyContext shared = Objects.requireNonNull(context);
+        Path file = Path.of(spoolPrefix + "-" + feedsStarted + ".rdb");
+        SourceFeed feed = scans
+                ? new ScanFeed(shared, master, replaces, file)
+                : new ReplicationFeed(shared, master, replaces, file);
         feeds.put(feed, new Background<>(() -> {
             feed.run();
             return true;
@@ -175,6 +240,9 @@ public final class LiveCopy implements AutoCloseable {
 
     /** Waits until the target has every write that the source has accepted so far. */
     public void catchUp() throws ToolException {
+        if (awaitsUpstream) {
+            upstream.awaitReplica();
+        }
         target.watch().refresh();
         MasterWatch.View goal = watch.refresh();
         Retries settling = new Retries(source, out);
@@ -206,7 +274,9 @@ public final class LiveCopy implements AutoCloseable {
         }
         showProgress();
         for (MasterWatch.Master master : goal.masters()) {
-            SourceChecks.requireOneDatabase(master);
+            if (!target.takesAllDatabases()) {
+                SourceChecks.requireOneDatabase(master);
+            }
         }
     }
 

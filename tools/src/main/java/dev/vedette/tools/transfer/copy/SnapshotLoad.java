@@ -4,6 +4,7 @@ import dev.vedette.tools.backup.LargeCollection;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.HashSlot;
@@ -25,12 +26,13 @@ record SnapshotLoad(
     }
 
     /**
-     * Verifies a file that may only use database 0, and returns its number of keys in these slots.
+     * Verifies a file that may only use the target's databases, and returns its number of keys in these slots.
      *
      * @param origin the name of the data in messages
      * @param observer receives the commands for the index definitions and the keys, except for large collections
      */
-    static long count(Path file, String origin, SlotSet slots, Consumer<byte[][]> observer) throws ToolException {
+    static long count(Path file, String origin, SlotSet slots, TransferTarget target, Consumer<byte[][]> observer)
+            throws ToolException {
         AtomicLong keys = new AtomicLong();
         RdbKeys.read(file, new RdbKeys.Receiver() {
             @Override
@@ -54,7 +56,7 @@ record SnapshotLoad(
             public void library(byte[] code) {}
 
             private void add(int database, byte[] key) throws ToolException {
-                if (database != 0) {
+                if (!target.takes(database)) {
                     throw ToolException.failed(
                             origin + " has keys in database " + database + ", but a cluster has only database 0");
                 }

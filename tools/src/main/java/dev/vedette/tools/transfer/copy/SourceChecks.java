@@ -1,25 +1,41 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks that a master of the source can be replicated. Changes nothing. */
-record SourceChecks(NodeConnections nodes, MasterWatch.Master master, Findings findings) {
+/** Checks that a master of the source can be copied. Changes nothing. */
+record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTarget target, Findings findings) {
 
-    void run() {
-        findings.attempt(() -> requireOneDatabase(master));
-        findings.attempt(this::checkReplication);
-        findings.attempt(this::checkMinReplicas);
+    void run(boolean scans) {
+        findings.attempt(target.takesAllDatabases() ? this::checkDatabases : () -> requireOneDatabase(master));
+        if (!scans) {
+            checkMinReplicas();
+        }
         findings.attempt(this::checkCommands);
+    }
+
+    private void checkDatabases() throws ToolException {
+        NodeAddress node = target.masters().getFirst().address();
+        for (int database : MasterContents.of(nodes, master.member()).databases()) {
+            String refusal = database == 0
+                    ? null
+                    : CommandProbe.selectRefusal(target.side().nodes(), node, database);
+            if (refusal != null) {
+                findings.problem(
+                        "the source has keys in database " + database + ", which " + node + " refuses: " + refusal);
+            }
+        }
     }
 
     static void requireOneDatabase(MasterWatch.Master master) throws ToolException {
@@ -29,22 +45,6 @@ record SourceChecks(NodeConnections nodes, MasterWatch.Master master, Findings f
         if (!others.isEmpty()) {
             throw ToolException.refused(master.address() + " has keys in " + String.join(", ", others)
                     + ", but a cluster has only database 0");
-        }
-    }
-
-    /** PSYNC cannot be queued in a transaction. With an invalid offset, it passes the ACL but starts no sync. */
-    private void checkReplication() throws ToolException {
-        try (RawConnection connection = nodes.openForSync(master.address())) {
-            for (List<String> command : List.of(List.of("REPLCONF", "capa", "eof"), List.of("PSYNC", "?", "check"))) {
-                connection.send(command);
-                String reply = connection.reply().text();
-                if (reply.startsWith("NOPERM") || reply.startsWith("ERR unknown command")) {
-                    findings.problem(master.address() + " refuses " + command.getFirst() + ": " + reply.strip()
-                            + "; the source's user needs +psync and +replconf");
-                }
-            }
-        } catch (IOException failure) {
-            throw ToolException.failed(master.address() + ": " + failure.getMessage());
         }
     }
 

@@ -3,10 +3,7 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.ReplicatedIndexes;
 import dev.vedette.info.InfoFields;
-import dev.vedette.socket.RawConnection;
-import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.nodes.Table;
@@ -15,8 +12,6 @@ import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.wire.resp.RespFormatException;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +21,10 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates one shard of the source into the target: a snapshot, then the stream. If either side loses its position, it
+ * Copies one shard of the source into the target: a snapshot, then the changes. If either side loses its position, it
  * starts over with a full sync. {@link #run} takes a thread; the other methods are thread-safe.
  */
-final class SourceFeed {
-
-    private static final int SEGMENT_BYTES = 16 << 20;
-    private static final long IDLE_MILLIS = 50;
-    private static final long HELD_MILLIS = 2;
+abstract class SourceFeed {
 
     /** The limit for full syncs without a stable period between them. */
     private static final int FULL_SYNCS_MAX = 5;
@@ -44,31 +35,31 @@ final class SourceFeed {
     private static final Duration FAILOVER_GRACE = Duration.ofSeconds(5);
 
     /** The source's position up to which the target's masters of this generation have all writes. */
-    private record Applied(String replicationId, long offset, int targetGeneration) {}
+    record Applied(String replicationId, long offset, int targetGeneration) {}
 
     /** The position of the last write that the copy may contain, and its master. At first, the position at the start. */
-    private record Copied(NodeAddress master, History history) {}
+    record Copied(NodeAddress master, History history) {}
 
-    private record Download(NodeAddress master, RawConnection connection) {}
+    @FunctionalInterface
+    interface Reading<T> {
+        T from(NodeAddress master) throws ToolException, IOException;
+    }
 
-    private record FullSync(SourceLink.Session session, Buffer firstBytes) {}
-
+    final CopyContext context;
+    final SlotSet slots;
+    final Path file;
+    final ClusterWriter writer;
     final ReplicatedIndexes indexes = new ReplicatedIndexes();
 
-    private final CopyContext context;
-    private final SlotSet slots;
-    private final Path file;
-    private final ClusterWriter writer;
-    private final StreamGate gate = new StreamGate();
     private final AtomicLong keysCopied = new AtomicLong();
     private volatile long keysTotal = -1;
-    private volatile @Nullable Applied applied;
-    private volatile Copied copied;
-    private volatile @Nullable Download download;
-    private volatile boolean stopping;
+    volatile @Nullable Applied applied;
+    volatile Copied copied;
+
+    volatile boolean stopping;
 
     /** True once the target may have copied keys of these slots. */
-    private boolean hasCopy;
+    boolean hasCopy;
 
     /**
      * Creates a feed for the master's slots.
@@ -89,7 +80,7 @@ final class SourceFeed {
         try (writer) {
             for (int fullSyncs = 1; ; fullSyncs++) {
                 long startNanos = System.nanoTime();
-                String cause = replicate(fullSync());
+                String cause = trySync();
                 if (cause == null) {
                     return;
                 }
@@ -111,15 +102,36 @@ final class SourceFeed {
         }
     }
 
-    /** Downloads a snapshot from a master that may replace the copy. */
-    private FullSync fullSync() throws ToolException, IOException {
+    /** Copies a snapshot and follows the changes. Returns the reason why that cannot continue, or null after {@link #stop}. */
+    abstract @Nullable String sync() throws ToolException, IOException;
+
+    private @Nullable String trySync() throws ToolException, IOException {
+        try {
+            return sync();
+        } catch (ToolException failure) {
+            // Another full sync cannot fix an unusable snapshot.
+            if (keysTotal < 0 || !writer.hasLostWrites()) {
+                throw failure;
+            }
+            return String.valueOf(failure.getMessage());
+        }
+    }
+
+    void requireHistory(InfoFields master) throws ToolException {
+        if (!copied.history().isContinuedBy(master)) {
+            throw ToolException.failed("its history has changed");
+        }
+    }
+
+    /** Reads from a master that may replace the copy, and retries through outages. */
+    <T> T fromMaster(Reading<T> reading) throws ToolException, IOException {
         Retries retries = new Retries(context.source(), context.out());
         while (true) {
             NodeAddress master = awaitMaster();
             try {
-                return downloadFrom(master);
+                return reading.from(master);
             } catch (ToolException failure) {
-                String reason = "cannot replicate from " + master + ": " + failure.getMessage();
+                String reason = "cannot copy from " + master + ": " + failure.getMessage();
                 if (reason.matches(".*(NOPERM|authentication|unknown command|does not allow).*")) {
                     throw ToolException.failed(reason);
                 }
@@ -164,127 +176,41 @@ final class SourceFeed {
         }
     }
 
-    private FullSync downloadFrom(NodeAddress master) throws ToolException, IOException {
-        Files.deleteIfExists(file);
-        RawConnection connection = context.source().nodes().openForSync(master);
-        download = new Download(master, connection);
-        try {
-            InfoFields info = SourceLink.masterInfo(connection);
-            if (!copied.history().isContinuedBy(info)) {
-                throw ToolException.failed("its history has changed");
-            }
-            if (hasCopy) {
-                context.report("Continuing from " + master + " with a full sync.");
-            }
-            SnapshotDownload snapshot = SnapshotDownload.unverified(
-                    file, connection, context.source().nodes().saveWatch(master));
-            if (snapshot.offset() < 0) {
-                throw ToolException.failed("it does not allow PSYNC");
-            }
-            History start = new History(info.text("run_id"), snapshot.replicationId(), snapshot.offset(), true);
-            return new FullSync(new SourceLink.Session(master, connection, start, System.nanoTime()), snapshot.rest());
-        } catch (ToolException | IOException failure) {
-            connection.close();
-            throw failure;
-        } finally {
-            download = null;
-        }
-    }
-
-    /** Loads the snapshot and applies the stream. Returns the reason why that cannot continue, or null after {@link #stop}. */
-    private @Nullable String replicate(FullSync sync) throws ToolException, IOException {
-        try (RawConnection _ = sync.session().connection();
-                StreamSpool spool = new StreamSpool(file, SEGMENT_BYTES);
-                StaleKeys stale = new StaleKeys(context, slots, writer, file)) {
-            SourceLink link = new SourceLink(context, slots, sync.session(), spool);
-            Background<String> receiver =
-                    new Background<>(() -> link.run(sync.firstBytes().getBytes()));
-            try {
-                verify(sync.session());
-                context.awaitTarget().run();
-                writer.startOver();
-                load(sync.session());
-                return follow(sync.session().start().offset(), link, receiver, spool, stale);
-            } finally {
-                receiver.cancel();
-            }
-        } catch (FullSyncNeeded needed) {
-            return String.valueOf(needed.getMessage());
-        } catch (ToolException failure) {
-            // Another full sync cannot fix an unusable snapshot.
-            if (keysTotal < 0 || !writer.hasLostWrites()) {
-                throw failure;
-            }
-            return String.valueOf(failure.getMessage());
-        }
-    }
-
-    /** Converts the snapshot for the target, and counts its keys. */
-    private void verify(SourceLink.Session session) throws ToolException {
+    /** Converts the file for the target, and returns its number of keys. */
+    long verify(NodeAddress master) throws ToolException {
         context.target().convert(file);
-        keysCopied.set(0);
-        indexes.clear();
-        keysTotal = SnapshotLoad.count(file, session.master().toString(), slots, command -> {
+        return SnapshotLoad.count(file, master.toString(), slots, context.target(), command -> {
             context.target().unusable().addCommand(command);
             indexes.apply(Args.of(command));
         });
     }
 
-    /** Replaces any earlier copy with the verified snapshot. */
-    private void load(SourceLink.Session session) throws ToolException, IOException {
+    /** Verifies the snapshot in the file, and only then replaces any earlier copy with it. */
+    void replaceCopy(NodeAddress master, History start) throws ToolException, IOException {
+        keysCopied.set(0);
+        indexes.clear();
+        keysTotal = verify(master);
+        context.awaitTarget().run();
+        writer.startOver();
         if (hasCopy) {
             context.reloads().incrementAndGet();
-            writer.clear(slots);
+            context.clear(slots, writer);
             context.libraries().deleteAll(slots, writer);
         }
         hasCopy = true;
-        copied = new Copied(session.master(), session.start());
+        copied = new Copied(master, start);
+        load(keysCopied::incrementAndGet);
+    }
+
+    void load(Runnable onKey) throws ToolException, IOException {
         new SnapshotLoad(
                         writer,
                         slots,
                         IntUnaryOperator.identity(),
                         code -> context.libraries().load(slots, code, writer),
-                        keysCopied::incrementAndGet)
+                        onKey)
                 .copy(file);
         Files.delete(file);
-    }
-
-    private @Nullable String follow(
-            long startOffset, SourceLink link, Background<String> receiver, StreamSpool spool, StaleKeys stale)
-            throws ToolException, IOException, FullSyncNeeded {
-        StreamRouter router = new StreamRouter(context, slots, writer, stale, indexes, startOffset);
-        gate.startAt(startOffset);
-        while (true) {
-            boolean ended = receiver.isDone();
-            if (gate.isEmpty()) {
-                gate.fill(spool.take(IDLE_MILLIS));
-            } else {
-                context.source().nodes().pause(HELD_MILLIS);
-            }
-            byte[] bytes = gate.drain();
-            SourceLink.Session session = link.session();
-            stale.follow(session.master(), session.start().replicationId());
-            try {
-                router.apply(bytes);
-            } catch (RespFormatException invalid) {
-                throw ToolException.failed(
-                        session.master() + " sent an invalid replication stream: " + invalid.getMessage());
-            } finally {
-                copied = new Copied(session.master(), session.start().at(router.lastWriteOffset()));
-            }
-            if (stale.repair(router.offset(), stopping)) {
-                applied = new Applied(
-                        session.start().replicationId(),
-                        router.offset(),
-                        writer.flush().generation());
-                if (stopping) {
-                    return null;
-                }
-            }
-            if (ended && bytes.length == 0 && gate.isEmpty()) {
-                return receiver.result();
-            }
-        }
     }
 
     SlotSet slots() {
@@ -298,16 +224,6 @@ final class SourceFeed {
 
     long keysCopied() {
         return keysCopied.get();
-    }
-
-    StreamGate gate() {
-        return gate;
-    }
-
-    /** Returns the source's offset up to which the target has all writes, or -1 during a full sync. */
-    long appliedOffset() {
-        Applied now = applied;
-        return now == null ? -1 : now.offset();
     }
 
     boolean isStreaming() {
@@ -336,11 +252,6 @@ final class SourceFeed {
     /** Ends any wait for a node that is no longer a master. */
     void supervise() {
         writer.supervise();
-        Download current = download;
-        MasterWatch.Master owner = context.sourceMasters().view().ownerOf(slots);
-        if (current != null && owner != null && !owner.address().equals(current.master())) {
-            current.connection().close();
-        }
     }
 
     /** Makes {@link #run} return once no full sync, transaction or repair is incomplete. */

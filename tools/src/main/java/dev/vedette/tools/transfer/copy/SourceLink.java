@@ -159,13 +159,13 @@ final class SourceLink {
         }
     }
 
-    /** Returns the INFO of the very process that a PSYNC on this connection reaches. Throws unless it is a serving master. */
+    /** Returns the INFO of the very process that a PSYNC on this connection reaches. Throws unless it is serving. */
     static InfoFields masterInfo(RawConnection connection) throws ToolException {
         try {
             InfoFields info = InfoFields.parse(connection.call("INFO").text());
-            if (!MasterWatch.isMaster(info) || info.number("loading", 0) == 1) {
+            if (!MasterWatch.isServing(info)) {
                 throw ToolException.failed(
-                        connection.address() + " is busy, is loading its data or is no longer a master");
+                        connection.address() + " is busy, is loading its data or is a disconnected replica");
             }
             return info;
         } catch (IOException failure) {

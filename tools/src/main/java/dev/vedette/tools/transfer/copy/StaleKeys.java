@@ -1,7 +1,6 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
@@ -14,7 +13,6 @@ import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.ServerVersion;
-import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -58,10 +55,10 @@ final class StaleKeys implements AutoCloseable {
     private final Path scratchFile;
     private final NodeConnections nodes;
     private final Retries retries;
-    private final Set<String> stale = new LinkedHashSet<>();
+    private final Set<Key> stale = new LinkedHashSet<>();
 
     /** The offset at which each repaired key was read. */
-    private final Map<String, Long> ahead = new HashMap<>();
+    private final Map<Key, Long> ahead = new HashMap<>();
 
     private @Nullable Boolean sourceIsReadable;
     private NodeAddress master;
@@ -93,18 +90,15 @@ final class StaleKeys implements AutoCloseable {
         ahead.clear();
     }
 
-    void add(List<byte[]> keys) {
-        keys.stream()
-                .filter(key -> slots.contains(HashSlot.of(key)))
-                .map(ByteText::of)
-                .forEach(stale::add);
+    void add(List<Key> keys) {
+        keys.stream().filter(key -> slots.contains(key.slot())).forEach(stale::add);
     }
 
     /** Returns whether another stale key, such as this one, can be repaired without a full sync. */
-    boolean canRepair(byte[] key) {
+    boolean canRepair(Key key) {
         if (sourceIsReadable == null) {
             try {
-                sourceIsReadable = read(List.of(ByteText.of(key))).stream().noneMatch(Reply::isError);
+                sourceIsReadable = read(List.of(key)).stream().noneMatch(Reply::isError);
             } catch (ToolException unreachable) {
                 sourceIsReadable = false;
             }
@@ -112,17 +106,16 @@ final class StaleKeys implements AutoCloseable {
         return sourceIsReadable && stale.size() + ahead.size() < KEYS_MAX / 2;
     }
 
-    boolean containsAny(List<byte[]> keys) {
-        return keys.stream().map(ByteText::of).anyMatch(stale::contains);
+    boolean containsAny(List<Key> keys) {
+        return keys.stream().anyMatch(stale::contains);
     }
 
     /** Returns true if the command that ends at this offset must be skipped, because repairs cover its effect. */
-    boolean absorbs(List<byte[]> keys, long offset) {
+    boolean absorbs(List<Key> keys, long offset) {
         if (stale.isEmpty() && ahead.isEmpty()) {
             return false;
         }
         long covered = keys.stream()
-                .map(ByteText::of)
                 .filter(key -> stale.contains(key) || ahead.getOrDefault(key, -1L) >= offset)
                 .count();
         if (covered > 0 && covered < keys.size()) {
@@ -144,7 +137,7 @@ final class StaleKeys implements AutoCloseable {
         }
         if (immediately || System.nanoTime() - dueNanos >= 0) {
             ahead.values().removeIf(readAt -> readAt <= offset);
-            for (List<String> keys : groups()) {
+            for (List<Key> keys : groups()) {
                 String failure = copy(keys);
                 if (failure != null) {
                     awaitSource(failure);
@@ -164,23 +157,27 @@ final class StaleKeys implements AutoCloseable {
         }
     }
 
-    /** Divides the stale keys into transactions, which in cluster mode must not span slots. */
-    private List<List<String>> groups() {
+    /** Divides the stale keys into transactions, which span neither databases nor, in cluster mode, slots. */
+    private List<List<Key>> groups() {
         boolean clustered = context.sourceMasters().isClustered();
         return stale.stream()
-                .collect(Collectors.groupingBy(key -> clustered ? HashSlot.of(ByteText.bytes(key)) : 0))
+                .collect(Collectors.groupingBy(key -> clustered ? key.slot() : key.database()))
                 .values()
                 .stream()
                 .flatMap(keys -> keys.stream().gather(Gatherers.windowFixed(KEYS_PER_READ)))
                 .toList();
     }
 
-    private List<Reply> read(List<String> keys) throws ToolException {
+    private List<Reply> read(List<Key> keys) throws ToolException {
         List<byte[][]> transaction = new ArrayList<>();
+        if (context.target().takesAllDatabases()) {
+            transaction.add(NodeConnections.utf8(
+                    "SELECT", Integer.toString(keys.getFirst().database())));
+        }
         transaction.add(Write.command("MULTI"));
-        for (String key : keys) {
-            transaction.add(Write.command("PEXPIRETIME", ByteText.bytes(key)));
-            transaction.add(Write.command("DUMP", ByteText.bytes(key)));
+        for (Key key : keys) {
+            transaction.add(Write.command("PEXPIRETIME", key.bytes()));
+            transaction.add(Write.command("DUMP", key.bytes()));
         }
         transaction.add(NodeConnections.utf8("INFO", "replication"));
         transaction.add(Write.command("EXEC"));
@@ -188,7 +185,7 @@ final class StaleKeys implements AutoCloseable {
     }
 
     /** Returns null, or the reason why the source cannot be read now. */
-    private @Nullable String copy(List<String> keys) throws ToolException, IOException, FullSyncNeeded {
+    private @Nullable String copy(List<Key> keys) throws ToolException, IOException, FullSyncNeeded {
         List<Reply> replies;
         try {
             replies = read(keys);
@@ -208,11 +205,11 @@ final class StaleKeys implements AutoCloseable {
         }
         InfoFields info = InfoFields.parse(String.valueOf(values.getLast().text()));
         History readAt = History.of(info);
-        if (!MasterWatch.isMaster(info) || !readAt.replicationId().equals(replicationId)) {
+        if (!MasterWatch.isServing(info) || !readAt.replicationId().equals(replicationId)) {
             return "it has restarted or failed over";
         }
         store(keys, values);
-        for (String key : keys) {
+        for (Key key : keys) {
             stale.remove(key);
             ahead.put(key, readAt.offset());
         }
@@ -220,30 +217,31 @@ final class StaleKeys implements AutoCloseable {
     }
 
     /** Writes the keys, given the replies to PEXPIRETIME and DUMP for each. */
-    private void store(List<String> keys, List<Reply> values) throws ToolException, IOException {
+    private void store(List<Key> keys, List<Reply> values) throws ToolException, IOException {
         ServerVersion target = context.target().version();
+        writer.select(keys.getFirst().database());
         long bytesMax = writer.payloadBytesMax();
         for (int i = 0; i < keys.size(); i++) {
-            byte[] key = ByteText.bytes(keys.get(i));
+            byte[] key = keys.get(i).bytes();
             long expireAtMillis = values.get(2 * i) instanceof Reply.Int(long time) ? time : -1;
             if (!(values.get(2 * i + 1) instanceof Reply.Bulk(byte[] payload))) {
                 writer.send(Write.of("UNLINK", key));
             } else if (Conversion.reads(target, DumpPayload.version(payload)) && payload.length <= bytesMax) {
                 writer.send(Write.restore(key, payload, expireAtMillis));
             } else {
-                storeAsSnapshot(key, payload, expireAtMillis);
+                storeAsSnapshot(keys.get(i), payload, expireAtMillis);
             }
         }
         writer.flush();
     }
 
     /** Takes the path of a snapshot, which converts a value and divides a large one. */
-    private void storeAsSnapshot(byte[] key, byte[] payload, long expireAtMillis) throws ToolException, IOException {
+    private void storeAsSnapshot(Key key, byte[] payload, long expireAtMillis) throws ToolException, IOException {
         try (OutputStream file = Files.newOutputStream(scratchFile)) {
-            DumpPayload.writeAsFile(key, payload, expireAtMillis, file::write);
+            DumpPayload.writeAsFile(key.bytes(), payload, expireAtMillis, file::write);
         }
         context.target().convert(scratchFile);
-        new SnapshotLoad(writer, slots, IntUnaryOperator.identity(), _ -> {}, () -> {}).copy(scratchFile);
+        new SnapshotLoad(writer, slots, _ -> key.database(), _ -> {}, () -> {}).copy(scratchFile);
         Files.delete(scratchFile);
     }
 

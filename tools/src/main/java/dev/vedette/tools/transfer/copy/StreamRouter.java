@@ -16,9 +16,11 @@ import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespFormatException;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -44,7 +46,9 @@ final class StreamRouter {
     /** The commands of a transaction whose EXEC has not arrived. */
     private final List<StreamCommand> held = new ArrayList<>();
 
-    private final List<StreamCommand> batch = new ArrayList<>();
+    /** The unsent commands by database. Those of different databases commute, which saves most SELECTs. */
+    private final Map<Long, List<StreamCommand>> batches = new HashMap<>();
+
     private final Set<String> reported = new HashSet<>();
     private long crossSlotCommands;
     private long database;
@@ -57,13 +61,15 @@ final class StreamRouter {
             ClusterWriter writer,
             StaleKeys stale,
             ReplicatedIndexes indexes,
-            long startOffset) {
+            long startOffset,
+            int startDatabase) {
         this.context = context;
         this.slots = slots;
         this.writer = writer;
         this.stale = stale;
         this.indexes = indexes;
         crossSlot = new CrossSlotCommands(writer);
+        database = startDatabase;
         offset = startOffset;
         lastWriteOffset = startOffset;
     }
@@ -116,12 +122,14 @@ final class StreamRouter {
                 writer.sendToAll(command.arguments);
             }
             case "flushall", "flushdb" -> {
-                if (command.name.equals("flushall") || database == 0) {
+                if (command.name.equals("flushall") || context.target().takes(database)) {
                     flushShard(command);
                 }
             }
             case "swapdb" -> {
-                if ((command.number(1) == 0) != (command.number(2) == 0)) {
+                if (command.number(1) != command.number(2)
+                        && (context.target().takes(command.number(1))
+                                || context.target().takes(command.number(2)))) {
                     throw fullSyncFor(command);
                 }
             }
@@ -166,23 +174,28 @@ final class StreamRouter {
         context.requireOnlyCopiedKeys("the source ran " + command);
         context.report(
                 "The source ran " + command + ". Deleting the copied keys of the slots " + Table.slots(slots) + ".");
-        writer.clear(slots);
+        if (command.name.equals("flushdb") && context.target().takesAllDatabases()) {
+            writer.select((int) database);
+            writer.sendToAll(command.arguments);
+        } else {
+            context.clear(slots, writer);
+        }
         indexes.clear();
         stale.discardReads();
     }
 
     private void routeByDatabase(StreamCommand command) throws ToolException {
         long destination = command.destinationDatabase(database);
-        if (destination != 0) {
+        if (command.name.equals("move") && context.target().takes(database)) {
+            write(StreamCommand.of("UNLINK", command.arguments[1]));
+        }
+        if (!context.target().takes(destination)) {
             reportOnce(
                     "db" + destination,
                     "Warning: the source ran " + command + " for database " + destination
                             + ", but a cluster has only database 0. The copy fails if that database has keys at the end.");
-            if (database == 0 && command.name.equals("move")) {
-                write(StreamCommand.of("UNLINK", command.arguments[1]));
-            }
-        } else if (database != 0 || command.readsPatterns()) {
-            stale.add(command.keys().subList(0, 1));
+        } else if (database != destination || command.readsPatterns()) {
+            stale.add(Key.of(destination, command.keys().subList(0, 1)));
         } else {
             for (StreamCommand part : command.split()) {
                 write(part);
@@ -191,20 +204,21 @@ final class StreamRouter {
     }
 
     private void write(StreamCommand command) throws ToolException {
-        List<byte[]> keys = command.keys();
+        List<Key> keys = Key.of(database, command.keys());
         if (keys.isEmpty()) {
             throw ToolException.failed("cannot copy " + command + ": it names no key");
         }
-        int slot = HashSlot.of(keys.getFirst());
+        int slot = keys.getFirst().slot();
         // A master also writes the keys of slots that it is importing, and deletes those of slots that it has given up.
         if (!slots.contains(slot)) {
             return;
         }
         if (keys.size() > 1
                 && context.target().watch().isClustered()
-                && keys.stream().anyMatch(key -> HashSlot.of(key) != slot)) {
+                && keys.stream().anyMatch(key -> key.slot() != slot)) {
             writeAcrossSlots(command, keys);
         } else if (!stale.absorbs(keys, offset)) {
+            List<StreamCommand> batch = batches.computeIfAbsent(database, _ -> new ArrayList<>());
             batch.add(command);
             if (batch.size() >= ClusterWriter.BATCH_COMMANDS) {
                 sendBatch();
@@ -212,7 +226,7 @@ final class StreamRouter {
         }
     }
 
-    private void writeAcrossSlots(StreamCommand command, List<byte[]> keys) throws ToolException {
+    private void writeAcrossSlots(StreamCommand command, List<Key> keys) throws ToolException {
         crossSlotCommands++;
         if (stale.absorbs(keys, offset)) {
             return;
@@ -228,9 +242,14 @@ final class StreamRouter {
     }
 
     private void sendBatch() throws ToolException {
-        if (batch.isEmpty()) {
-            return;
+        for (Map.Entry<Long, List<StreamCommand>> batch : batches.entrySet()) {
+            send(batch.getKey(), batch.getValue());
         }
+        batches.clear();
+    }
+
+    private void send(long selected, List<StreamCommand> batch) throws ToolException {
+        writer.select((int) selected);
         List<Write> writes = batch.stream()
                 .map(command -> new Write(HashSlot.of(command.keys().getFirst()), command.arguments))
                 .toList();
@@ -239,12 +258,12 @@ final class StreamRouter {
         for (int i = 0; i < batch.size(); i++) {
             StreamCommand command = batch.get(i);
             // A command that has succeeded may have read the key of an earlier one that has not.
-            if (hasFailed(command, writes.get(i), replies.get(i)) || (failures && stale.containsAny(command.keys()))) {
+            if (hasFailed(command, writes.get(i), replies.get(i))
+                    || (failures && stale.containsAny(Key.of(selected, command.keys())))) {
                 failures = true;
-                stale.add(command.keys());
+                stale.add(Key.of(selected, command.keys()));
             }
         }
-        batch.clear();
     }
 
     /** Throws if reading the keys from the source would not help: the target is full, or the command's keys are unknown. */

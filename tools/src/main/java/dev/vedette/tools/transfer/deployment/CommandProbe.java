@@ -85,6 +85,13 @@ public final class CommandProbe {
         }
     }
 
+    /** Returns false only if the node forbids PSYNC, or the REPLCONF that keeps its stream open. */
+    public static boolean permitsReplication(NodeConnections nodes, NodeAddress node) throws ToolException {
+        return permitsPsync(nodes, node)
+                && !ScanBackup.isForbidden(
+                        nodes.send(node, "REPLCONF", "capa", "eof").text());
+    }
+
     /** Returns whether the error means that the ACL forbids the command, or that the server lacks it. */
     public static boolean isUnavailable(String error) {
         return error.startsWith("NOPERM") || error.startsWith("ERR unknown");

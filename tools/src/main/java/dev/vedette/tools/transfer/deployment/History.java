@@ -39,7 +39,8 @@ public record History(String runId, String replicationId, long offset, boolean c
         boolean sameId = master.text("master_replid").equals(replicationId);
         String previousId = master.text("master_replid2");
         // A master takes a new ID when it creates or frees its backlog. Only a promotion sets the previous ID.
-        if (master.text("run_id").equals(runId) && (sameId || previousId.matches("0*"))) {
+        boolean renewed = previousId.matches("0*") && !master.text("role").equals("slave");
+        if (master.text("run_id").equals(runId) && (sameId || renewed)) {
             return Long.MAX_VALUE;
         }
         if (counted && sameId) {

@@ -102,14 +102,23 @@ public final class MasterWatch {
         probes = side.nodes().fork(PROBE_MILLIS);
     }
 
-    /** Finds the first masters, on the command's thread. Refuses a replica and an unstable cluster. */
-    public synchronized void discover() throws ToolException {
+    /**
+     * Finds the first masters, on the command's thread. Refuses an unstable cluster.
+     *
+     * @param acceptsReplica whether a replica outside cluster mode stands in for its master, for as long as it is connected
+     */
+    public synchronized void discover(boolean acceptsReplica) throws ToolException {
         long now = System.nanoTime();
         clustered = side.nodes().isInClusterMode(side.seed());
+        List<Member> members = List.of(Member.standalone(side.seed()));
+        if (clustered) {
+            members = SourceMasters.of(side.nodes(), side.seed()).masters();
+        } else if (!acceptsReplica
+                || !side.nodes().info(side.seed()).text("role").equals("slave")) {
+            members = StableCluster.mastersOf(side.nodes(), side.seed());
+        }
         List<Master> masters = new ArrayList<>();
-        for (Member member : clustered
-                ? SourceMasters.of(side.nodes(), side.seed()).masters()
-                : StableCluster.mastersOf(side.nodes(), side.seed())) {
+        for (Member member : members) {
             masters.add(new Master(member, side.nodes().info(member.address())));
         }
         publish(masters, now, null);
@@ -223,7 +232,7 @@ public final class MasterWatch {
         Master last = view.masters().getFirst();
         List<Master> claimants = new ArrayList<>();
         Set<NodeAddress> attached = Set.of();
-        String failure = last.address() + " has become a replica";
+        String failure = last.address() + (isMaster(last.info()) ? " has become a replica" : " has lost its master");
         lineage.add(last.replicationId());
         known.add(last.address());
         try {
@@ -233,7 +242,11 @@ public final class MasterWatch {
             if (isMaster(info)) {
                 claimants.add(new Master(last.member(), info));
             } else if (info.number("master_port", 0) > 0) {
-                known.add(new NodeAddress(info.text("master_host"), (int) info.number("master_port", 0)));
+                known.add(NodeAddress.ofMaster(info));
+                if (!isMaster(last.info()) && isServing(info)) {
+                    publish(List.of(new Master(last.member(), info)), now, null);
+                    return;
+                }
             }
         } catch (ToolException unreachable) {
             failure = String.valueOf(unreachable.getMessage());
@@ -292,6 +305,11 @@ public final class MasterWatch {
 
     public static boolean isMaster(InfoFields info) {
         return info.text("role").equals("master");
+    }
+
+    /** Returns true for a master or a connected replica that has loaded its data. */
+    public static boolean isServing(InfoFields info) {
+        return (isMaster(info) || info.text("master_link_status").equals("up")) && info.number("loading", 0) == 0;
     }
 
     private static boolean isSameProcess(InfoFields one, InfoFields other) {

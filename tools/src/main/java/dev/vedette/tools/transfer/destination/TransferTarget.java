@@ -23,6 +23,7 @@ public final class TransferTarget {
     private final AtomicLong keyedWrites = new AtomicLong();
     private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
+    private volatile boolean allDatabases;
 
     public TransferTarget(Side side, ImportMode importMode, PrintWriter out) {
         this.side = side;
@@ -37,7 +38,7 @@ public final class TransferTarget {
             watch.awaitSettled(out);
             return;
         }
-        watch.discover();
+        watch.discover(false);
         for (MasterWatch.Master master : watch.view().masters()) {
             ServerVersion own = versionOf(master);
             if (version.equals(ServerVersion.VEDETTE) || version.isAtLeast(own)) {
@@ -58,6 +59,20 @@ public final class TransferTarget {
             throw ToolException.refused(master.address() + " runs " + name + ", which is not supported as a target");
         }
         return parsed;
+    }
+
+    /** Extends a live copy from database 0 to all databases. */
+    public void takeAllDatabases() {
+        allDatabases = true;
+    }
+
+    public boolean takesAllDatabases() {
+        return allDatabases;
+    }
+
+    /** Returns whether a live copy covers this database. */
+    public boolean takes(long database) {
+        return allDatabases || database == 0;
     }
 
     public Side side() {

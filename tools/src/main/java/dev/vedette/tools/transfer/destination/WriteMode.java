@@ -5,11 +5,11 @@ import dev.vedette.tools.backup.ToolException;
 
 /** Decides the fate of the data that the target already has. */
 public enum WriteMode {
-    /** Database 0 must have no keys. */
+    /** The databases that the target {@link TransferTarget#takes} must have no keys. */
     FILL,
     /** Only keys and function libraries of the same name are replaced. */
     MERGE,
-    /** The keys of database 0 are deleted. The rest is as in {@link #FILL}. */
+    /** The keys of those databases are deleted. The rest is as in {@link #FILL}. */
     REPLACE_KEYS,
     /** All databases and function libraries are deleted. */
     REPLACE_ALL;

@@ -94,8 +94,7 @@ final class FailoverCandidates {
                 ? ids.contains(probes.layout(node).self().id())
                 : known.contains(node)
                         || ids.contains(info.text("master_replid"))
-                        || known.contains(
-                                new NodeAddress(info.text("master_host"), (int) info.number("master_port", 0)));
+                        || known.contains(NodeAddress.ofMaster(info));
         if (!belongs) {
             throw ToolException.failed("the server at this address does not replicate from the same master");
         }

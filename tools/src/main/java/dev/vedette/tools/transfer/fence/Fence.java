@@ -7,7 +7,6 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
@@ -79,7 +78,7 @@ public final class Fence {
 
     public void check(Findings findings) throws ToolException {
         List<NodeFence> planned = planReplicas();
-        for (NodeAddress master : masters()) {
+        for (NodeAddress master : copy.writableMasters()) {
             NodeFence fence = NodeFence.plan(source, master);
             planned.add(fence);
             if (fence.isPause() && findings.attempt(() -> requirePausable(master))) {
@@ -130,7 +129,7 @@ public final class Fence {
     public void engage() throws ToolException {
         List<NodeFence> replicas = planReplicas();
         List<NodeFence> masters = new ArrayList<>();
-        for (NodeAddress master : masters()) {
+        for (NodeAddress master : copy.writableMasters()) {
             masters.add(NodeFence.plan(source, master));
             if (masters.getLast().isPause()) {
                 requirePausable(master);
@@ -153,7 +152,7 @@ public final class Fence {
             late.forEach(this::engageReplica);
         }
         copy.catchUp();
-        for (NodeAddress master : masters()) {
+        for (NodeAddress master : copy.writableMasters()) {
             NodeFence fence = engaged.get(master);
             if (fence == null || !fence.holds()) {
                 throw ToolException.failed(master
@@ -164,7 +163,7 @@ public final class Fence {
 
     /** Adds to {@link #gaps}. Those nodes are not tried again, because their timeouts would prolong the outage. */
     private List<NodeFence> planReplicas() throws ToolException {
-        FailoverCandidates.Found found = candidates.find(masters(), gaps.keySet());
+        FailoverCandidates.Found found = candidates.find(copy.writableMasters(), gaps.keySet());
         gaps.putAll(found.unreachable());
         List<NodeFence> planned = new ArrayList<>();
         for (NodeAddress replica : found.reachable()) {
@@ -252,9 +251,5 @@ public final class Fence {
     /** A node that is down must not keep the others fenced. */
     private static String undoCommand(Collection<NodeFence> fences) {
         return fences.stream().map(NodeFence::undoCommand).collect(Collectors.joining("; "));
-    }
-
-    private List<NodeAddress> masters() {
-        return copy.shards().stream().map(SourceShard::master).toList();
     }
 }

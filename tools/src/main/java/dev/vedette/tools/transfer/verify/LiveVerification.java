@@ -13,6 +13,7 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.copy.HeldFeeds;
 import dev.vedette.tools.transfer.copy.LiveCopy;
+import dev.vedette.tools.transfer.copy.ReplicationFeed;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.Continuity;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,7 @@ public final class LiveVerification implements AutoCloseable {
     private final Side source;
     private final LiveCopy copy;
     private final TransferTarget target;
-    private final Scope scope;
+    private Scope scope;
     private final PrintWriter out;
     private final ReadAccess targetAccess;
     private final CopySupervisor supervisor;
@@ -67,14 +69,23 @@ public final class LiveVerification implements AutoCloseable {
 
     /** {@code compareValues} is true to refuse a target whose keys can only be counted. */
     public void check(boolean compareValues, Findings findings) throws ToolException {
+        if (scope == Scope.FIRST_DATABASE && target.takesAllDatabases()) {
+            scope = Scope.ALL_DATABASES;
+        }
         bothReadable = targetAccess.check(!compareValues, findings);
         for (SourceShard shard : copy.shards()) {
             String refusal = ReadAccess.refusal(source.nodes(), shard.master(), true);
-            if (refusal != null) {
+            if (copy.scans() && (refusal != null || !bothReadable)) {
+                findings.problem("a copy with SCAN must read both sides, but "
+                        + Objects.requireNonNullElse(refusal, "the target refuses that") + ". " + ReadAccess.REMEDY);
+            } else if (refusal != null) {
                 bothReadable = false;
                 findings.warning(refusal + ", so the comparison needs a second snapshot. " + ReadAccess.REMEDY
                         + " to avoid that.");
             }
+        }
+        if (copy.scans()) {
+            return;
         }
         incremental = bothReadable;
         try {
@@ -151,7 +162,7 @@ public final class LiveVerification implements AutoCloseable {
         Differences found = bothReadable ? compareServers(fenced, new Differences(out)) : null;
         if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
             report("Comparing the target with a second snapshot of the source.");
-            HeldFeeds feeds = new HeldFeeds(copy.feeds(), source.nodes());
+            HeldFeeds feeds = new HeldFeeds(copy.feeds(ReplicationFeed.class), source.nodes());
             found = copy.whilePolling(() -> compareSnapshots(feeds, spool));
             copy.catchUp();
         }

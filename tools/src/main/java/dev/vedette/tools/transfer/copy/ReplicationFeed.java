@@ -1,0 +1,142 @@
+package dev.vedette.tools.transfer.copy;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.transfer.deployment.History;
+import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.wire.resp.RespFormatException;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Copies one shard as a replica does: a snapshot, then the stream. */
+public final class ReplicationFeed extends SourceFeed {
+
+    private static final int SEGMENT_BYTES = 16 << 20;
+    private static final long IDLE_MILLIS = 50;
+    private static final long HELD_MILLIS = 2;
+
+    private record Download(NodeAddress master, RawConnection connection) {}
+
+    private record FullSync(SourceLink.Session session, Buffer firstBytes, int database) {}
+
+    private final StreamGate gate = new StreamGate();
+    private volatile @Nullable Download download;
+
+    ReplicationFeed(CopyContext context, MasterWatch.Master master, boolean replaces, Path file) {
+        super(context, master, replaces, file);
+    }
+
+    @Override
+    @Nullable
+    String sync() throws ToolException, IOException {
+        FullSync sync = fromMaster(this::downloadFrom);
+        try (RawConnection _ = sync.session().connection();
+                StreamSpool spool = new StreamSpool(file, SEGMENT_BYTES);
+                StaleKeys stale = new StaleKeys(context, slots, writer, file)) {
+            SourceLink link = new SourceLink(context, slots, sync.session(), spool);
+            Background<String> receiver =
+                    new Background<>(() -> link.run(sync.firstBytes().getBytes()));
+            try {
+                replaceCopy(sync.session().master(), sync.session().start());
+                return follow(sync, link, receiver, spool, stale);
+            } finally {
+                receiver.cancel();
+            }
+        } catch (FullSyncNeeded needed) {
+            return String.valueOf(needed.getMessage());
+        }
+    }
+
+    private FullSync downloadFrom(NodeAddress master) throws ToolException, IOException {
+        Files.deleteIfExists(file);
+        RawConnection connection = context.source().nodes().openForSync(master);
+        download = new Download(master, connection);
+        try {
+            InfoFields info = SourceLink.masterInfo(connection);
+            requireHistory(info);
+            if (hasCopy) {
+                context.report("Continuing from " + master + " with a full sync.");
+            }
+            SnapshotDownload snapshot = SnapshotDownload.unverified(
+                    file, connection, context.source().nodes().saveWatch(master));
+            if (snapshot.offset() < 0) {
+                throw ToolException.failed("it does not allow PSYNC");
+            }
+            int database = MasterWatch.isMaster(info) ? 0 : SnapshotDownload.streamDatabase(file);
+            History start = new History(info.text("run_id"), snapshot.replicationId(), snapshot.offset(), true);
+            return new FullSync(
+                    new SourceLink.Session(master, connection, start, System.nanoTime()), snapshot.rest(), database);
+        } catch (ToolException | IOException failure) {
+            connection.close();
+            throw failure;
+        } finally {
+            download = null;
+        }
+    }
+
+    private @Nullable String follow(
+            FullSync sync, SourceLink link, Background<String> receiver, StreamSpool spool, StaleKeys stale)
+            throws ToolException, IOException, FullSyncNeeded {
+        long startOffset = sync.session().start().offset();
+        StreamRouter router = new StreamRouter(context, slots, writer, stale, indexes, startOffset, sync.database());
+        gate.startAt(startOffset);
+        while (true) {
+            boolean ended = receiver.isDone();
+            if (gate.isEmpty()) {
+                gate.fill(spool.take(IDLE_MILLIS));
+            } else {
+                context.source().nodes().pause(HELD_MILLIS);
+            }
+            byte[] bytes = gate.drain();
+            SourceLink.Session session = link.session();
+            stale.follow(session.master(), session.start().replicationId());
+            try {
+                router.apply(bytes);
+            } catch (RespFormatException invalid) {
+                throw ToolException.failed(
+                        session.master() + " sent an invalid replication stream: " + invalid.getMessage());
+            } finally {
+                copied = new Copied(session.master(), session.start().at(router.lastWriteOffset()));
+            }
+            if (stale.repair(router.offset(), stopping)) {
+                applied = new Applied(
+                        session.start().replicationId(),
+                        router.offset(),
+                        writer.flush().generation());
+                if (stopping) {
+                    return null;
+                }
+            }
+            if (ended && bytes.length == 0 && gate.isEmpty()) {
+                return receiver.result();
+            }
+        }
+    }
+
+    StreamGate gate() {
+        return gate;
+    }
+
+    /** Returns the source's offset up to which the target has all writes, or -1 during a full sync. */
+    long appliedOffset() {
+        Applied now = applied;
+        return now == null ? -1 : now.offset();
+    }
+
+    @Override
+    void supervise() {
+        super.supervise();
+        Download current = download;
+        MasterWatch.Master owner = context.sourceMasters().view().ownerOf(slots);
+        if (current != null && owner != null && !owner.address().equals(current.master())) {
+            current.connection().close();
+        }
+    }
+}
