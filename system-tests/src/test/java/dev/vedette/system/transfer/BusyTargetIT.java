@@ -1,5 +1,6 @@
 package dev.vedette.system.transfer;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Maker;
@@ -7,7 +8,11 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +53,46 @@ class BusyTargetIT {
                     .output();
             assertTrue(output.contains("4 keys, 1 missing, 1 extra, 2 different"), output);
         }
+    }
+
+    @Test
+    void keysThatOneCommandDeletesAreReportedAsNotCompared(@TempDir Path directory) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node server = servers.start(Maker.REDIS, "databases 1");
+            List<Object> restore = restoreOfOwnDump(server, directory);
+            int port = server.port();
+            String keys = IntStream.range(0, 50).mapToObj(i -> " key:" + i).collect(Collectors.joining());
+
+            String output = sending("[5/5]", port, "DEL" + keys)
+                    .expect(0, restore, "--no-backup")
+                    .output();
+            assertTrue(output.contains("in 50 keys") && output.contains("NOT COMPARED"), output);
+            // One write to a single key cannot explain two differences.
+            sending("[5/5]", port, "INCR n", "DEBUG POPULATE 1 stray").expect(1, restore, "--no-backup");
+        }
+    }
+
+    @Test
+    void aUserWhoMayOnlyWriteRestoresUnlessABackupIsRequested(@TempDir Path directory) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node server = servers.start(Maker.REDIS, "databases 1");
+            List<Object> restore = restoreOfOwnDump(server, directory);
+            TestClient.text(server.port(), "SET", "key:7", "changed");
+            TestClient.text(server.port(), "ACL", "SETUSER", "default", "-@read", "-psync", "-sync");
+
+            new ToolRun(false, ToolRun.FINISH).expect(ToolRun.REFUSED, restore, "--backup-dir", directory);
+            String output =
+                    new ToolRun(false, ToolRun.FINISH).expect(0, restore).output();
+            assertTrue(output.contains("NO BACKUP") && output.contains("NOT COMPARED"), output);
+            assertEquals("value:7", TestClient.text(server.port(), "GETDEL", "key:7"));
+        }
+    }
+
+    private static List<Object> restoreOfOwnDump(Node server, Path directory) throws IOException {
+        TestClient.text(server.port(), "DEBUG", "POPULATE", "100");
+        TestClient.text(server.port(), "SAVE");
+        Path backup = Files.copy(server.file("dump.rdb"), directory.resolve("backup.rdb"));
+        return List.of("restore", backup, "-p", server.port(), "--yes");
     }
 
     private static ToolRun sending(String lineStart, int port, String... commands) {

@@ -3,6 +3,7 @@ package dev.vedette.tools.backup;
 import dev.vedette.syntax.Quoting;
 import java.io.PrintWriter;
 import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the findings of a comparison, and prints the first ones. Function libraries count like keys. */
 public final class Differences {
@@ -11,7 +12,7 @@ public final class Differences {
     private static final int UNCOMPARED_NAMED_MAX = 10;
 
     private final PrintWriter out;
-    private final ObjIntConsumer<String> unequalKeys;
+    private final @Nullable ObjIntConsumer<String> unequalKeys;
     private long keys;
     private long missing;
     private long extra;
@@ -19,11 +20,11 @@ public final class Differences {
     private long uncompared;
 
     public Differences(PrintWriter out) {
-        this(out, (_, _) -> {});
+        this(out, null);
     }
 
     /** Also passes each key that differs or was not compared, with its database, to {@code unequalKeys}. */
-    public Differences(PrintWriter out, ObjIntConsumer<String> unequalKeys) {
+    public Differences(PrintWriter out, @Nullable ObjIntConsumer<String> unequalKeys) {
         this.unequalKeys = unequalKeys;
         this.out = out;
     }
@@ -47,6 +48,11 @@ public final class Differences {
         return uncompared;
     }
 
+    /** Returns true if further differences would only be counted. Thread-safe. */
+    public synchronized boolean isSaturated() {
+        return total() > NAMED_MAX && unequalKeys == null;
+    }
+
     /** Returns 0 only if every key was compared and is equal. */
     int exitStatus() {
         if (total() > 0) {
@@ -60,7 +66,7 @@ public final class Differences {
     }
 
     void addKey(String key, int database, KeyState original, KeyState copy, String target) {
-        unequalKeys.accept(key, database);
+        notifyListener(key, database);
         add(describe(key, database), original.exists(), copy.exists(), original.describeDifference(copy), target);
     }
 
@@ -76,9 +82,15 @@ public final class Differences {
     }
 
     void addUncompared(String key, int database) {
-        unequalKeys.accept(key, database);
+        notifyListener(key, database);
         if (++uncompared <= UNCOMPARED_NAMED_MAX) {
             StatusLine.println(out, describe(key, database) + " changes too often to be compared");
+        }
+    }
+
+    private void notifyListener(String key, int database) {
+        if (unequalKeys != null) {
+            unequalKeys.accept(key, database);
         }
     }
 
@@ -86,7 +98,8 @@ public final class Differences {
         return "key " + Quoting.quote(key) + " in database " + database;
     }
 
-    private void add(String subject, boolean onSource, boolean onTarget, String difference, String target) {
+    private synchronized void add(
+            String subject, boolean onSource, boolean onTarget, String difference, String target) {
         String finding = difference;
         if (!onTarget) {
             missing++;

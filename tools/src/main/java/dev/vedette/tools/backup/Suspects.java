@@ -27,6 +27,7 @@ final class Suspects {
     private record Pair(String key, KeyState original, KeyState copy) {}
 
     private static final int KEYS_MAX = 20_000;
+    private static final long SLOW_MILLIS = 1000;
 
     /** A key that alternates between two values can mismatch by chance, but hardly this often in a row. */
     private static final int ROUNDS = 12;
@@ -122,8 +123,14 @@ final class Suspects {
             for (Pair pair : readBoth(source.batch(database, keys, KeyState.horizon(readingMillis)))) {
                 if (matches(pair.original(), pair.copy())) {
                     open.remove(pair.key());
-                } else {
-                    Objects.requireNonNull(open.get(pair.key())).observe(pair);
+                    continue;
+                }
+                Suspect suspect = Objects.requireNonNull(open.get(pair.key()));
+                suspect.observe(pair);
+                // A large value that changes during each reading would not match later either.
+                if (readingMillis > SLOW_MILLIS && suspect.sourceChanges > 1 && traffic.sampleWindow() == 0) {
+                    open.remove(pair.key());
+                    found.addUncompared(pair.key(), database);
                 }
             }
         }

@@ -146,6 +146,11 @@ final class Destination {
         findings.attempt(() -> backup.check(contents, hadData() && !staged, findings));
     }
 
+    /** Lets a restore continue without a backup if its user may not read the target. The files are verified before any write. */
+    void allowUnreadable() {
+        backup.allowUnreadable();
+    }
+
     void keep() throws ToolException {
         refresh();
         continuity.record();
@@ -213,8 +218,7 @@ final class Destination {
     void makeDurable() throws ToolException {
         continuity.require();
         state = State.VERIFIED;
-        replicas.await(mode == WriteMode.REPLACE_ALL);
-        durability.persist();
+        durability.persist(() -> replicas.await(mode == WriteMode.REPLACE_ALL));
         continuity.require();
         state = State.DURABLE;
     }
@@ -250,7 +254,7 @@ final class Destination {
             report.target("has received the data, but it is not confirmed as final"
                     + (state == State.DURABLE ? "." : ", replicated or saved."));
         }
-        durability.advise(report);
+        durability.finish(report);
         importMode.finish(side, report);
         copies.forEach(copy -> report.command(PUT_COPY_BACK, restoreCommand(copy)));
         putBack().ifPresent(command -> report.command(PUT_BACK, command));

@@ -52,6 +52,7 @@ final class FileTransfer implements Transfer {
         this.verification = new FileVerification(target, out);
         this.indexes = new IndexCopy(target, out);
         this.out = out;
+        destination.allowUnreadable();
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.vedette.tools.transfer;
 import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.ConnectedReplicas;
+import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.SourceSurvey;
 import dev.vedette.tools.transfer.copy.IndexCopy;
@@ -138,9 +140,22 @@ final class LiveTransfer implements Transfer {
             follow();
         }
         if (options.fences()) {
+            awaitTargetReplicas();
             verification.prepare();
         }
         copy.catchUp();
+    }
+
+    /** The Verify step waits for a replica's full sync, which must not prolong the outage. */
+    private void awaitTargetReplicas() throws ToolException {
+        Patience patience = source.nodes().patience();
+        while (target.watch().view().masters().stream()
+                        .anyMatch(master ->
+                                ConnectedReplicas.offsets(master.info()).containsValue(-1L))
+                && !patience.isExhausted()) {
+            verification.keepUp();
+            copy.poll();
+        }
     }
 
     private void copyIndexes() throws ToolException {

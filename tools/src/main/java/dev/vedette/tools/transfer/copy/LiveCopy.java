@@ -20,12 +20,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,7 +54,7 @@ public final class LiveCopy implements AutoCloseable {
             new ChangedKeys(Math.min(CHANGED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 8));
     private final Upstream upstream;
     private final AtomicLong reloads = new AtomicLong();
-    private final Map<SourceFeed, Background<Boolean>> feeds = new LinkedHashMap<>();
+    private final Map<SourceFeed, Background<Boolean>> feeds = new ConcurrentHashMap<>();
     private final Set<String> omissions = new CopyOnWriteArraySet<>();
 
     /** The feeds' threads that wait for a backup of the target. */
@@ -278,6 +278,19 @@ public final class LiveCopy implements AutoCloseable {
                 SourceChecks.requireOneDatabase(master);
             }
         }
+    }
+
+    /** Like {@link #catchUp}, for another thread while the command's thread polls. It has no timeout. */
+    public void awaitWrites() throws ToolException {
+        for (MasterWatch.View goal = watch.refresh(); bytesBehind(goal) != 0; ) {
+            source.nodes().pause(POLL_MILLIS);
+            goal = goal.generation() == watch.view().generation() ? goal : watch.view();
+        }
+    }
+
+    /** Returns false during a full sync, a failover or resharding. */
+    public boolean isStreaming() {
+        return bytesBehind(watch.view()) >= 0;
     }
 
     /** Returns -1 if that is not known for every feed. */

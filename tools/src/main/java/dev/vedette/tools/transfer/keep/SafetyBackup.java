@@ -51,6 +51,7 @@ public final class SafetyBackup {
 
     private @Nullable Path path;
     private boolean empty;
+    private boolean unreadableAllowed;
 
     public SafetyBackup(TransferTarget target, @Nullable Path requestedDirectory, boolean waived, PrintWriter out) {
         this.target = target;
@@ -59,6 +60,10 @@ public final class SafetyBackup {
         this.requestedDirectory = requestedDirectory;
         this.waived = waived;
         this.out = out;
+    }
+
+    public void allowUnreadable() {
+        unreadableAllowed = true;
     }
 
     public boolean isWaived() {
@@ -92,6 +97,8 @@ public final class SafetyBackup {
                 findings.warning(chosen + " may have too little space for the backup of the target; see --backup-dir.");
             }
             directory = chosen;
+        } else if (required && unreadableAllowed && requestedDirectory == null && unreadable(filled) != null) {
+            findings.warning("the previous data gets NO BACKUP, so a failed restore loses it: " + obstacle + ".");
         } else if (required || requestedDirectory != null) {
             findings.problem(obstacle + ", or " + WAIVER);
         } else if (!filled.isEmpty()) {

@@ -6,6 +6,7 @@ import dev.vedette.tools.nodes.ConnectedReplicas;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.ClosingReport;
@@ -14,10 +15,13 @@ import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +31,6 @@ public final class Durability {
 
     /** With {@code appendfsync everysec}, an fsync starts within this time after a write, unless one is still pending. */
     private static final Duration FSYNC_DELAY = Duration.ofSeconds(2);
-
-    private static final String WAITAOF_MILLIS = "3000";
 
     private enum Persistence {
         AOF,
@@ -47,6 +49,11 @@ public final class Durability {
     /** The masters that persist but refuse to save, with the command that would save each. */
     private final Map<NodeAddress, String> refused = new LinkedHashMap<>();
 
+    /** The nodes whose {@code appendfsync no} is temporarily {@code always}. */
+    private final Set<NodeAddress> forced = new HashSet<>();
+
+    private final Map<NodeAddress, FsyncRequest> requests = new HashMap<>();
+    private final Set<NodeAddress> fsynced = new HashSet<>();
     private long writtenNanos;
 
     public Durability(TransferTarget target, PrintWriter out) {
@@ -94,13 +101,21 @@ public final class Durability {
         }
     }
 
-    /** Throws if a master fails to save, or persists but refuses to. Any other unsaved node is named by {@link #describe}. */
-    public void persist() throws ToolException {
+    /**
+     * Throws if a master fails to save, or persists but refuses to. Any other unsaved node is named by {@link #describe}.
+     *
+     * @param awaitReplicas waits until the replicas have all writes
+     */
+    public void persist(Findings.Check awaitReplicas) throws ToolException {
         out.println("Saving the target's data.");
         out.flush();
+        for (Member master : target.masters()) {
+            requestFsync(master);
+        }
+        awaitReplicas.run();
         writtenNanos = System.nanoTime();
         for (Member master : target.masters()) {
-            if (!persist(master.address(), master)) {
+            if (!persist(master.address())) {
                 unsaved.add(master.toString());
                 noteIfPersisting(master.address());
             }
@@ -125,16 +140,20 @@ public final class Durability {
         }
     }
 
-    /** Adds the commands that save the masters on which {@link #persist} was refused. */
-    public void advise(ClosingReport report) {
+    /** Restores the fsync policies, and adds the commands that save the masters on which {@link #persist} was refused. */
+    public void finish(ClosingReport report) {
+        requests.values().forEach(FsyncRequest::close);
+        forced.removeIf(node -> setPolicy(node, "no"));
+        forced.forEach(node -> report.command(
+                "restore the fsync policy", target.side().cli(node, "CONFIG", "SET", "appendfsync", "no")));
         refused.forEach((node, command) -> report.command(
                 "save the data once that is allowed", target.side().cli(node, command)));
     }
 
-    /** Returns false if the node has no persistence or refuses the command. {@code master} is null for a replica. */
-    private boolean persist(NodeAddress node, @Nullable Member master) throws ToolException {
+    /** Returns false if the node has no persistence or refuses the command. */
+    private boolean persist(NodeAddress node) throws ToolException {
         return switch (persistence(node)) {
-            case AOF -> fsyncAof(node, master);
+            case AOF -> fsyncAof(node);
             case SAVE_POINTS, UNKNOWN ->
                 snapshot(node, "BGSAVE", "rdb_last_bgsave_status") || snapshot(node, "SAVE", "rdb_last_bgsave_status");
             case NONE -> false;
@@ -149,7 +168,7 @@ public final class Durability {
     /** The tool may have no route to a replica or no account on it, and a restarted replica resynchronizes. */
     private void persistReplica(NodeAddress replica) {
         try {
-            if (persist(replica, null)) {
+            if (persist(replica)) {
                 return;
             }
         } catch (ToolException failure) {
@@ -169,10 +188,17 @@ public final class Durability {
     }
 
     /** A rewrite is the last resort, because it discards the history that a restore to a point in time needs. */
-    private boolean fsyncAof(NodeAddress node, @Nullable Member master) throws ToolException {
+    private boolean fsyncAof(NodeAddress node) throws ToolException {
         String policy = nodes.setting(node, "appendfsync");
-        Boolean confirmed = master == null || policy.equals("no") ? null : waitAof(master);
-        if (Objects.equals(confirmed, true)) {
+        FsyncRequest request = policy.equals("no") ? null : requests.get(node);
+        Set<NodeAddress> confirmed = request == null ? null : request.confirmed();
+        Patience patience = nodes.patience();
+        // With a hidden policy, no fsync may ever come.
+        while (confirmed != null && confirmed.isEmpty() && !policy.isEmpty() && !patience.isExhausted()) {
+            confirmed = Objects.requireNonNull(request).confirmed();
+        }
+        fsynced.addAll(Objects.requireNonNullElse(confirmed, Set.of()));
+        if (fsynced.contains(node)) {
             return true;
         }
         if (confirmed != null || policy.isEmpty() || policy.equals("no")) {
@@ -189,23 +215,48 @@ public final class Durability {
         return true;
     }
 
-    /** Returns whether WAITAOF has confirmed the fsync in time, or null if it is unavailable. */
-    private @Nullable Boolean waitAof(Member master) throws ToolException {
-        if (CommandProbe.refusal(nodes, master.address(), "WAITAOF", "1", "0", "1") != null) {
-            return null;
+    private void requestFsync(Member master) throws ToolException {
+        NodeAddress node = master.address();
+        if (CommandProbe.refusal(nodes, node, "SET", CommandProbe.unusedKey(master), "") != null
+                || !enableFsync(node)) {
+            return;
         }
-        // WAITAOF covers the AOF only up to its own connection's last write.
-        String key = CommandProbe.unusedKey(master);
-        List<Reply> replies = nodes.pipeline(
-                master.address(),
-                List.of(
-                        NodeConnections.utf8("SET", key, "", "PX", "1"),
-                        NodeConnections.utf8("DEL", key),
-                        NodeConnections.utf8("WAITAOF", "1", "0", WAITAOF_MILLIS)));
-        if (replies.stream().anyMatch(Reply.Error.class::isInstance)) {
-            return null;
+        Set<NodeAddress> replicas =
+                new HashSet<>(ConnectedReplicas.offsets(nodes.info(node)).keySet());
+        replicas.removeIf(replica -> !enableFsync(replica));
+        FsyncRequest request = new FsyncRequest(nodes, master, replicas);
+        requests.put(node, request);
+        if (!request.hasWritten()) {
+            // Only a write makes the changed policy fsync.
+            forced.removeIf(other -> setPolicy(other, "no"));
         }
-        return replies.getLast().elements().getFirst() instanceof Reply.Int(long local) && local == 1;
+    }
+
+    /** Returns whether the node has an AOF that it may fsync. {@link #persist} reports an unreachable one. */
+    private boolean enableFsync(NodeAddress node) {
+        try {
+            boolean hasAof = persistence(node) == Persistence.AOF;
+            if (!hasAof || !nodes.setting(node, "appendfsync").equals("no")) {
+                return hasAof;
+            }
+        } catch (ToolException unreachable) {
+            return false;
+        }
+        // The first change has no effect, and only tests the permission.
+        if (!setPolicy(node, "no")) {
+            return false;
+        }
+        out.println(node + " has 'appendfsync always' instead of 'no' until this command ends.");
+        forced.add(node);
+        return setPolicy(node, "always");
+    }
+
+    private boolean setPolicy(NodeAddress node, String policy) {
+        try {
+            return !nodes.send(node, "CONFIG", "SET", "appendfsync", policy).isError();
+        } catch (ToolException unreachable) {
+            return false;
+        }
     }
 
     /** Starts a new snapshot and waits for it. Returns false if the command is disabled or not permitted. */

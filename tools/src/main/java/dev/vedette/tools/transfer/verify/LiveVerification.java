@@ -26,7 +26,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveVerification implements AutoCloseable {
 
     /** Lets the deletion of an expired key or field reach the target. */
-    private static final long FENCED_LAG_MILLIS = 20;
+    private static final long EXPIRY_LAG_MILLIS = 20;
 
     /** Few keys change during a round that is this short. */
     private static final Duration SHORT_ROUND = Duration.ofMillis(200);
@@ -49,7 +50,7 @@ public final class LiveVerification implements AutoCloseable {
     private Scope scope;
     private final PrintWriter out;
     private final ReadAccess targetAccess;
-    private final CopySupervisor supervisor;
+    private final Continuity continuity;
     private boolean bothReadable;
     private boolean incremental;
     private @Nullable RunningComparison running;
@@ -64,7 +65,7 @@ public final class LiveVerification implements AutoCloseable {
         this.scope = merge ? Scope.MERGED : Scope.FIRST_DATABASE;
         this.out = out;
         targetAccess = new ReadAccess(target, out);
-        supervisor = new CopySupervisor(copy, continuity);
+        this.continuity = continuity;
     }
 
     /** {@code compareValues} is true to refuse a target whose keys can only be counted. */
@@ -72,7 +73,11 @@ public final class LiveVerification implements AutoCloseable {
         if (scope == Scope.FIRST_DATABASE && target.takesAllDatabases()) {
             scope = Scope.ALL_DATABASES;
         }
-        bothReadable = targetAccess.check(!compareValues, findings);
+        boolean countable = !target.side()
+                .nodes()
+                .send(target.masters().getFirst().address(), "DBSIZE")
+                .isError();
+        bothReadable = targetAccess.check(!compareValues && countable, findings);
         for (SourceShard shard : copy.shards()) {
             String refusal = ReadAccess.refusal(source.nodes(), shard.master(), true);
             if (copy.scans() && (refusal != null || !bothReadable)) {
@@ -111,6 +116,7 @@ public final class LiveVerification implements AutoCloseable {
         failedRounds = 0;
         for (int i = 0; incremental && i < ROUNDS_MAX && failedRounds < FAILED_ROUNDS_MAX; i++) {
             long startNanos = System.nanoTime();
+            copy.catchUp();
             if (round(true) && System.nanoTime() - startNanos < SHORT_ROUND.toNanos()) {
                 return;
             }
@@ -119,23 +125,27 @@ public final class LiveVerification implements AutoCloseable {
 
     /** Compares the changed keys if that is due. Only warns of a difference, because the operator may still remove it. */
     public void keepUp() throws ToolException {
-        if (incremental && (System.nanoTime() - dueNanos >= 0 || copy.changes().isFillingUp())) {
+        boolean due = System.nanoTime() - dueNanos >= 0 || copy.changes().isFillingUp();
+        if (incremental && due && copy.isStreaming()) {
             round(false);
         }
     }
 
     /** Returns false if the next round must start over. Each such failure doubles the pause before it. */
     private boolean round(boolean failOnDifference) throws ToolException {
-        copy.catchUp();
         if (running == null) {
             report("Comparing all keys while the source accepts writes.");
-            running = new RunningComparison(copy, target, scope, supervisor, out);
+            running = new RunningComparison(copy, target, scope, out);
         }
         RunningComparison current = running;
-        ToolException failure = supervisor
-                .run(() -> attempt(current), () -> current.gap() != null)
-                .orElseGet(() -> Optional.of(ToolException.failed(String.valueOf(current.gap()))))
-                .orElse(null);
+        ToolException failure = supervise(() -> current.round(source), () -> current.gap() != null);
+        if (failure != null) {
+            // An eviction or a failover may be the cause.
+            target.watch().refresh();
+            continuity.watchEviction();
+        }
+        String gap = current.gap();
+        failure = gap == null ? failure : ToolException.failed(gap);
         failedRounds = failure == null ? 0 : Math.min(failedRounds + 1, ROUNDS_MAX);
         dueNanos = System.nanoTime() + (ROUND_INTERVAL.toNanos() << failedRounds);
         if (failure != null) {
@@ -148,12 +158,26 @@ public final class LiveVerification implements AutoCloseable {
         return failure == null;
     }
 
-    private Optional<ToolException> attempt(RunningComparison comparison) {
+    /** Runs a comparison on another thread until it ends or is pointless, and returns its failure. Throws if the copy fails. */
+    private @Nullable ToolException supervise(Findings.Check comparison, BooleanSupplier pointless)
+            throws ToolException {
+        AtomicReference<ToolException> failure = new AtomicReference<>();
+        Background<Boolean> task = new Background<>(() -> {
+            try {
+                comparison.run();
+            } catch (ToolException failed) {
+                failure.set(failed);
+            }
+            return true;
+        });
         try {
-            comparison.round(source);
-            return Optional.empty();
-        } catch (ToolException failure) {
-            return Optional.of(failure);
+            while (!task.isDone() && !pointless.getAsBoolean()) {
+                copy.poll();
+                continuity.watchEviction();
+            }
+            return failure.get();
+        } finally {
+            task.cancel();
         }
     }
 
@@ -178,27 +202,32 @@ public final class LiveVerification implements AutoCloseable {
 
     /** Compares the keys that earlier rounds have not covered, or all without such rounds. Records the result in {@code found}. */
     public Differences compareServers(boolean writersStopped, Differences found) throws ToolException {
-        Traffic still = () -> {
-            source.nodes().pause(FENCED_LAG_MILLIS);
-            return true;
+        Traffic traffic = () -> {
+            copy.awaitWrites();
+            source.nodes().pause(EXPIRY_LAG_MILLIS);
+            return writersStopped;
         };
         try (ServerKeys originals = ReadAccess.keysOf(source, copy.shards());
                 ServerKeys copies = ReadAccess.keysOf(target)) {
-            Comparison comparison =
-                    new Comparison(originals, copies, scope, writersStopped ? still : supervisor, found);
+            Comparison comparison = new Comparison(originals, copies, scope, traffic, found);
             List<String> changed = takeLastChanges();
-            Background.Task<Differences> task = () -> {
+            Findings.Check task = () -> {
                 if (changed != null) {
                     comparison.keys(changed);
                 }
                 if (changed == null || (writersStopped && found.total() == 0 && !countsAgree(originals, copies))) {
-                    return comparison.everything();
+                    comparison.allKeys();
+                } else {
+                    found.countKeys(originals.keyCount(_ -> true));
                 }
-                found.countKeys(originals.keyCount(_ -> true));
                 comparison.libraries();
-                return found;
             };
-            return supervisor.run(task, () -> false).orElseThrow();
+            // The stopped writers wait for the result.
+            ToolException failure = supervise(task, () -> writersStopped && found.isSaturated());
+            if (failure != null) {
+                throw failure;
+            }
+            return found;
         }
     }
 

@@ -94,7 +94,7 @@ final class ReadAccess {
         }
         for (Member master : target.masters()) {
             if (!CommandProbe.permitsPsync(nodes, master.address())) {
-                if (countsSuffice && !nodes.send(master.address(), "DBSIZE").isError()) {
+                if (countsSuffice) {
                     findings.warning(
                             refusal + ", so only the numbers of keys can be compared. " + REMEDY + ", or +psync.");
                 } else {

@@ -28,19 +28,18 @@ final class RunningComparison implements Traffic, AutoCloseable {
     private final LiveCopy copy;
     private final TransferTarget target;
     private final Scope scope;
-    private final Traffic lag;
     private final ChangedKeys changes;
     private final List<Number> epoch;
     private final Differences found;
     private final List<TargetTracking> trackers = new ArrayList<>();
     private @Nullable ServerKeys originals;
     private @Nullable ServerKeys copies;
+    private long scanUntilNanos = System.nanoTime();
 
-    RunningComparison(LiveCopy copy, TransferTarget target, Scope scope, Traffic lag, PrintWriter out) {
+    RunningComparison(LiveCopy copy, TransferTarget target, Scope scope, PrintWriter out) {
         this.copy = copy;
         this.target = target;
         this.scope = scope;
-        this.lag = lag;
         changes = copy.changes();
         epoch = copy.epoch();
         found = new Differences(out, (key, _) -> changes.add(key));
@@ -84,7 +83,8 @@ final class RunningComparison implements Traffic, AutoCloseable {
 
     @Override
     public boolean awaitCopy() throws ToolException {
-        return lag.awaitCopy();
+        copy.awaitWrites();
+        return false;
     }
 
     @Override
@@ -94,8 +94,11 @@ final class RunningComparison implements Traffic, AutoCloseable {
 
     @Override
     public void afterBatch() throws ToolException {
-        if (changes.isFillingUp()) {
+        long startNanos = System.nanoTime();
+        if (changes.isFillingUp() && startNanos - scanUntilNanos >= 0) {
             comparison().keys(takeChanges());
+            // The scan keeps a share of the time, so that it ends under any load.
+            scanUntilNanos = System.nanoTime() + (System.nanoTime() - startNanos) / 4;
         }
         LiveVerification.requireEqual(found);
     }
