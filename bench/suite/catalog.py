@@ -29,6 +29,7 @@ AOF_PARTS = {"throughput": ["workloads/plain", "workloads/everysec"],
              "always": ["workloads/always", "workloads/always-1", "workloads/always-500", persistence.FSYNC],
              "rewrite": [tails.REWRITE],
              "load": [persistence.AOF]}
+BEFORE = value("--before", "more_peers", "a built checkout to measure too", lambda home: [f"{home}/bin/vedette-server"])
 
 BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
     Benchmark(QUICK, "Small values, a cold server, failovers and quorum mode; under 10 min. --only selects other cases",
@@ -53,8 +54,7 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[value("--threads", "io_threads", "io-threads; default: by the number of cores"),
                        switch("--short", "round_seconds", "the same as --seconds 1", 1)]),
     Benchmark(Plan("tls"), "SET and GET over TLS"),
-    Benchmark(Plan("scripts"), "BullMQ jobs, a rate limiter and string handling in Lua; needs npm", ["lua"],
-              [value("--before", "more_peers", "a built checkout to measure too", lambda home: [f"{home}/bin/vedette-server"])]),
+    Benchmark(Plan("scripts"), "BullMQ jobs, a rate limiter and string handling in Lua; needs npm", ["lua"], [BEFORE]),
     Benchmark(Plan("documents", round_seconds=1), "JSON and BF.ADD beside Kvrocks, hashes and sets", peers=None),
     Benchmark(Plan("vectors"), "HNSW search: recall, queries/s and memory; the peer needs VADD and VSIM", peers=["redis8"],
               options=[value("--vectors", "keys", "default: 100,000"), value("--dimensions", "dimensions", "of a vector")]),
@@ -112,6 +112,8 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
     Benchmark(Plan("reshard", detailed=True), "redis-cli --cluster reshard and rebalance, with empty and full slots", ["cluster/reshard"],
               [value("--slots", "slots", "that each command moves"), value("--keys-per-slot", "keys_per_slot", "in full slots")],
               peers=["valkey9"]),
+    Benchmark(Plan("cut-over"), "Write outage of an import's cut-over, beside the peer's replication and FAILOVER", options=[KEYS, BEFORE],
+              peers=["redis8"]),
 
     Benchmark(Plan("console", round_seconds=30), "Browser CPU for a console tab with 50 servers", peers=None, positionals=(),
               options=[value("--families", "groups", "replication groups"), Option("views", {"nargs": "*", "help": "the views to open"})]),

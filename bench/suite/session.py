@@ -15,9 +15,9 @@ from typing import NamedTuple
 
 from fixture.waiting import require
 
-from . import (checkout, churn, clusters, cold, commands, console, cores, documents, embedded, eviction, failovers, first_calls, footprint,
-               histories, hosts, large, limits, lua, partitions, persistence, proportion, quorums, replication, single_client, startup,
-               sweep, tails, tls, usage, vectors, workloads)
+from . import (checkout, churn, clusters, cold, commands, console, cores, cutovers, documents, embedded, eviction, failovers, first_calls,
+               footprint, histories, hosts, large, limits, lua, partitions, persistence, proportion, quorums, replication, single_client,
+               startup, sweep, tails, tls, usage, vectors, workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -68,6 +68,7 @@ SECTIONS |= {
     "first-calls": Section(first_calls.method, first_calls.measure, first_calls.CASES, without_verdicts, problems=first_calls.problems),
     "partition": Section(partitions.method, partitions.measure, partitions.CASES, without_verdicts, independent_cases=True,
                          problems=partitions.problems),
+    "cut-over": Section(cutovers.method, cutovers.measure, cutovers.CASES, without_verdicts),
     "hosts": Section(hosts.method, hosts.measure, hosts.CASES),
     "console": Section(console.method, console.measure, console.CASES),
     "embedded": Section(embedded.method, embedded.measure, embedded.CASES),
