@@ -16,6 +16,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.QuickRound;
 import dev.vedette.testkit.RecordingLog;
+import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.bus.NodeAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -179,7 +180,8 @@ class StoreVerticleIT {
 
         Future<Response> running = client.eval(List.of(script, "0"));
         Eventually.match("the server is busy", () -> text(other.ping(List.of())), reply -> reply.startsWith("BUSY"));
-        assertEquals("OK", text(other.script(List.of("KILL"))));
+        // A new connection needs the event loop's tasks as well as its I/O.
+        assertEquals("OK", TestClient.text(port, "SCRIPT", "KILL"));
 
         assertTrue(text(running).contains("Script killed by user"), running::toString);
         assertEquals("PONG", text(other.ping(List.of())));

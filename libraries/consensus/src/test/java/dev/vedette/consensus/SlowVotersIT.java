@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.topology.Founding;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,11 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs real Ratis groups with the default election timeout on slow disks and links. */
 class SlowVotersIT {
@@ -41,6 +47,27 @@ class SlowVotersIT {
         return new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    /** The other tests miss a fixed timeout in the first campaign, because it only costs them another term. */
+    @Test
+    void ratisUsesTheVariableTimeoutFromTheFirstElection(@TempDir Path home) throws Exception {
+        long hourMs = TimeUnit.HOURS.toMillis(1);
+        Founding founding = new Founding(Map.of("a", "a", "b", "b"), TestGroup.firstMap("cluster"));
+        CarrierRpc.Sender unanswered = (_, _, _, _, _) -> new CompletableFuture<>();
+        RaftReplica replica = new RaftReplica(home, "a", founding, true, 60_000, unanswered, _ -> {}, () -> {});
+        try {
+            Field field = RaftReplica.class.getDeclaredField("division");
+            var division = (RaftServer.Division)
+                    ReflectionSupport.tryToReadFieldValue(field, replica).get();
+            RatisTimeouts.install(division, () -> hourMs, false);
+
+            Method draw = division.getClass().getDeclaredMethod("getRandomElectionTimeout");
+            var timeout = (TimeDuration) ReflectionSupport.invokeMethod(draw, division);
+            assertTrue(timeout.toLong(TimeUnit.MILLISECONDS) >= hourMs, timeout::toString);
+        } finally {
+            replica.close();
+        }
     }
 
     @Test
