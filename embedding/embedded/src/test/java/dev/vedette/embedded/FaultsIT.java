@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -61,6 +62,18 @@ class FaultsIT {
                 assertThrows(ConnectException.class, () -> send(node, "PING"));
                 node.restart();
             }
+        }
+    }
+
+    @Test
+    void aKillEndsARewriteEvenIfTheAofIsOff() {
+        VedetteOptions slowSave = new VedetteOptions().addServerConfig("rdb-key-save-delay 600000000");
+        try (VedetteDeployment redis = VedetteDeployment.start(slowSave);
+                Jedis jedis = connect(redis.master())) {
+            jedis.set("key", "v");
+            jedis.bgrewriteaof();
+            assertTrue(jedis.info("persistence").contains("aof_rewrite_in_progress:1"));
+            redis.master().kill(); // throws if a thread of the node remains
         }
     }
 

@@ -185,6 +185,9 @@ final class AofRewriter {
             appender.logFailure("Could not delete a temporary AOF base file: ").accept(failure);
             rewriteEnded();
         });
+        if (status.phase() == Phase.OFF) {
+            appender.rewriteEnded(); // a halted server may never run the callback
+        }
     }
 
     private void install(Rewrite ended) {

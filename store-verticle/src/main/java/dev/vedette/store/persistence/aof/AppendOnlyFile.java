@@ -64,6 +64,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     private final System.Logger log;
 
     private long retryAtMillis;
+    private boolean abandoned;
 
     /** Receives the outcome of start-up; null afterwards. */
     private @Nullable Consumer<@Nullable String> onStarted;
@@ -130,9 +131,9 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
      * @param started receives null when the server may serve, or the reason why it must exit
      */
     public void resume(StoredFiles loaded, long verbatimBytes, Consumer<@Nullable String> started) {
-        enable(Phase.SUSPENDED);
-        onStarted = started;
-        unchangedSinceStart = true;
+        if (!beginStartUp(Phase.SUSPENDED, started)) {
+            return;
+        }
         appender.writer()
                 .resume(
                         loaded.checksums(),
@@ -164,11 +165,21 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
      */
     public void create(Consumer<@Nullable String> started) {
         flushChanges.run();
-        enable(Phase.NEEDS_BASE);
+        if (beginStartUp(Phase.NEEDS_BASE, started)) {
+            rewriter.cancel();
+            rewriter.startSoon();
+        }
+    }
+
+    private boolean beginStartUp(Phase first, Consumer<@Nullable String> started) {
+        if (abandoned) {
+            started.accept("The server was stopped while loading");
+            return false;
+        }
+        enable(first);
         onStarted = started;
         unchangedSinceStart = true;
-        rewriter.cancel();
-        rewriter.startSoon();
+        return true;
     }
 
     /** Returns true until the server has opened or created its AOF. */
@@ -201,7 +212,11 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     /** Turns the AOF off and ends its writer, because the server stops without a shutdown. Does not block. */
     public void abandon() {
+        abandoned = true;
         setEnabled(false);
+        status.rewrite.unschedule(); // BGREWRITEAOF also works while the AOF is off
+        rewriter.cancel();
+        appender.rewriteEnded();
     }
 
     private void setEnabled(boolean enabled) {
