@@ -16,7 +16,6 @@ import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.NodeProcess;
 import dev.vedette.net.NodeProcess.Program;
-import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.FatalConfigException;
@@ -131,7 +130,7 @@ public final class VedetteFamily implements Family {
         if (isRunning(node)) {
             throw new IllegalStateException(node + " is already running");
         }
-        NodeProcess process = new NodeProcess(node.port());
+        NodeProcess process = new NodeProcess(new ThreadGroup("vedette-" + node.port()));
         NodeLog nodeLog = new NodeLog(node.name());
         Function<Vertx, Program> main = switch (node.kind()) {
             case SERVER -> server(node, nodeLog, process);
@@ -176,12 +175,7 @@ public final class VedetteFamily implements Family {
     }
 
     private Function<Vertx, Program> sentinel(Node node, NodeLog nodeLog, NodeProcess process) throws IOException {
-        SentinelConfig config =
-                switch (SentinelConfigReader.read(new ConfigFile(node.config()).read(), "", node.directory())) {
-                    case SentinelConfigReader.Outcome.Read read -> read.config();
-                    case SentinelConfigReader.Outcome.Refused refused ->
-                        throw new IOException(refused.error().message());
-                };
+        SentinelConfig config = SentinelConfigReader.load(node.config(), "", node.directory());
         nodeLog.setLevel(config.logLevel());
         return vertx -> {
             SentinelNode sentinel = new SentinelNode(vertx, config, node.config(), nodeLog, process::exit);

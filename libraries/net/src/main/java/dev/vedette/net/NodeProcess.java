@@ -1,12 +1,15 @@
 package dev.vedette.net;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,14 +21,20 @@ public final class NodeProcess {
     /** A node that has begun to start, and its graceful shutdown. */
     public record Program(Future<?> started, Supplier<Future<Void>> shutdown) {}
 
+    /** The threads that end with a node, unlike those that it starts for a shared pool or the application's logging. */
+    private static final Pattern OWN_THREADS =
+            Pattern.compile("vert.*|vedette-(start|dump|lua|unlink|names|sentinel|voter).*");
+
     private final ThreadGroup threads;
+    private final Promise<Context> eventLoop = Promise.promise();
     private final Promise<Program> program = Promise.promise();
     private final Promise<Void> started = Promise.promise();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
     private final Promise<Void> closed = Promise.promise();
+    private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
 
-    public NodeProcess(int port) {
-        threads = new ThreadGroup("vedette-" + port);
+    public NodeProcess(ThreadGroup threads) {
+        this.threads = threads;
     }
 
     /** Creates the Vert.x instance and runs the node on it, without waiting. Call once. */
@@ -43,6 +52,7 @@ public final class NodeProcess {
                 .onComplete(program)
                 .compose(node -> node.started.<Void>mapEmpty())
                 .onComplete(started);
+        vertx.map(Vertx::getOrCreateContext).onComplete(eventLoop);
         started().onFailure(_ -> exit(1));
         status.join();
         vertx.compose(Vertx::close).onComplete(_ -> closed.complete());
@@ -50,6 +60,32 @@ public final class NodeProcess {
 
     public Future<Void> started() {
         return started.future();
+    }
+
+    /** Runs a task on the event loop, once the node has begun to start. */
+    public void execute(Consumer<Vertx> task) {
+        eventLoop.future().onSuccess(context -> context.runOnContext(_ -> task.accept(context.owner())));
+    }
+
+    /** Blocks the event loop after its current task, and then completes the future. */
+    public synchronized Future<Void> pause() {
+        if (isPaused()) {
+            return Future.succeededFuture();
+        }
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        resumed = pause;
+        return Future.future(blocked -> execute(_ -> {
+            blocked.complete();
+            pause.join();
+        }));
+    }
+
+    public void resume() {
+        resumed.complete(true);
+    }
+
+    public boolean isPaused() {
+        return !resumed.isDone();
     }
 
     /** Lets the node save and notify its peers. Call {@link #exit} afterwards. */
@@ -75,9 +111,12 @@ public final class NodeProcess {
         return closed.future();
     }
 
-    /** Returns the live threads that the node has started, including those of shared pools. */
+    /** Returns the node's live threads, which may still write its files. */
     public List<Thread> threads() {
         Thread[] alive = new Thread[2 * threads.activeCount() + 1];
-        return Stream.of(alive).limit(threads.enumerate(alive)).toList();
+        return Stream.of(alive)
+                .limit(threads.enumerate(alive))
+                .filter(thread -> OWN_THREADS.matcher(thread.getName()).matches())
+                .toList();
     }
 }

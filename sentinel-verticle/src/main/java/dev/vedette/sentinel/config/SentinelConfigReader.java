@@ -158,6 +158,15 @@ public final class SentinelConfigReader {
         }
     }
 
+    /** Like {@link #read}, but reads the file, and throws if the configuration is invalid. */
+    public static SentinelConfig load(Path file, String overrides, Path workingDirectory) throws IOException {
+        return switch (read(new ConfigFile(file).read(), overrides, workingDirectory)) {
+            case Outcome.Read(SentinelConfig config) -> config;
+            case Outcome.Refused(ConfigError error) ->
+                throw new IOException(ByteText.decode(error.message()).strip());
+        };
+    }
+
     private SentinelConfig finish() throws Refusal {
         List<SentinelSettings.Master> finished =
                 masters.values().stream().map(MasterDraft::finish).toList();

@@ -20,7 +20,7 @@ import java.nio.file.Path;
  */
 public final class InProcess {
 
-    public static final Runner RUNNER = NodeRun::start;
+    public static final Runner RUNNER = NodeRun::new;
 
     private InProcess() {}
 

@@ -1,14 +1,13 @@
 package dev.vedette.system.inprocess;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.log.LogWriter;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.launcher.node.ServerNode;
-import dev.vedette.sentinel.config.ConfigFile;
+import dev.vedette.net.NodeProcess;
+import dev.vedette.net.NodeProcess.Program;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.FatalConfigException;
@@ -18,6 +17,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Runner;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,80 +30,61 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** One run of a server or sentinel inside the test JVM, with its own event loop and thread group. */
-final class NodeRun implements Runner.Run {
+/** Runs the launcher's server or sentinel in a {@link NodeProcess}, and maps signals and output files to it. */
+public final class NodeRun implements Runner.Run {
 
-    private static final int KILLED = 128 + 9;
+    /** The exit status after SIGKILL. */
+    public static final int KILLED = 128 + 9;
 
-    /** The threads that may write a server's files. Its group also has the threads that it has started for shared pools. */
-    private static final Pattern FILE_THREADS = Pattern.compile("vert.*|vedette-(dump|unlink|sentinel.*)");
-
-    /** The life cycle of either kind of node. */
-    private record Verticles(
-            Supplier<Future<Void>> start, Supplier<Future<Void>> shutdown, Supplier<Future<Void>> halt) {}
-
-    private final ThreadGroup threads;
-    private final AtomicBoolean exiting;
+    private final AtomicBoolean exiting = new AtomicBoolean();
     private final NodeLog log = new NodeLog("server");
-    private final Vertx vertx;
-    private final Verticles verticles;
-    private final CompletableFuture<Integer> status = new CompletableFuture<>();
-    private final int port;
-    /** Blocks the event loop from SIGSTOP until SIGCONT. */
-    private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
-    /** False once the port is closed, or if the start failed, perhaps because another server has the port. */
-    private volatile boolean mayListen = true;
+    private final NodeProcess process;
+    private volatile Supplier<Future<Void>> halt = Future::succeededFuture;
+    /** 0 once the port is closed, or if the start failed, perhaps because another server has the port. */
+    private volatile int openPort;
 
-    private NodeRun(Node node, List<String> arguments, AtomicBoolean exiting) throws IOException, FatalConfigException {
-        this.threads = Thread.currentThread().getThreadGroup();
-        this.exiting = exiting;
+    /** See {@link Runner#start}. */
+    public NodeRun(Node node, List<String> arguments) throws IOException {
+        append(node.file("log"), "");
+        append(node.file("stderr"), "");
+        log.writeTo(node.file("log"));
+        process = new NodeProcess(threadGroup(node.file("stderr"), exiting));
+        process.started().onFailure(this::reportFailedStart);
         CommandLine commandLine = CommandLine.of(arguments.toArray(String[]::new));
-        Path home = node.file("");
         Path file = node.file(Objects.requireNonNull(commandLine.file()));
         String directives = commandLine.directives(log);
-        log.writeTo(node.file("log"));
-        if (node.kind() == Node.Kind.SERVER) {
-            ServerConfig config = ServerConfig.parse(file, directives, home, false);
-            port = config.getInt("port");
-            log.configure(config::getString);
-            vertx = NodeVertx.start(1, log);
-            ServerNode server = ServerNode.of(vertx, config, log, this::exit);
-            verticles = new Verticles(server::start, () -> server.shutdown("TERM"), server::halt);
-        } else {
-            var outcome = SentinelConfigReader.read(new ConfigFile(file).read(), directives, home);
-            SentinelConfig config = assertInstanceOf(
-                            SentinelConfigReader.Outcome.Read.class, outcome, outcome::toString)
-                    .config();
-            port = config.anyPort();
-            log.setLevel(config.logLevel());
-            vertx = NodeVertx.start(1, log);
-            SentinelNode sentinel = new SentinelNode(vertx, config, file, log, this::exit);
-            verticles = new Verticles(sentinel::start, sentinel::shutdown, Future::succeededFuture);
+        try {
+            Function<Vertx, Program> main = node.kind() == Node.Kind.SERVER
+                    ? server(ServerConfig.parse(file, directives, node.file(""), false))
+                    : sentinel(SentinelConfigReader.load(file, directives, node.file("")), file);
+            process.start(() -> NodeVertx.start(1, log), main);
+        } catch (FatalConfigException e) {
+            throw new IOException(e.text(), e);
         }
-        vertx.exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
     }
 
-    static NodeRun start(Node node, List<String> arguments) throws IOException {
-        Path home = node.file("");
-        append(home.resolve("log"), "");
-        append(home.resolve("stderr"), "");
-        AtomicBoolean exiting = new AtomicBoolean();
-        FutureTask<NodeRun> starting = new FutureTask<>(() -> new NodeRun(node, arguments, exiting).deploy());
-        // All threads of the server descend from this one, and so inherit its group.
-        new Thread(threadGroup(home.resolve("stderr"), exiting), starting, "start").start();
-        try {
-            return starting.get();
-        } catch (InterruptedException | ExecutionException e) {
-            throw new IOException("Cannot start the server in " + home, e);
-        }
+    private Function<Vertx, Program> server(ServerConfig config) {
+        openPort = config.getInt("port");
+        log.configure(config::getString);
+        return vertx -> {
+            ServerNode server = ServerNode.of(vertx, config, log, status -> exit(vertx, status));
+            halt = server::halt;
+            return new Program(deploy(vertx, server::start), () -> server.shutdown("TERM"));
+        };
+    }
+
+    private Function<Vertx, Program> sentinel(SentinelConfig config, Path file) {
+        openPort = config.anyPort();
+        log.setLevel(config.logLevel());
+        return vertx -> {
+            SentinelNode sentinel = new SentinelNode(vertx, config, file, log, status -> exit(vertx, status));
+            return new Program(deploy(vertx, sentinel::start), sentinel::shutdown);
+        };
     }
 
     /** As in a process, an uncaught exception goes to standard error, and none is reported after the exit. */
@@ -128,85 +109,79 @@ final class NodeRun implements Runner.Run {
         }
     }
 
-    private NodeRun deploy() {
-        // Starts the event loop's thread from this one.
-        vertx.runOnContext(_ -> verticles.start.get().onFailure(cause -> {
-            if (!exiting.get()) {
-                mayListen = false;
-                log.log(Level.WARNING, "The server cannot start", cause);
-                exit(1);
-            }
+    /** Starts the node on its event loop. Delays a failure until the exit, so that the node is halted first. */
+    private Future<Void> deploy(Vertx vertx, Supplier<Future<Void>> start) {
+        vertx.exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
+        Promise<Void> started = Promise.promise();
+        vertx.runOnContext(_ -> start.get().onSuccess(started::complete).onFailure(cause -> {
+            reportFailedStart(cause);
+            exit(vertx, 1);
+            process.closed().onComplete(_ -> started.fail(cause));
         }));
-        return this;
+        return started.future();
     }
 
-    /** Runs on the event loop. */
-    private void exit(int exitStatus) {
+    private void reportFailedStart(Throwable cause) {
+        if (!exiting.get()) {
+            openPort = 0;
+            log.log(Level.WARNING, "The server cannot start", cause);
+        }
+    }
+
+    /** Runs on the event loop and closes Vert.x there, so that it cannot race with a start in progress. */
+    private void exit(Vertx vertx, int status) {
         if (!exiting.compareAndSet(false, true)) {
             return;
         }
         log.setLevel("nothing");
-        Future<Void> halted = verticles.halt.get();
+        Future<Void> halted = halt.get();
         // Vert.x warns about messages for a verticle that has stopped, so drop new ones and drain the rest.
         vertx.eventBus().addOutboundInterceptor(_ -> {});
-        halted.onComplete(_ -> vertx.setTimer(1, _ -> vertx.close().onComplete(_ -> status.complete(exitStatus))));
+        halted.transform(_ -> vertx.timer(1))
+                .compose(_ -> halt.get()) // A drained message may have started a snapshot.
+                .onComplete(_ -> vertx.close().onComplete(_ -> process.exit(status)));
+    }
+
+    /** Returns a future that completes when the node has loaded its data. */
+    public CompletableFuture<Void> started() {
+        return process.started().toCompletionStage().toCompletableFuture();
     }
 
     @Override
     public boolean isAlive() {
-        return !status.isDone();
+        return !process.hasExited();
     }
 
     @Override
     public void signal(String name) {
         switch (name) {
             case "KILL" -> {
-                vertx.runOnContext(_ -> exit(KILLED));
-                resumed.complete(true);
+                process.execute(vertx -> exit(vertx, KILLED));
+                process.resume();
             }
-            case "STOP" -> pause();
-            case "CONT" -> resumed.complete(true);
-            case "TERM" -> verticles.shutdown.get().onSuccess(_ -> vertx.runOnContext(_ -> exit(0)));
+            case "STOP" -> Eventually.equal("the node's pause", true, process.pause()::succeeded);
+            case "CONT" -> process.resume();
+            case "TERM" -> process.shutdown().onSuccess(_ -> process.execute(vertx -> exit(vertx, 0)));
             default -> throw new IllegalArgumentException("SIG" + name + " needs a process");
         }
     }
 
-    private void pause() {
-        CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        AtomicBoolean blocked = new AtomicBoolean();
-        resumed = pause;
-        vertx.runOnContext(_ -> {
-            blocked.set(true);
-            pause.join();
-        });
-        Eventually.equal("the node's pause", true, blocked::get);
-    }
-
     @Override
     public int awaitExit() {
-        int exitStatus = awaitThreads();
-        if (mayListen && port != 0) {
+        awaitThreads();
+        int port = openPort;
+        if (port != 0) {
             // The kernel tears an io_uring down in the background, and keeps its listening socket until then.
             Eventually.holds("the port is closed", () -> Ports.assertClosed(port));
-            mayListen = false;
+            openPort = 0;
         }
-        return exitStatus;
+        return process.exitStatus();
     }
 
-    private int awaitThreads() {
-        Eventually.equal("the server's exit", true, status::isDone);
-        Eventually.equal("the list of the server's threads", List.of(), this::fileThreads);
+    private void awaitThreads() {
+        Eventually.equal("the server's exit", true, process::hasExited);
+        Eventually.equal("the list of the server's threads", List.of(), process::threads);
         LogWriter.flush();
-        return status.join();
-    }
-
-    private List<String> fileThreads() {
-        Thread[] alive = new Thread[2 * threads.activeCount() + 1];
-        return Stream.of(alive)
-                .limit(threads.enumerate(alive))
-                .map(Thread::getName)
-                .filter(FILE_THREADS.asMatchPredicate())
-                .toList();
     }
 
     @Override

@@ -18,17 +18,10 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,30 +47,6 @@ class OperatorActionsIT {
 
     private final AtomicInteger started = new AtomicInteger();
     private final Map<Integer, Throwable> failures = new ConcurrentSkipListMap<>();
-
-    private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
-    private final Thread.@Nullable UncaughtExceptionHandler formerHandler = Thread.getDefaultUncaughtExceptionHandler();
-    private final Logger eventBusLog = Logger.getLogger("io.vertx.core.eventbus");
-
-    /** Unlike a process, a stopped server can leave threads and messages that then find its event loop closed. */
-    @BeforeEach
-    void ignoreRemainsOfStoppedServers() {
-        eventBusLog.setLevel(Level.SEVERE);
-        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            if (!(failure instanceof RejectedExecutionException)) {
-                uncaught.add(failure);
-            }
-        });
-    }
-
-    @AfterEach
-    void assertNoThreadCrashed() {
-        eventBusLog.setLevel(null);
-        Thread.setDefaultUncaughtExceptionHandler(formerHandler);
-        if (!uncaught.isEmpty()) {
-            throw new AssertionError("a server thread crashed", uncaught.getFirst());
-        }
-    }
 
     @Test
     void allServersHaveTheDataThatTheManualPromises() throws Exception {
@@ -129,9 +98,9 @@ class OperatorActionsIT {
         Random random = new Random(new SplittableRandom(seed).nextLong()); // consecutive seeds correlate in Random
         Settings settings = Settings.random(random);
         List<String> transcript = new ArrayList<>(List.of(settings.toString()));
-        try (Server a = new Server(hostA, logs.resolve("a.log"), LOG_LEVEL);
-                Server b = new Server(hostB, logs.resolve("b.log"), LOG_LEVEL);
-                Server c = new Server(hostC, logs.resolve("c.log"), LOG_LEVEL)) {
+        try (Server a = new Server(hostA, logs.resolve("a"), LOG_LEVEL);
+                Server b = new Server(hostB, logs.resolve("b"), LOG_LEVEL);
+                Server c = new Server(hostC, logs.resolve("c"), LOG_LEVEL)) {
             Group group = new Group(List.of(
                     new Member("a", hostA, a, settings, transcript::add),
                     new Member("b", hostB, b, settings, transcript::add),

@@ -1,46 +1,41 @@
 package dev.vedette.system.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.ServerNode;
-import dev.vedette.store.config.ServerConfig;
+import dev.vedette.system.inprocess.NodeRun;
 import dev.vedette.testkit.Eventually;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A real server inside the test JVM, with real files and sockets. It can be started, stopped and killed repeatedly. */
+/** An in-process server with its data on a {@link Host}'s disk. It can be started, stopped and killed repeatedly. */
 final class Server implements AutoCloseable {
 
-    private record Run(Vertx vertx, ServerNode node, Client client) {}
+    private record Run(NodeRun process, Client client) {}
 
     private final Host host;
-    private final NodeLog log = new NodeLog("model");
-    private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
-    private final Path home;
-    private int runs;
+    private final Node node;
+    private final String logLevel;
+    private final Path directory;
     private @Nullable Run run;
 
-    Server(Host host, Path logFile, String logLevel) throws IOException {
+    /** @param home the directory of the configuration and the log, which a full disk must not affect */
+    Server(Host host, Path home, String logLevel) throws IOException {
         this.host = host;
-        this.home = Files.createTempDirectory(host.disk(), "server");
-        Files.createDirectory(directory());
-        log.writeTo(logFile);
-        log.setLevel(logLevel);
+        this.node = new Node(Maker.VEDETTE, Node.Kind.SERVER, home, host.port());
+        this.logLevel = logLevel;
+        this.directory = Files.createTempDirectory(host.disk(), "server");
     }
 
-    /** Returns the data directory. It is renamed after each run, out of reach of that run's remaining threads. */
     Path directory() {
-        return home.resolve("run" + runs);
+        return directory;
     }
 
     boolean isRunning() {
@@ -54,43 +49,38 @@ final class Server implements AutoCloseable {
     /** Returns once the server has loaded its data, and throws if it cannot. */
     void start(List<String> directives) throws Exception {
         String config = """
-                port %d
-                bind 127.0.0.1
+                dir %s
+                loglevel %s
                 save ""
-                shutdown-on-sigterm save
-                shutdown-on-sigint nosave now force
                 enable-debug-command yes
                 repl-diskless-sync-delay 0
-                """.formatted(host.port()) + String.join("\n", directives);
-        Vertx vertx = NodeVertx.start(1, log).exceptionHandler(uncaught::add);
+                """.formatted(directory, logLevel);
+        node.configure(List.of(config, String.join("\n", directives)));
+        NodeRun process = new NodeRun(node, List.of("node.conf"));
         try {
-            ServerNode node = ServerNode.of(
-                    vertx,
-                    ServerConfig.parse(null, config, directory(), false),
-                    log,
-                    status -> uncaught.add(new AssertionError("the server exited with status " + status)));
-            await(node.start());
-            run = new Run(vertx, node, new Client(host.port()));
+            process.started().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            run = new Run(process, new Client(host.port()));
         } finally {
             if (run == null) {
-                await(vertx.close());
+                process.close();
             }
         }
     }
 
     /** Shuts down cleanly. */
-    void stop(boolean saveDump) throws Exception {
-        shutDown(saveDump ? "TERM" : "");
+    void stop(boolean saveDump) throws IOException {
+        client().run("CONFIG SET shutdown-on-sigterm " + (saveDump ? "save" : "default"));
+        end("TERM", 0);
     }
 
     /**
      * Simulates {@code kill -9}: disconnects all peers and keeps them out, takes an image of the files, and puts that image back
      * after the server has gone. Nothing that the shutdown writes or sends survives.
      */
-    void kill() throws Exception {
+    void kill() throws IOException {
         client().run("CONFIG SET requirepass killed", "CLIENT KILL TYPE normal", "CLIENT KILL TYPE replica");
         DirectoryImage image = DirectoryImage.of(directory());
-        abort();
+        end("KILL", NodeRun.KILLED);
         boolean wasFull = host.free();
         image.writeTo(directory());
         if (wasFull) {
@@ -98,39 +88,25 @@ final class Server implements AutoCloseable {
         }
     }
 
-    private void abort() throws Exception {
-        client().run("CONFIG SET appendonly no"); // ends the AOF writer thread in every state
-        shutDown("INT");
-    }
-
-    private void shutDown(String signal) throws Exception {
+    private void end(String signal, int status) throws IOException {
         Run ending = Objects.requireNonNull(run, "the server is not running");
         run = null;
-        try (Client _ = ending.client()) {
-            await(ending.node().shutdown(signal));
-            assertEquals(List.of(), uncaught, "uncaught exceptions");
-        } finally {
-            await(ending.vertx().close());
+        try (NodeRun process = ending.process();
+                Client _ = ending.client()) {
+            process.signal(signal);
+            assertEquals(status, process.awaitExit(), "exit status");
         }
-        Path old = directory();
-        runs++;
-        Files.move(old, directory());
-    }
-
-    private static void await(Future<?> future) throws Exception {
-        future.toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertEquals("", Files.readString(node.file("stderr")), "a server thread crashed");
+        String log = node.log();
+        assertFalse(log.contains("Unhandled exception"), log);
     }
 
     @Override
     public void close() throws IOException {
-        try {
-            if (isRunning()) {
-                abort();
-            }
-        } catch (Exception e) {
-            throw new IOException(e);
+        if (isRunning()) {
+            end("KILL", NodeRun.KILLED);
         }
         host.free();
-        Eventually.holds("the files are deleted", () -> DirectoryImage.delete(home));
+        Eventually.holds("the files are deleted", () -> DirectoryImage.delete(directory));
     }
 }

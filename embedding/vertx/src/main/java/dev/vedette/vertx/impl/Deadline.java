@@ -30,11 +30,8 @@ final class Deadline {
     }
 
     <T> T await(Future<T> future) throws IOException {
-        return await(future.toCompletionStage().toCompletableFuture());
-    }
-
-    <T> T await(CompletableFuture<T> future) throws IOException {
-        return uninterruptibly(nanos -> future.get(nanos, TimeUnit.NANOSECONDS));
+        CompletableFuture<T> result = future.toCompletionStage().toCompletableFuture();
+        return uninterruptibly(nanos -> result.get(nanos, TimeUnit.NANOSECONDS));
     }
 
     void join(Thread thread) throws IOException {

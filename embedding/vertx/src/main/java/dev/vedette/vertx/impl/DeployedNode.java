@@ -4,70 +4,59 @@ import dev.vedette.net.LocalPorts;
 import dev.vedette.net.NodeProcess;
 import dev.vedette.net.NodeProcess.Program;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.RandomId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
-import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A server or sentinel of a deployment: its port and files, and its process while it runs. Not thread-safe. */
 final class DeployedNode {
 
-    private static final int ID_BYTES = 20;
-
-    /** The threads that end with a node, unlike those that it starts for a shared pool or the application's logging. */
-    private static final Pattern OWN_THREADS =
-            Pattern.compile("vert.*|vedette-(start|dump|lua|unlink|names|sentinel).*");
-
-    record Run(NodeProcess process, NodeTransport transport, EmbeddedNode verticle) {}
+    record Run(NodeProcess process, NodeTransport transport, EmbeddedNode verticle) {
+        boolean isActive() {
+            return !verticle.isKilled() && !process.isPaused();
+        }
+    }
 
     /** The services that all nodes of a deployment share. */
     record Shared(
             Partitions partitions,
             Function<String, System.Logger> loggers,
             LongSupplier clockOffsetMillis,
-            DeploymentClock failureClock) {
-        Shared(Partitions partitions, Function<String, System.Logger> loggers, LongSupplier clockOffsetMillis) {
-            this(partitions, loggers, clockOffsetMillis, new DeploymentClock());
-        }
-    }
+            DeploymentClock failureClock) {}
 
     private final boolean sentinel;
-    private final ReservedPort port;
+    private final List<ReservedPort> ports = new ArrayList<>();
     private final Path directory;
     private final Shared shared;
-    private final String sentinelId;
-    private @Nullable ReservedPort clusterPort;
+    private final String sentinelId = RandomId.next();
     private @Nullable Run run;
 
     DeployedNode(boolean sentinel, ReservedPort port, Path directory, Shared shared) {
         this.sentinel = sentinel;
-        this.port = port;
+        this.ports.add(port);
         this.directory = directory;
         this.shared = shared;
-        byte[] id = new byte[ID_BYTES];
-        ThreadLocalRandom.current().nextBytes(id);
-        this.sentinelId = HexFormat.of().formatHex(id);
     }
 
     int port() {
-        return port.port();
+        return ports.getFirst().port();
     }
 
     /** Reserves the port on which a server's voter listens in cluster mode. */
     void reserveClusterPort() throws IOException {
-        clusterPort = new ReservedPort(0);
-        shared.partitions.addPort(port(), clusterPort.port());
+        ports.add(new ReservedPort(0));
+        shared.partitions.addPort(port(), clusterPort());
     }
 
     int clusterPort() {
-        return Objects.requireNonNull(clusterPort, "not in cluster mode").port();
+        return ports.get(1).port();
     }
 
     Path directory() {
@@ -100,16 +89,16 @@ final class DeployedNode {
 
     /** Starts the node without waiting for it. The previous process must have ended. */
     void start() throws IOException {
-        port.beforeListening();
-        if (clusterPort != null) {
-            clusterPort.beforeListening();
+        for (ReservedPort port : ports) {
+            port.beforeListening();
         }
-        NodeProcess process = new NodeProcess(port());
+        NodeProcess process = new NodeProcess(new ThreadGroup("vedette-" + port()));
         NodeTransport transport = new NodeTransport(port(), shared.partitions);
         EmbeddedNode verticle = verticle(() -> process.exit(0));
-        verticle.use(shared.failureClock);
+        Run starting = new Run(process, transport, verticle);
+        verticle.beforeStart(context -> shared.failureClock.join(context, starting::isActive));
         process.start(transport::newVertx, vertx -> new Program(vertx.deployVerticle(verticle), verticle::shutdown));
-        run = new Run(process, transport, verticle);
+        run = starting;
     }
 
     private EmbeddedNode verticle(Runnable exited) {
@@ -145,7 +134,7 @@ final class DeployedNode {
 
     /** Returns whether the node is running and not paused. */
     boolean isActive() {
-        return run != null && run.verticle.isActive();
+        return run != null && run.isActive();
     }
 
     void pause(Deadline deadline) throws IOException {
@@ -153,7 +142,7 @@ final class DeployedNode {
             throw new IllegalStateException("Cannot pause the " + this + " because it is not running");
         }
         try {
-            running().verticle.pause(deadline);
+            deadline.await(running().process.pause());
         } catch (IOException e) {
             resume();
             throw new IOException("The " + this + " is busy and cannot be paused: " + e.getMessage(), e);
@@ -162,7 +151,7 @@ final class DeployedNode {
 
     void resume() {
         if (run != null) {
-            run.verticle.resume();
+            run.process.resume();
         }
     }
 
@@ -196,26 +185,20 @@ final class DeployedNode {
             try {
                 deadline.await(run.process.closed());
                 for (Thread thread : run.process.threads()) {
-                    if (OWN_THREADS.matcher(thread.getName()).matches()) {
-                        deadline.join(thread);
-                    }
+                    deadline.join(thread);
                 }
             } catch (IOException e) {
                 throw new IOException("The " + this + " has not stopped: " + e.getMessage(), e);
             }
             run.verticle.release();
             run = null;
-            LocalPorts.awaitRelease(Plan.HOST, port());
-            if (clusterPort != null) {
-                LocalPorts.awaitRelease(Plan.HOST, clusterPort.port());
-            }
+            ports.forEach(port -> LocalPorts.awaitRelease(Plan.HOST, port.port()));
         }
     }
 
     void releasePort() throws IOException {
-        port.close();
-        if (clusterPort != null) {
-            clusterPort.close();
+        for (ReservedPort port : ports) {
+            port.close();
         }
     }
 

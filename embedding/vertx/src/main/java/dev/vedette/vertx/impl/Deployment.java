@@ -45,7 +45,7 @@ final class Deployment {
 
     Deployment(Plan plan, Function<String, System.Logger> loggers) {
         this.plan = plan;
-        this.shared = new DeployedNode.Shared(partitions, loggers, clockOffsetMillis::get);
+        this.shared = new DeployedNode.Shared(partitions, loggers, clockOffsetMillis::get, new DeploymentClock());
         this.topology = new DeploymentRoles(plan, servers, sentinels, partitions);
         this.cluster = new ClusterTopology(plan, servers, partitions);
     }

@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.LocalMap;
@@ -7,8 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * The life cycle that embedded servers and sentinels share. A node runs its verticles on its own context rather than as
@@ -25,9 +25,7 @@ abstract class EmbeddedNode extends VerticleBase {
     private final Runnable exited;
     private volatile boolean killed;
     private int claimedPort;
-    private @Nullable DeploymentClock clock;
-    /** Blocks the event loop until it is completed. */
-    private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
+    private Consumer<Context> beforeStart = _ -> {};
 
     /** @param exited called after the node has undeployed itself, as after SHUTDOWN */
     EmbeddedNode(Runnable exited) {
@@ -47,9 +45,9 @@ abstract class EmbeddedNode extends VerticleBase {
         return pom.getProperty("version", "dev");
     }
 
-    /** Replaces the system's failure clock. Call before the deployment. */
-    final void use(DeploymentClock shared) {
-        clock = shared;
+    /** Sets a task that runs on the node's context before it starts. Call before the deployment. */
+    final void beforeStart(Consumer<Context> task) {
+        beforeStart = task;
     }
 
     abstract Future<?> startNode() throws Exception;
@@ -61,7 +59,9 @@ abstract class EmbeddedNode extends VerticleBase {
      *
      * @return a future that fails if the node cannot save its data and keeps running
      */
-    abstract Future<Void> shutdown();
+    Future<Void> shutdown() {
+        return Future.succeededFuture();
+    }
 
     /** Frees memory that would otherwise wait for the GC. Call after the node's threads have ended. */
     void release() {}
@@ -71,9 +71,7 @@ abstract class EmbeddedNode extends VerticleBase {
         if (!context.isEventLoopContext()) {
             return Future.failedFuture("Vedette's verticles need the threading model EVENT_LOOP");
         }
-        if (clock != null) {
-            clock.join(context, this::isActive);
-        }
+        beforeStart.accept(context);
         return attempt(this::startNode).recover(failure -> {
             markKilled();
             return stop().transform(stopped -> Future.failedFuture(failure));
@@ -115,37 +113,9 @@ abstract class EmbeddedNode extends VerticleBase {
         return killed;
     }
 
-    /** Returns whether the node is neither killed nor paused. Thread-safe. */
-    final boolean isActive() {
-        return !killed && resumed.isDone();
-    }
-
-    /** Returns when the event loop has finished its current task and is blocked. */
-    final void pause(Deadline deadline) throws IOException {
-        if (resumed.isDone()) {
-            CompletableFuture<Boolean> blocked = new CompletableFuture<>();
-            CompletableFuture<Boolean> pause = new CompletableFuture<>();
-            resumed = pause;
-            execute(() -> {
-                blocked.complete(true);
-                pause.join();
-            });
-            deadline.await(blocked);
-        }
-    }
-
-    final void resume() {
-        resumed.complete(true);
-    }
-
-    /** Runs a task on the node's event loop. Thread-safe. */
-    final void execute(Runnable task) {
-        context.runOnContext(next -> task.run());
-    }
-
     /** Undeploys the node where a process would exit. */
     final void exit() {
         markKilled();
-        execute(() -> vertx.undeploy(deploymentID()).onComplete(undeployed -> exited.run()));
+        context.runOnContext(_ -> vertx.undeploy(deploymentID()).onComplete(undeployed -> exited.run()));
     }
 }

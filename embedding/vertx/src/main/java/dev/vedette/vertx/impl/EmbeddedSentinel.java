@@ -2,7 +2,6 @@ package dev.vedette.vertx.impl;
 
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
-import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.syntax.ByteText;
@@ -11,7 +10,6 @@ import io.vertx.core.Promise;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisAPI;
 import io.vertx.redis.client.RedisOptions;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -42,11 +40,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
     @Override
     Future<?> startNode() throws Exception {
         Path directory = Objects.requireNonNull(configFile.getParent());
-        SentinelConfig config = switch (SentinelConfigReader.read(new ConfigFile(configFile).read(), "", directory)) {
-            case SentinelConfigReader.Outcome.Read read -> read.config();
-            case SentinelConfigReader.Outcome.Refused refused ->
-                throw new IOException(ByteText.decode(refused.error().message()).strip());
-        };
+        SentinelConfig config = SentinelConfigReader.load(configFile, "", directory);
         claimPort(config.anyPort());
         password = config.requirepass().map(ByteText::decode).orElse(null);
         NodeLogger log = new NodeLogger(loggers.apply("dev.vedette.sentinel." + config.anyPort()), this::isKilled);
@@ -59,7 +53,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
     /** Runs a query on a new connection to this sentinel, logged in with its {@code requirepass}. Thread-safe. */
     <T> Future<T> query(int port, Function<RedisAPI, Future<T>> query, int timeoutMillis) {
         Promise<T> result = Promise.promise();
-        execute(() -> {
+        context.runOnContext(_ -> {
             RedisOptions options = new RedisOptions()
                     .setConnectionString("redis://" + Plan.HOST + ":" + port)
                     .setPassword(password)
@@ -73,11 +67,6 @@ public final class EmbeddedSentinel extends EmbeddedNode {
                     .eventually(client::close);
         });
         return result.future();
-    }
-
-    @Override
-    Future<Void> shutdown() {
-        return Future.succeededFuture();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.vedette.vertx.impl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.file.Directories;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class QuorumDeployment implements AutoCloseable {
                 sentinel,
                 new ReservedPort(0),
                 directory.resolve("node" + all.size()),
-                new DeployedNode.Shared(partitions, Log::new, () -> 0));
+                new DeployedNode.Shared(partitions, Log::new, () -> 0, new DeploymentClock()));
         all.add(node);
         return node;
     }
@@ -92,11 +93,7 @@ final class QuorumDeployment implements AutoCloseable {
 
     /** Starts a stopped node with an empty directory and its original configuration. */
     void startEmpty(DeployedNode node) throws IOException {
-        if (Files.exists(node.directory())) {
-            for (Path file : files(node.directory()).reversed()) {
-                Files.delete(file);
-            }
-        }
+        Directories.delete(node.directory());
         configure(node, "");
         start(node);
     }
@@ -267,7 +264,6 @@ final class QuorumDeployment implements AutoCloseable {
         for (DeployedNode node : nodes) {
             log.add("=== stop " + node + "\n");
             node.shutdown(deadline());
-            node.awaitEnded(deadline());
         }
     }
 }

@@ -40,7 +40,7 @@ class StarvationIT {
     private static CompletableFuture<Boolean> starve(List<DeployedNode> nodes) throws IOException {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         for (DeployedNode node : nodes) {
-            node.running().verticle().execute(ended::join);
+            node.running().process().execute(_ -> ended.join());
         }
         return ended.completeOnTimeout(true, STARVED_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -65,7 +65,7 @@ class StarvationIT {
     void aMasterThatSleepsOrComputesIsReplaced(boolean sleeps) throws IOException {
         DeployedNode master = start(3, 0, false);
         CompletableFuture<Thread> loop = new CompletableFuture<>();
-        master.running().verticle().execute(() -> {
+        master.running().process().execute(_ -> {
             loop.complete(Thread.currentThread());
             while (!sleeps && !Thread.interrupted()) {
                 Thread.onSpinWait();
