@@ -167,7 +167,7 @@ public final class SortCommands {
             call.put(arg, list);
             call.modified(arg, NotifyClass.LIST, "sortstore");
             call.addChanges(size - 1);
-            if (sorting.dependsOnSetOrder) {
+            if (sorting.mayTie) {
                 propagateResult(call, arg, list);
             }
         } else if (call.remove(arg)) {

@@ -8,6 +8,7 @@ import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;
 import dev.vedette.store.type.sortedset.MemberCursor;
+import dev.vedette.store.type.sortedset.PartialSort;
 import dev.vedette.store.type.sortedset.SortedSetValue;
 import dev.vedette.syntax.Doubles;
 import java.util.ArrayList;
@@ -51,8 +52,8 @@ final class Sorting {
     long limitStart;
     long limitCount = -1;
     int storeArg;
-    /** True if ties keep a set's order in memory, which differs between servers. */
-    boolean dependsOnSetOrder;
+    /** True if distinct elements can tie. Their order then differs between servers. */
+    boolean mayTie;
 
     final List<SortPattern> gets = new ArrayList<>();
 
@@ -82,7 +83,7 @@ final class Sorting {
             alphabetical = true;
             by = null;
         }
-        dependsOnSetOrder = value instanceof SetValue && alphabetical && by != null;
+        mayTie = alphabetical && by != null;
         int size = value == null ? 0 : (int) value.size();
         int start = Math.clamp(limitStart, 0, size);
         int end = limitCount < 0 ? size : (int) Math.min(size, start + Math.min(limitCount, size));
@@ -101,18 +102,25 @@ final class Sorting {
         // STORE uses byte order, so that replicas with another locale store the same result.
         Collation words = alphabetical && storeArg == 0 ? collation.current() : null;
         if (words == null) {
-            sort(alphabetical ? Sorting::compareWeights : Sorting::compareScores);
+            sort(alphabetical ? Sorting::compareWeights : Sorting::compareScores, start, end);
         } else {
-            sort(words);
+            sort(words, start, end);
         }
         elements = elements.subList(start, end);
     }
 
-    private void sort(Comparator<Element> order) {
-        elements.sort(descending ? order.reversed() : order);
+    private void sort(Comparator<Element> ascending, int start, int end) {
+        Comparator<Element> order = descending ? ascending.reversed() : ascending;
+        if (mayTie && start < end && end - start < elements.size()) {
+            Element[] all = elements.toArray(Element[]::new);
+            PartialSort.sort(all, end, order);
+            elements = Arrays.asList(all);
+        } else {
+            elements.sort(order);
+        }
     }
 
-    private void sort(Collation words) {
+    private void sort(Collation words, int start, int end) {
         try (Collation.Texts texts = words.texts()) {
             int number = 0;
             for (Element element : elements) {
@@ -121,8 +129,12 @@ final class Sorting {
                     element.number = number++;
                 }
             }
-            sort((a, b) ->
-                    a.weight == null || b.weight == null ? compareWeights(a, b) : texts.compare(a.number, b.number));
+            sort(
+                    (a, b) -> a.weight == null || b.weight == null
+                            ? compareWeights(a, b)
+                            : texts.compare(a.number, b.number),
+                    start,
+                    end);
         }
     }
 

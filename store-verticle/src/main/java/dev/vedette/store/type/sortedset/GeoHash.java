@@ -1,5 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
+import dev.vedette.machine.SystemMath;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -99,13 +100,13 @@ final class GeoHash {
 
     /** Returns the great-circle distance in meters (haversine formula). */
     static double distance(double longitude1, double latitude1, double longitude2, double latitude2) {
-        double v = Math.sin((longitude2 * RADIANS - longitude1 * RADIANS) / 2);
+        double v = SystemMath.sin((longitude2 * RADIANS - longitude1 * RADIANS) / 2);
         if (v == 0) {
             return latitudeDistance(latitude1, latitude2);
         }
-        double u = Math.sin((latitude2 * RADIANS - latitude1 * RADIANS) / 2);
-        double a = u * u + Math.cos(latitude1 * RADIANS) * Math.cos(latitude2 * RADIANS) * v * v;
-        return 2 * EARTH_RADIUS_METERS * Math.asin(Math.sqrt(a));
+        double u = SystemMath.sin((latitude2 * RADIANS - latitude1 * RADIANS) / 2);
+        double a = u * u + SystemMath.cos(latitude1 * RADIANS) * SystemMath.cos(latitude2 * RADIANS) * v * v;
+        return 2 * EARTH_RADIUS_METERS * SystemMath.asin(Math.sqrt(a));
     }
 
     /** Returns the distance in meters between two latitudes along a meridian. */
@@ -120,6 +121,6 @@ final class GeoHash {
 
     /** Returns the cosine of a latitude given in degrees. */
     static double cosine(double latitude) {
-        return Math.cos(latitude * RADIANS);
+        return SystemMath.cos(latitude * RADIANS);
     }
 }

@@ -384,7 +384,8 @@ final class GeoSearch {
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
         call.storeOrRemove(storeArg, value, NotifyClass.ZSET, form.isSearch() ? "geosearchstore" : "georadiusstore");
         call.addChanges(Math.max(0, places.size() - 1));
-        if (polygon != null) {
+        // A replica with another C library would compute other distances.
+        if (polygon != null || storesDistance) {
             ResultPropagation.propagate(call, storeArg, value);
         }
         call.out().integer(places.size());

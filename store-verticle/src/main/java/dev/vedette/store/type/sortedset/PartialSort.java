@@ -5,12 +5,12 @@ import java.util.Comparator;
 /**
  * Partial quicksort: moves the smallest items to the front, in order, and leaves the rest unordered.
  *
- * <p>Ties must be broken exactly as in Redis, because GEOSEARCHSTORE with COUNT is propagated verbatim and the replica
- * or master may be a redis-server. This class therefore follows the algorithm that Redis uses, Bentley and McIlroy's
+ * <p>Ties must be broken exactly as in Redis, because GEOSEARCHSTORE with COUNT and SORT with LIMIT are propagated
+ * verbatim by a redis-server. This class therefore follows the algorithm that Redis uses, Bentley and McIlroy's
  * quicksort ("Engineering a Sort Function", 1993), with the same pivot choice and three-way partitioning. Partitions
  * that lie past the requested prefix are not sorted.
  */
-final class PartialSort {
+public final class PartialSort {
 
     /** Partitions shorter than this use insertion sort. */
     private static final int INSERTION_SORT_THRESHOLD = 7;
@@ -20,7 +20,7 @@ final class PartialSort {
     private PartialSort() {}
 
     /** Sorts only the first {@code count} items ({@code count >= 1}) into their final positions. */
-    static <T> void sort(T[] items, int count, Comparator<? super T> order) {
+    public static <T> void sort(T[] items, int count, Comparator<? super T> order) {
         sort(items, 0, items.length, count - 1, order);
     }
 

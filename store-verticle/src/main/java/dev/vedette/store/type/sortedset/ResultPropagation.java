@@ -4,7 +4,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Doubles;
 
-/** Propagates a stored sorted set by content, for commands with an option that older replicas lack. */
+/** Propagates a stored sorted set by content, for commands that a replica may lack or compute differently. */
 final class ResultPropagation {
 
     private static final byte[] DEL = ByteText.bytes("DEL");

@@ -81,6 +81,16 @@ final class StreamCommand {
         return name.equals("sort") && valueOf(2, Set.of("by", "get")) > 0;
     }
 
+    /** Returns whether the result depends on the server's C library, its random numbers or the reads that it has served. */
+    boolean isIrreproducible() {
+        return switch (name) {
+            case "topk.add", "topk.incrby", "tdigest.add", "tdigest.merge" -> true;
+            case "geosearchstore", "georadius", "georadiusbymember" ->
+                IntStream.range(3, arguments.length).anyMatch(i -> option(i).equals("storedist"));
+            default -> false;
+        };
+    }
+
     /** Returns the database that the command writes to, given the selected one. */
     long destinationDatabase(long selected) {
         int position = switch (name) {

@@ -213,7 +213,9 @@ final class StreamRouter {
         if (!slots.contains(slot)) {
             return;
         }
-        if (keys.size() > 1
+        if (command.isIrreproducible() && stale.canRepair(keys.getFirst())) {
+            stale.add(keys.subList(0, 1));
+        } else if (keys.size() > 1
                 && context.target().watch().isClustered()
                 && keys.stream().anyMatch(key -> key.slot() != slot)) {
             writeAcrossSlots(command, keys);
