@@ -31,7 +31,7 @@ final class DocumentRewriter {
 
     /** Returns false, without any output, if the document is small. */
     static boolean rewrite(byte[] key, JsonValue document, CommandWriter out) throws IOException {
-        if (document.size() <= RESTORED_BYTES_MAX) {
+        if (document.size() <= RESTORED_BYTES_MAX && document.size() <= out.payloadBytesMax() / 2) {
             return false;
         }
         new DocumentRewriter(key, out).set("$", document.root());

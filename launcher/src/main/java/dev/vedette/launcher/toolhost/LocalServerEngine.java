@@ -3,7 +3,9 @@ package dev.vedette.launcher.toolhost;
 import dev.vedette.commands.CommandSyntax;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
+import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.config.CommandLine;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.load.TornWrite;
@@ -17,6 +19,7 @@ import dev.vedette.tools.host.ServerDirectives;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSink;
+import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -119,6 +122,23 @@ public final class LocalServerEngine implements ServerEngine {
     @Override
     public boolean endsInTornWrite(FileChannel aofFile, long offset) throws IOException {
         return TornWrite.startsAt(aofFile, offset);
+    }
+
+    @Override
+    public long freeBytes(InfoFields info, long dataBytes, long largeBytes) {
+        long processBytes = info.number("process_memory_limit", 0);
+        MemoryBounds bounds = new MemoryBounds(
+                info.number("jvm_heap_max", Long.MAX_VALUE), processBytes == 0 ? Long.MAX_VALUE : processBytes);
+        // Without maxmemory, the size of the heap limits large values too.
+        long ofHeap = bounds.heapLeftBytes(info.number("maxmemory", 0) == 0 ? largeBytes : 0);
+        return Math.min(ofHeap, bounds.machineLeftBytes(0, dataBytes + dataBytes / 8));
+    }
+
+    @Override
+    public boolean divide(
+            RdbReader reader, byte[] key, RdbVersion format, long payloadBytesMax, Consumer<byte[][]> commands)
+            throws IOException {
+        return new ValueCommands(format, payloadBytesMax, commands).divide(reader, key);
     }
 
     @Override

@@ -11,6 +11,11 @@ public interface CommandWriter {
     /** Writes one whole command. */
     void command(byte[]... arguments) throws IOException;
 
+    /** Returns the size above which the receiver may refuse a RESTORE. */
+    default long payloadBytesMax() {
+        return Long.MAX_VALUE;
+    }
+
     /** Writes a RESTORE command that creates the value. */
     void restore(byte[] key, Value value) throws IOException;
 

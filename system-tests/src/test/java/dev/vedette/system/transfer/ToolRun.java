@@ -52,6 +52,8 @@ final class ToolRun {
         void printed(ToolRun run, String line) throws IOException;
     }
 
+    private static final String SHELL = "sh";
+
     private final boolean asProcess;
     private final Listener listener;
     private final List<String> lines = new CopyOnWriteArrayList<>();
@@ -111,8 +113,9 @@ final class ToolRun {
 
     private int runProcess(List<String> words) {
         try {
+            List<Path> program = words.getFirst().equals(SHELL) ? List.of() : List.of(Checkout.bin("vedette"));
             // Under nohup, the tool would inherit an ignored SIGHUP.
-            Process started = Program.shell("exec env --default-signal=HUP \"$@\" 2>&1", Checkout.bin("vedette"), words)
+            Process started = Program.shell("exec env --default-signal=HUP \"$@\" 2>&1", program, words)
                     .startPiped(Path.of("/dev/null"));
             process = started;
             started.getOutputStream().close();
@@ -168,22 +171,27 @@ final class ToolRun {
     }
 
     /**
-     * Runs the printed command, which must succeed. A shell splits it into words. After a run in this JVM, redis-cli takes the
-     * place of {@code vedette cli}, which would need a new JVM.
+     * Runs the printed command, which must succeed. After a run in this JVM, the shell only splits it into words, and redis-cli
+     * takes the place of {@code vedette cli}, which would need a new JVM.
      *
      * @return the last run of the tool, or this one if there was none
      */
     ToolRun follow(String purpose) throws IOException {
         String script = advice(purpose).orElseThrow(() -> new AssertionError("no command to " + purpose));
+        if (asProcess) {
+            // The command that tries again is a single one, and may need a signal.
+            return new ToolRun(true, FINISH)
+                    .expect(0, SHELL, "-ec", purpose.equals(TRY_AGAIN) ? "exec " + script : script);
+        }
         String calls = Program.shell("vedette() { printf '%s\\t' \"$@\"; echo; }; " + script)
                 .output();
         ToolRun last = this;
         for (String call : calls.lines().toList()) {
             List<String> words = List.of(call.substring(0, call.length() - 1).split("\t", -1));
-            if (!asProcess && words.getFirst().equals("cli")) {
+            if (words.getFirst().equals("cli")) {
                 Program.of("redis-cli", "-e", words.subList(1, words.size())).output();
             } else {
-                last = new ToolRun(asProcess, FINISH).expect(0, words);
+                last = new ToolRun(false, FINISH).expect(0, words);
             }
         }
         return last;

@@ -171,8 +171,7 @@ public final class CheckCommand extends Tool {
                 + name(report.file()) + ", from offset " + report.usableBytes();
         boolean needsForce = damage.kind() == FileReport.Kind.UNSUPPORTED;
         if (!fix || (needsForce && !force)) {
-            out.println(verdict + "'vedette check --fix " + (needsForce ? "--force " : "") + files.path()
-                    + "' would remove " + tail + ".");
+            out.println(verdict + "to remove " + tail + ", run: " + settings.repairCommand(files, needsForce));
             return ToolException.DAMAGED;
         }
         Path removed = TailRepair.cut(files, report);

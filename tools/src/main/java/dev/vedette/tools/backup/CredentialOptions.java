@@ -152,7 +152,8 @@ public final class CredentialOptions {
         return Login.ofText(user, given != null || inherited.isEmpty() ? given : inherited);
     }
 
-    static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
+    /** Returns the first line of the file, or the argument if there is no file. */
+    public static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
         if (file == null) {
             return argument;
         }

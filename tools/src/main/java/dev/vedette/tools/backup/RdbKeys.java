@@ -7,6 +7,7 @@ import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
+import dev.vedette.wire.rdb.RdbString;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the keys of an RDB file one at a time, as commands that recreate them on a running server. */
@@ -28,8 +30,8 @@ public final class RdbKeys extends RdbScan {
          */
         void key(int database, byte[][] command) throws ToolException;
 
-        /** Offers a list, set, hash or sorted set of over 512 KiB. If this returns false, {@link #key} receives it. */
-        default boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
+        /** Offers a value of over 512 KiB. If this returns false, {@link #key} receives it. */
+        default boolean large(int database, LargeValue value) throws ToolException {
             return false;
         }
 
@@ -43,6 +45,10 @@ public final class RdbKeys extends RdbScan {
     private static final int LARGE_BYTES = 512 * 1024;
     private static final int VALUE_BYTES_MAX = Integer.MAX_VALUE - 1024;
 
+    /** The type byte and the footer of a DUMP payload. */
+    private static final int FRAME_BYTES = 11;
+
+    private final int heldStringBytesMax;
     private int database;
     // What the reader's last step has found.
     private byte @Nullable [] key;
@@ -50,9 +56,12 @@ public final class RdbKeys extends RdbScan {
     private byte @Nullable [] library;
     private @Nullable List<byte[][]> indexes;
     private long expireAtMillis;
-    private boolean divisible;
+    private String type = "";
+    private int stringBytes;
 
-    private RdbKeys() {}
+    private RdbKeys(int heldStringBytesMax) {
+        this.heldStringBytesMax = heldStringBytesMax;
+    }
 
     /**
      * Passes the file's contents to the receiver.
@@ -61,7 +70,7 @@ public final class RdbKeys extends RdbScan {
      */
     public static void read(Path file, Receiver receiver) throws ToolException {
         try (FileChannel channel = FileChannel.open(file)) {
-            new RdbKeys().read(channel, receiver);
+            new RdbKeys(LARGE_BYTES).read(file, channel, receiver);
         } catch (RdbFormatException invalid) {
             throw ToolException.damaged(
                     file + " is " + FileReport.Damage.of(invalid).describe());
@@ -70,7 +79,7 @@ public final class RdbKeys extends RdbScan {
         }
     }
 
-    private void read(FileChannel channel, Receiver receiver) throws IOException, ToolException {
+    private void read(Path file, FileChannel channel, Receiver receiver) throws IOException, ToolException {
         RdbReader reader = new RdbReader(RdbSource.of(channel));
         for (long from = 0; reader.next(this); from = reader.position()) {
             if (library != null) {
@@ -80,15 +89,12 @@ public final class RdbKeys extends RdbScan {
             } else if (key != null && string != null) {
                 receiver.key(database, set(key, string));
             } else if (key != null) {
-                long bytes = reader.position() - from;
-                boolean taken = divisible
-                        && bytes > LARGE_BYTES
-                        && receiver.collection(
-                                database,
-                                key,
-                                new LargeCollection(channel, reader.version(), from, bytes, key, expireAtMillis));
-                if (!taken) {
-                    receiver.key(database, restore(key, payload(channel, reader, from)));
+                boolean isString = type.equals(LargeValue.STRING);
+                long bytes = isString ? stringBytes : reader.position() - reader.valuePosition() + FRAME_BYTES;
+                LargeValue value = new LargeValue(file, reader.version(), from, bytes, key, type, expireAtMillis);
+                if (bytes <= LARGE_BYTES || !receiver.large(database, value)) {
+                    byte[] payload = payload(channel, reader, from);
+                    receiver.key(database, isString ? set(key, stringOf(payload)) : restore(key, payload));
                 }
             }
             key = null;
@@ -96,6 +102,12 @@ public final class RdbKeys extends RdbScan {
             library = null;
             indexes = null;
         }
+    }
+
+    private static byte[] stringOf(byte[] payload) throws IOException {
+        RdbKeys whole = new RdbKeys(Integer.MAX_VALUE);
+        DumpPayload.read(payload, false, whole);
+        return Objects.requireNonNull(whole.string);
     }
 
     private byte[][] set(byte[] name, byte[] value) {
@@ -136,9 +148,9 @@ public final class RdbKeys extends RdbScan {
         }
     }
 
-    private void found(byte[] name, RdbMeta meta) {
+    private void found(byte[] name, RdbMeta meta, String valueType) {
         key = name;
-        divisible = true;
+        type = valueType;
         expireAtMillis = meta.expireAtMillis();
     }
 
@@ -159,7 +171,7 @@ public final class RdbKeys extends RdbScan {
 
     @Override
     public void string(byte[] name, byte[] value, RdbMeta meta) {
-        found(name, meta);
+        found(name, meta, LargeValue.STRING);
         string = value;
     }
 
@@ -172,35 +184,46 @@ public final class RdbKeys extends RdbScan {
     }
 
     @Override
+    public void largeString(byte[] name, RdbString value, RdbMeta meta) throws IOException {
+        found(name, meta, LargeValue.STRING);
+        stringBytes = value.length();
+        string = stringBytes <= heldStringBytesMax ? value.toArray() : null;
+    }
+
+    @Override
     public void beginList(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta);
+        found(name, meta, LargeValue.COLLECTION);
     }
 
     @Override
     public void beginSet(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta);
+        found(name, meta, LargeValue.COLLECTION);
     }
 
     @Override
     public void beginHash(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta);
+        found(name, meta, LargeValue.COLLECTION);
     }
 
     @Override
     public void beginZset(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta);
+        found(name, meta, LargeValue.COLLECTION);
     }
 
     @Override
     public void beginStream(byte[] name, RdbMeta meta) {
-        found(name, meta);
-        divisible = false;
+        found(name, meta, LargeValue.STREAM);
     }
 
     @Override
-    public void opaque(byte[] name, RdbMeta meta, int type, byte[] payload) {
-        found(name, meta);
-        divisible = false;
+    public void module(byte[] name, String moduleType) {
+        type = moduleType;
+    }
+
+    @Override
+    public void opaqueValue(byte[] name, RdbMeta meta, int rdbType, Payload payload) throws IOException {
+        found(name, meta, type);
+        payload.copyTo((_, _, _) -> {});
     }
 
     @Override

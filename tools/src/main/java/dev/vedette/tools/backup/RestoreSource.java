@@ -100,7 +100,7 @@ public final class RestoreSource {
                 boolean repairable =
                         damage.kind() == FileReport.Kind.COMMANDS && TailRepair.obstacle(files, report, damage) == null;
                 throw ToolException.damaged(report.summary() + ". Nothing was changed."
-                        + (repairable ? " To cut the damaged tail, run: vedette check --fix " + files.path() : ""));
+                        + (repairable ? " To cut the damaged tail, run: " + settings.repairCommand(files, false) : ""));
             }
         }
         if (until != null) {

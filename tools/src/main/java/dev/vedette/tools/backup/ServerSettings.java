@@ -51,6 +51,21 @@ final class ServerSettings {
         }
     }
 
+    /** Returns the shell command that cuts the damaged tail of these files. It needs the same settings to find the same tail. */
+    String repairCommand(DataFiles files, boolean force) {
+        return ShellWords.program("check")
+                + (force ? "--fix --force " : "--fix ")
+                + ShellWords.quote(files.path())
+                + (file == null ? "" : " --config " + ShellWords.quote(file))
+                + option("dbfilename", dbFileName)
+                + option("appenddirname", appendDirName)
+                + option("appendfilename", appendFileName);
+    }
+
+    private static String option(String name, @Nullable String value) {
+        return value == null ? "" : " --" + name + " " + ShellWords.quote(value);
+    }
+
     private static String directive(String name, @Nullable String value) {
         return value == null ? "" : name + " " + Quoting.quote(ByteText.encode(value)) + "\n";
     }

@@ -2,6 +2,8 @@ package dev.vedette.tools.cli;
 
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings.Identity;
@@ -57,6 +59,9 @@ final class TargetOptions {
             description = "Password. Other users can see arguments, so prefer the environment variable REDISCLI_AUTH.")
     private @Nullable String password;
 
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
+    private @Nullable Path passwordFile;
+
     @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
     private @Nullable String sentinelUser;
 
@@ -81,13 +86,18 @@ final class TargetOptions {
             description = "Its private key (PEM). If it is encrypted, set VEDETTE_KEY_PASS.")
     private @Nullable Path key;
 
+    @Option(names = "--key-password-file", paramLabel = "FILE", description = "File with the password of that key.")
+    private @Nullable Path keyPasswordFile;
+
+    private @Nullable String keyPassword;
+
     @Option(
             names = {"-t", "--timeout"},
             paramLabel = "SECONDS",
             description = "Time limit for connecting. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds = 10;
 
-    /** Throws {@link IllegalArgumentException} if the options are invalid or contradict each other. */
+    /** Reads the password files. Throws {@link IllegalArgumentException} if the options are invalid or contradict each other. */
     void validate() {
         int targets = (host != null || port != null ? 1 : 0) + (socket != null ? 1 : 0) + (sentinels.isEmpty() ? 0 : 1);
         require(targets <= 1, "use only one of --host/--port, --socket and --sentinel");
@@ -97,6 +107,14 @@ final class TargetOptions {
         require((certificate == null) == (key == null), "--cert and --key must be used together");
         sentinels.forEach(sentinel -> ServerAddress.parse(sentinel, DEFAULT_SENTINEL_PORT));
         server();
+        try {
+            password = CredentialOptions.secret(password, passwordFile);
+            keyPassword = keyPasswordFile == null
+                    ? System.getenv("VEDETTE_KEY_PASS")
+                    : CredentialOptions.secret(null, keyPasswordFile);
+        } catch (ToolException unreadable) {
+            throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
+        }
     }
 
     private static void require(boolean condition, String message) {
@@ -171,8 +189,7 @@ final class TargetOptions {
     }
 
     private BlockingTls readTlsFiles() throws IOException {
-        Identity identity =
-                certificate == null ? null : new Identity(certificate, key, System.getenv("VEDETTE_KEY_PASS"));
+        Identity identity = certificate == null ? null : new Identity(certificate, key, keyPassword);
         try {
             return BlockingTls.read(caFile, identity);
         } catch (TlsException invalid) {

@@ -1,9 +1,11 @@
 package dev.vedette.tools.host;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSink;
+import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -79,6 +81,13 @@ public interface ServerEngine {
 
     /** Returns whether the malformed command or transaction at the offset is one that a power loss has left incomplete. */
     boolean endsInTornWrite(FileChannel aofFile, long offset) throws IOException;
+
+    /** Returns the memory that the process with this INFO has left beside the data. Only Vedette reports a limit. */
+    long freeBytes(InfoFields info, long dataBytes, long largeBytes);
+
+    /** Passes on commands that build the reader's next value at a new key. Returns false if its type has none. */
+    boolean divide(RdbReader reader, byte[] key, RdbVersion format, long payloadBytesMax, Consumer<byte[][]> commands)
+            throws IOException;
 
     /**
      * Rewrites a dump for another server, and returns the number of keys written.

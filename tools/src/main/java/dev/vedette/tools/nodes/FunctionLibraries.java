@@ -7,6 +7,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A node's function libraries. They belong to no slot, so no migration carries them.
@@ -14,6 +16,14 @@ import java.util.TreeMap;
  * @param code the source by library name, with one byte per char
  */
 public record FunctionLibraries(Map<String, String> code) {
+
+    private static final Pattern NAME = Pattern.compile("(?i)#!.*?\\bname=[\"']?(\\w+)");
+
+    /** Returns the name in a library's first line, or an empty string. */
+    public static String nameOf(String source) {
+        Matcher header = NAME.matcher(source);
+        return header.lookingAt() ? header.group(1) : "";
+    }
 
     public static FunctionLibraries of(NodeConnections nodes, NodeAddress node) throws ToolException {
         return parse(nodes.call(node, "FUNCTION", "LIST", "WITHCODE"));

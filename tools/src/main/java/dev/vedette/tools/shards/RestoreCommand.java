@@ -60,6 +60,9 @@ public final class RestoreCommand extends Tool {
     @Option(names = "--allow-partial", description = RestoreRequest.ALLOW_PARTIAL)
     private boolean allowPartial;
 
+    @Option(names = "--undo", description = "Put back only the data that a transfer changed, from its backup.")
+    private boolean undo;
+
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
 
@@ -76,6 +79,7 @@ public final class RestoreCommand extends Tool {
     protected int run(PrintWriter out) throws ToolException {
         // There is no default address, because a restore deletes data.
         if (!target.isGiven()) {
+            CredentialOptions.require(!undo, "--undo needs a running deployment");
             new Pipeline(this, options, out).restore(new OfflineRestore(source, directory, out));
             return 0;
         }
@@ -83,7 +87,8 @@ public final class RestoreCommand extends Tool {
         Connector connector = new Connector(target);
         try (NodeConnections nodes = new NodeConnections(connector, out);
                 RestoreFiles files = new RestoreFiles(source, out)) {
-            RestoreRequest request = new RestoreRequest(files, WriteMode.REPLACE_ALL, confirmed, allowPartial);
+            WriteMode mode = undo ? WriteMode.UNDO : WriteMode.REPLACE_ALL;
+            RestoreRequest request = new RestoreRequest(files, mode, confirmed, allowPartial);
             Pipeline pipeline = new Pipeline(this, options, out);
             pipeline.restore(request, new Side(nodes, pipeline.lookUp(() -> address(connector)), connector.access()));
             return 0;

@@ -16,6 +16,7 @@ import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.fence.Fence;
 import dev.vedette.tools.transfer.keep.SafetyBackup;
+import dev.vedette.tools.transfer.keep.Undo;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The target's part in each step, which is the same for files and for a running source. */
 final class Destination {
@@ -57,6 +59,7 @@ final class Destination {
     private final Durability durability;
     private final List<Path> copies = new ArrayList<>();
     private List<MasterContents> contents = List.of();
+    private @Nullable Undo undo;
     private volatile State state = State.UNCHANGED;
 
     Destination(Side side, WriteMode mode, TransferOptions options, Invocation invocation, PrintWriter out) {
@@ -95,7 +98,7 @@ final class Destination {
     /** Returns whether keys or libraries that the source lacks may remain. */
     boolean retainsData() {
         return switch (mode) {
-            case MERGE -> true;
+            case MERGE, UNDO -> true;
             case REPLACE_ALL -> false;
             case FILL, REPLACE_KEYS ->
                 contents.stream()
@@ -144,6 +147,10 @@ final class Destination {
     /** A backup must be possible unless staging protects the previous data. */
     void checkBackup(boolean staged, Findings findings) {
         findings.attempt(() -> backup.check(contents, hadData() && !staged, findings));
+        if (mode == WriteMode.MERGE && hadData() && !backup.isWaived()) {
+            findings.warning(
+                    "putting the previous data back reverts the merged databases whole, with any later writes to them.");
+        }
     }
 
     /** Lets a restore continue without a backup if its user may not read the target. The files are verified before any write. */
@@ -181,11 +188,23 @@ final class Destination {
                 commands.add(NodeConnections.utf8("FUNCTION", "FLUSH"));
             }
         }
-        return commands;
+        return undo == null
+                ? commands
+                : undo.deletions(commands.getFirst(), contents.stream().anyMatch(MasterContents::hasSearchIndexes));
+    }
+
+    void limitTo(Undo scope) {
+        undo = scope;
     }
 
     void deleteReplacedData() throws ToolException {
         if (mode.deletes()) {
+            for (int database : contents.stream()
+                    .flatMap(master -> master.databases().stream())
+                    .filter(target::takes)
+                    .toList()) {
+                target.changes().recordDatabase(database);
+            }
             for (Member master : target.masters()) {
                 for (Reply reply : nodes.pipeline(master.address(), deletions())) {
                     NodeConnections.checked(master.address(), "the flush", reply);
@@ -273,7 +292,8 @@ final class Destination {
                         "--backup-dir",
                         DurableFiles.parent(from).toString())
                 : List.of(from.toString(), "--yes", "--no-backup");
-        return ShellCommand.of("restore", address(), side.access(), arguments);
+        return ShellCommand.of("restore", address(), side.access(), arguments)
+                + (mode == WriteMode.REPLACE_ALL ? "" : " --undo");
     }
 
     /** Prefers the sentinels, which also find the master after a later failover. */

@@ -1,7 +1,9 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.tools.backup.DurableFiles;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.ConnectedReplicas;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.PartialBackup;
@@ -12,6 +14,7 @@ import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.keep.StagedDatabases;
+import dev.vedette.tools.transfer.keep.Undo;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
@@ -21,6 +24,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,7 @@ final class FileTransfer implements Transfer {
     private final PrintWriter out;
     private final Conversion conversion = new Conversion();
     private Demands demands = new Demands();
+    private @Nullable Undo undo;
 
     /** Null if the keys are written in place. */
     private @Nullable StagedDatabases staged;
@@ -75,7 +80,13 @@ final class FileTransfer implements Transfer {
     }
 
     private void readSource() throws ToolException {
-        demands = Demands.of(request.loader().load());
+        List<BackupManifest.Part> parts = request.loader().load();
+        if (request.mode() == WriteMode.UNDO) {
+            undo = new Undo(DurableFiles.parent(parts.getFirst().file()));
+            destination.limitTo(undo);
+            parts = undo.select(parts);
+        }
+        demands = Demands.of(parts);
         out.println("Verified " + Table.count(demands.keys(), "key") + " in "
                 + Table.count(demands.parts().size(), "file") + ".");
     }
@@ -163,7 +174,7 @@ final class FileTransfer implements Transfer {
         int replicas =
                 ConnectedReplicas.of(target.side().nodes(), target.masters()).count();
         out.println("Restored " + Table.count(demands.keys(), "key") + " to "
-                + (request.mode() == WriteMode.REPLACE_ALL
+                + (request.mode() == WriteMode.REPLACE_ALL || undo != null
                         ? Table.count(masters, "master") + " and " + Table.count(replicas, "replica")
                         : Table.count(masters, "shard"))
                 + ".");
@@ -173,6 +184,9 @@ final class FileTransfer implements Transfer {
     @Override
     public void finish(boolean succeeded, ClosingReport report) {
         conversion.close();
+        if (undo != null) {
+            undo.close();
+        }
         destination.finish(succeeded, verification.caveat() + indexes.caveat(), report);
         StagedDatabases spare = staged;
         if (spare != null && !spare.isSwapped() && hasWritten()) {

@@ -117,6 +117,14 @@ public final class StreamValue extends Value {
         return view;
     }
 
+    /** Like {@link #withoutEntries}, but the groups are copies that the caller may modify. */
+    StreamValue copyWithoutEntries() {
+        StreamValue copy = new StreamValue();
+        copy.idempotency = idempotency;
+        groups.forEach(group -> copy.modifiableGroups().add(group.copy(copy.memory())));
+        return copy;
+    }
+
     private StreamValue copyTo(StreamValue copy) {
         copy.blocks = blocks.copy(memory(), copy.memory());
         copy.length = length;

@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
@@ -72,8 +72,8 @@ final class KeyPermissions implements RdbKeys.Receiver {
     }
 
     @Override
-    public boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
-        key(database, probe("RESTORE", key));
+    public boolean large(int database, LargeValue value) throws ToolException {
+        key(database, probe(value.type().equals(LargeValue.STRING) ? "SET" : "RESTORE", value.key()));
         return true;
     }
 

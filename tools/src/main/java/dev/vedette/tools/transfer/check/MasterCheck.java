@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.check;
 
-import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.tools.transfer.destination.SizeCheck;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.report.Findings;
@@ -20,8 +20,6 @@ import java.util.Map;
 /** Checks that one target master can take its share of the source's data. */
 public record MasterCheck(
         TransferTarget target, MasterContents master, WriteMode mode, Demands demands, Findings findings) {
-
-    static final List<String> ARGUMENT_LIMITS = List.of("proto-max-bulk-len", "client-query-buffer-limit");
 
     /** A command that every server with the module type has. */
     private static final Map<String, String> COMMAND_BY_MODULE_TYPE = Map.of(
@@ -39,7 +37,7 @@ public record MasterCheck(
         if (mode == WriteMode.FILL && master.databases().stream().anyMatch(target::takes)) {
             problem("has keys; use --replace to delete them, or --merge to replace only keys of the same name");
         }
-        if (mode.deletes() && master.hasSearchIndexes()) {
+        if (mode.deletes() && mode != WriteMode.UNDO && master.hasSearchIndexes()) {
             findings.warning(master.address()
                     + " has search indexes. They are deleted"
                     + (target.version().equals(ServerVersion.VEDETTE) ? "" : " and not backed up")
@@ -47,7 +45,9 @@ public record MasterCheck(
         }
         checkDatabases();
         checkMemory();
-        checkArgumentLimits();
+        // A merge may overwrite the keys that take the memory now.
+        long retainedBytes = mode == WriteMode.FILL ? master.usedBytes() : 0;
+        new SizeCheck(target, master.master(), findings).run(demands, retainedBytes);
         checkCommands(deletions);
         if (!target.version().equals(ServerVersion.VEDETTE)) {
             checkModules();
@@ -84,16 +84,6 @@ public record MasterCheck(
                     + ", which may be too little. The transfer fails if it runs out of memory or evicts a key.");
         } else if (!policy.equals("noeviction")) {
             findings.warning(master.address() + " " + setting + ". The transfer fails if it evicts a key.");
-        }
-    }
-
-    private void checkArgumentLimits() throws ToolException {
-        for (String directive : ARGUMENT_LIMITS) {
-            long limit = InfoFields.whole(nodes().setting(master.address(), directive), Long.MAX_VALUE);
-            if (demands.longestArgumentBytes() > limit) {
-                problem("has " + directive + " " + limit + ", but the source has a value of "
-                        + demands.longestArgumentBytes() + " bytes; raise it first");
-            }
         }
     }
 

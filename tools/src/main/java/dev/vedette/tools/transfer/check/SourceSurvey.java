@@ -17,6 +17,7 @@ import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.Conversion;
 import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.RequestLimits;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -31,8 +32,6 @@ import java.util.Set;
 /** Finds out which demands a running source makes on the target. */
 public record SourceSurvey(
         Side source, List<SourceShard> shards, boolean scans, TransferTarget target, PrintWriter out) {
-
-    private static final long DEFAULT_ARGUMENT_BYTES_MAX = 512L << 20;
 
     public void requireDistinct() throws ToolException {
         Set<String> ids = new HashSet<>();
@@ -95,11 +94,11 @@ public record SourceSurvey(
 
     private boolean isRestrictive(Member master, long sourceBytes) throws ToolException {
         NodeConnections nodes = target.side().nodes();
-        for (String directive : MasterCheck.ARGUMENT_LIMITS) {
-            if (InfoFields.whole(nodes.setting(master.address(), directive), Long.MAX_VALUE)
-                    < DEFAULT_ARGUMENT_BYTES_MAX) {
-                return true;
-            }
+        RequestLimits limits = RequestLimits.of(nodes, master.address());
+        long longest = Math.min(sourceBytes, RequestLimits.DEFAULT_BYTES);
+        if (limits.exceededBy(RequestLimits.DEFAULT_BYTES, longest, limits.freeBytes(sourceBytes, sourceBytes))
+                != null) {
+            return true;
         }
         InfoFields info = nodes.info(master.address());
         long limit = info.number("maxmemory", 0);

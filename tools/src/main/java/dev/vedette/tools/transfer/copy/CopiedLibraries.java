@@ -2,6 +2,7 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.FunctionLibraries;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.topology.SlotSet;
@@ -11,13 +12,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Keeps on every master of the target each function library that at least one shard of the source has. Thread-safe. */
 final class CopiedLibraries {
-
-    private static final Pattern NAME = Pattern.compile("(?i)#!.*?\\bname=[\"']?(\\w+)");
 
     /** The slots of the source's shards that have each library. */
     private final Map<String, SlotSet> holders = new HashMap<>();
@@ -35,10 +32,7 @@ final class CopiedLibraries {
     }
 
     synchronized void load(SlotSet shard, byte[] code, ClusterWriter writer) throws ToolException {
-        Matcher header = NAME.matcher(ByteText.of(code));
-        if (header.lookingAt()) {
-            holders.merge(header.group(1), shard, SlotSet::plus);
-        }
+        holders.merge(FunctionLibraries.nameOf(ByteText.of(code)), shard, SlotSet::plus);
         writer.loadLibrary(code);
     }
 

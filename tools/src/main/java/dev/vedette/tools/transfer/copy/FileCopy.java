@@ -7,6 +7,7 @@ import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.ProgressBar;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +34,7 @@ public final class FileCopy {
      * @param keys their number of keys, for the progress bar
      * @param databases maps each database of the files to one of the target
      * @param libraries whether to load the function libraries too
-     * @param preparation idempotent commands that every master runs first. They may include SELECT.
+     * @param preparation idempotent commands that every master runs first. They may include SELECT, and SCAN, which stands for deleting all keys one by one.
      */
     public void run(
             List<BackupManifest.Part> parts,
@@ -75,8 +76,10 @@ public final class FileCopy {
         for (byte[][] command : commands) {
             if (ByteText.of(command[0]).equalsIgnoreCase("SELECT")) {
                 writer.select(Integer.parseInt(ByteText.of(command[1])));
+            } else if (ByteText.of(command[0]).equals("SCAN")) {
+                writer.clear(SlotSet.of(0, SlotSet.SLOTS - 1));
             } else {
-                writer.sendToAll(command);
+                writer.sendToAll(command, IndexCopy.ALREADY_REMOVED.asPredicate());
             }
         }
     }

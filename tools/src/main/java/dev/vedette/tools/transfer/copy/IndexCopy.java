@@ -31,8 +31,7 @@ public final class IndexCopy {
     /** In a cluster, a command to one master may already have reached the others. */
     private static final Pattern ALREADY_CREATED = Pattern.compile("(?i)(index|alias) already exists");
 
-    private static final Pattern ALREADY_REMOVED =
-            Pattern.compile("(?i)unknown index|no such index|does not exist|not.found");
+    static final Pattern ALREADY_REMOVED = Pattern.compile("(?i)unknown index|no such index|does not exist|not.found");
 
     private final TransferTarget target;
     private final PrintWriter out;
@@ -165,6 +164,7 @@ public final class IndexCopy {
     /** Returns false, and records the reason under the command's first argument, if a master refuses it. Throws for a transient error. */
     private boolean sendToAll(List<String> command, Pattern harmless, Map<String, String> omitted)
             throws ToolException {
+        target.changes().record(ByteText.bytes(command));
         for (Member master : target.masters()) {
             String error = errorOf(master, command);
             if (error != null && Retries.isTransient(error)) {

@@ -1,9 +1,13 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.RequestLimits;
+import dev.vedette.tools.transfer.destination.SizeCheck;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;
@@ -29,11 +33,12 @@ record SnapshotLoad(
      * Verifies a file that may only use the target's databases, and returns its number of keys in these slots.
      *
      * @param origin the name of the data in messages
-     * @param observer receives the commands for the index definitions and the keys, except for large collections
+     * @param observer receives the commands for the index definitions and the keys, except for large ones
      */
     static long count(Path file, String origin, SlotSet slots, TransferTarget target, Consumer<byte[][]> observer)
             throws ToolException {
         AtomicLong keys = new AtomicLong();
+        AtomicLong largestBytes = new AtomicLong();
         RdbKeys.read(file, new RdbKeys.Receiver() {
             @Override
             public void key(int database, byte[][] command) throws ToolException {
@@ -47,8 +52,12 @@ record SnapshotLoad(
             }
 
             @Override
-            public boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
-                add(database, key);
+            public boolean large(int database, LargeValue value) throws ToolException {
+                add(database, value.key());
+                largestBytes.accumulateAndGet(value.bytes(), Math::max);
+                if (value.hasModuleType() || value.type().equals(LargeValue.ARRAY)) {
+                    target.unusable().addKey(value.key(), value.type());
+                }
                 return true;
             }
 
@@ -63,6 +72,10 @@ record SnapshotLoad(
                 keys.addAndGet(slots.contains(HashSlot.of(key)) ? 1 : 0);
             }
         });
+        // The Check step reads no snapshot for a target with the default limits.
+        if (largestBytes.get() > RequestLimits.DEFAULT_BYTES) {
+            SizeCheck.require(target, Demands.of(List.of(new BackupManifest.Part(file, slots, -1))));
+        }
         return keys.get();
     }
 
@@ -83,14 +96,13 @@ record SnapshotLoad(
     }
 
     @Override
-    public boolean collection(int database, byte[] key, LargeCollection value) throws ToolException {
-        int slot = HashSlot.of(key);
+    public boolean large(int database, LargeValue value) throws ToolException {
+        int slot = HashSlot.of(value.key());
         if (slots.contains(slot)) {
-            if (value.bytes() <= writer.payloadBytesMax()) {
+            writer.select(databases.applyAsInt(database));
+            if (!writer.sendPieces(slot, value)) {
                 return false;
             }
-            writer.select(databases.applyAsInt(database));
-            writer.sendPieces(slot, value);
             onKey.run();
         }
         return true;

@@ -37,6 +37,6 @@ public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions ac
 
     /** Returns a shell command that sends this command to one of the nodes. It contains no password. */
     public String cli(NodeAddress node, String... command) {
-        return ShellCommand.cli(node, access, List.of(command));
+        return ShellCommand.of("cli", ShellCommand.address(node), access, List.of(command));
     }
 }

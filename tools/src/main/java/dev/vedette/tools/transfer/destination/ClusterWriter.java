@@ -1,18 +1,21 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -29,6 +32,8 @@ public final class ClusterWriter implements AutoCloseable {
     private static final int BATCH_BYTES = 512 * 1024;
 
     private final TargetLinks links;
+    private final RdbVersion format;
+    private final Changes changes;
     private final Supplier<Retries> newRetries;
     private final AtomicLong keyedWrites;
     private final UnusableData unusable;
@@ -39,8 +44,16 @@ public final class ClusterWriter implements AutoCloseable {
     private long unsentBytes;
     private int database;
 
-    ClusterWriter(TargetLinks links, Supplier<Retries> newRetries, AtomicLong keyedWrites, UnusableData unusable) {
+    ClusterWriter(
+            TargetLinks links,
+            RdbVersion format,
+            Changes changes,
+            Supplier<Retries> newRetries,
+            AtomicLong keyedWrites,
+            UnusableData unusable) {
         this.links = links;
+        this.format = format;
+        this.changes = changes;
         this.newRetries = newRetries;
         this.keyedWrites = keyedWrites;
         this.unusable = unusable;
@@ -69,6 +82,7 @@ public final class ClusterWriter implements AutoCloseable {
     public List<Reply> once(List<Write> batch) throws ToolException {
         flush();
         batch.forEach(write -> unusable.addCommand(write.command));
+        changes.recordDatabase(database);
         links.send(batch);
         return links.receive(batch);
     }
@@ -80,6 +94,10 @@ public final class ClusterWriter implements AutoCloseable {
 
     /** Like {@link #sendToAll(byte[][])}, but ignores the errors that match. */
     public void sendToAll(byte[][] command, Predicate<String> harmless) throws ToolException {
+        changes.record(command);
+        if (ByteText.of(command[0]).equalsIgnoreCase("FLUSHDB")) {
+            changes.recordDatabase(database);
+        }
         Retries retries = newRetries.get();
         while (true) {
             List<Write> batch = flush().masters().stream()
@@ -115,26 +133,41 @@ public final class ClusterWriter implements AutoCloseable {
         return links.payloadBytesMax();
     }
 
-    /** Writes a collection in pieces. They are not idempotent, so any failure restarts the key. */
-    public void sendPieces(int slot, LargeCollection value) throws ToolException {
+    /**
+     * Writes a value in pieces. They are not idempotent, so any failure restarts the key. Returns false if the value must be sent
+     * whole: it is small enough or indivisible, or the target forbids a command of its pieces.
+     */
+    public boolean sendPieces(int slot, LargeValue value) throws ToolException {
+        long bytesMax = payloadBytesMax();
         Retries retries = newRetries.get();
-        while (true) {
+        while (value.bytes() > bytesMax) {
             AtomicReference<String> failure = new AtomicReference<>();
-            value.writeTo(commands -> {
-                if (failure.get() == null) {
+            AtomicBoolean forbidden = new AtomicBoolean();
+            boolean divided = value.writeTo(format, bytesMax, commands -> {
+                if (failure.get() == null && !forbidden.get()) {
                     List<Write> batch = commands.stream()
                             .map(command -> new Write(slot, command))
                             .toList();
                     keyedWrites.addAndGet(batch.size());
-                    failure.set(transientFailure(batch, once(batch), _ -> false));
+                    List<Reply> replies = once(batch);
+                    forbidden.set(replies.stream().anyMatch(ClusterWriter::isForbidden));
+                    failure.set(transientFailure(batch, replies, _ -> forbidden.get()));
                 }
             });
             String reason = failure.get();
-            if (reason == null) {
-                return;
+            if (forbidden.get()) {
+                once(List.of(Write.of("UNLINK", value.temporaryName())));
+                return false;
+            } else if (reason == null) {
+                return divided;
             }
             retries.failed(reason);
         }
+        return false;
+    }
+
+    private static boolean isForbidden(Reply reply) {
+        return reply instanceof Reply.Error(String error) && CommandProbe.isUnavailable(error);
     }
 
     /** Deletes the keys of these slots. */
@@ -209,6 +242,7 @@ public final class ClusterWriter implements AutoCloseable {
             awaitInFlight();
             connect();
             keyedWrites.addAndGet(unsent.size());
+            changes.recordDatabase(database);
             links.send(unsent);
             inFlight = unsent;
             unsent = new ArrayList<>();

@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.LargeCollection;
+import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.ToolException;
@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** A summary of the source's RDB files, against which the target is checked. Its size does not depend on the number of keys. */
+/** A summary of the source's RDB files, against which the target is checked. It lists only the large values. */
 public final class Demands implements RdbKeys.Receiver {
 
     private static final int KEY_OVERHEAD_BYTES_MIN = 16;
@@ -26,6 +26,7 @@ public final class Demands implements RdbKeys.Receiver {
     public static final int MEMORY_FACTOR = 3;
 
     private final List<BackupManifest.Part> parts = new ArrayList<>();
+    private final List<LargeValue> largeValues = new ArrayList<>();
     private final long[] bytesBySlot = new long[SlotSet.SLOTS];
     private final Set<Integer> databases = new TreeSet<>();
     private final Set<Integer> payloadVersions = new TreeSet<>();
@@ -68,15 +69,22 @@ public final class Demands implements RdbKeys.Receiver {
         }
     }
 
-    /** Such a collection is written in pieces if necessary, so no argument limit applies. */
     @Override
-    public boolean collection(int database, byte[] key, LargeCollection value) {
-        int slot = HashSlot.of(key);
+    public boolean large(int database, LargeValue value) {
+        int slot = HashSlot.of(value.key());
         if (parts.getLast().slots().contains(slot)) {
             keys++;
             databases.add(database);
-            bytesBySlot[slot] += value.bytes();
-            payloadVersions.add(value.rdbVersion());
+            largeValues.add(value);
+            if (value.expireAtMillis() < 0 || value.expireAtMillis() > nowMillis) {
+                bytesBySlot[slot] += value.bytes();
+            }
+            if (!value.type().equals(LargeValue.STRING)) {
+                payloadVersions.add(value.rdbVersion());
+            }
+            if (value.hasModuleType()) {
+                moduleTypes.add(value.type());
+            }
         }
         return true;
     }
@@ -122,7 +130,14 @@ public final class Demands implements RdbKeys.Receiver {
         return libraries;
     }
 
-    public int longestArgumentBytes() {
+    List<LargeValue> largeValuesIn(SlotSet slots) {
+        return largeValues.stream()
+                .filter(value -> slots.contains(HashSlot.of(value.key())))
+                .toList();
+    }
+
+    /** Leaves out the large values. */
+    int longestArgumentBytes() {
         return longestArgumentBytes;
     }
 

@@ -120,6 +120,6 @@ public final class ImportMode {
     private static String command(Side side, List<NodeAddress> nodes) {
         return nodes.stream()
                 .map(node -> side.cli(node, "CONFIG", "SET", "import-mode", "no"))
-                .collect(Collectors.joining(" && "));
+                .collect(Collectors.joining("; "));
     }
 }

@@ -27,10 +27,6 @@ import java.util.List;
  */
 final class TargetLinks implements AutoCloseable {
 
-    /** Bounds the tool's memory, and the time for which one RESTORE blocks the target. */
-    private static final long PAYLOAD_BYTES_MAX = 32 << 20;
-
-    private static final long COMMAND_OVERHEAD_BYTES = 64 * 1024;
     private static final byte[][] INFO = NodeConnections.utf8("INFO", "replication");
 
     private final Side side;
@@ -43,7 +39,7 @@ final class TargetLinks implements AutoCloseable {
     private boolean outdated = true;
     private boolean lostWrites;
     private int database;
-    private long payloadBytesMax = PAYLOAD_BYTES_MAX;
+    private long payloadBytesMax = Long.MAX_VALUE;
 
     TargetLinks(Side side, MasterWatch watch, ImportMode importMode, PrintWriter out) {
         this.side = side;
@@ -222,12 +218,8 @@ final class TargetLinks implements AutoCloseable {
             if (database != 0) {
                 require("SELECT", Integer.toString(database));
             }
-            for (String directive : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
-                String limit =
-                        connection.call("CONFIG", "GET", directive).fields().getOrDefault(directive, "");
-                payloadBytesMax =
-                        Math.min(payloadBytesMax, InfoFields.whole(limit, Long.MAX_VALUE) - COMMAND_OVERHEAD_BYTES);
-            }
+            payloadBytesMax =
+                    Math.min(payloadBytesMax, RequestLimits.of(connection).payloadBytesMax());
         }
 
         String require(String... command) throws IOException, ToolException {

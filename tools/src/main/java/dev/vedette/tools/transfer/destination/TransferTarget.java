@@ -7,6 +7,7 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ public final class TransferTarget {
     private final ImportMode importMode;
     private final PrintWriter out;
     private final MasterWatch watch;
+    private final Changes changes = new Changes();
     private final AtomicLong keyedWrites = new AtomicLong();
     private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
@@ -79,6 +81,10 @@ public final class TransferTarget {
         return side;
     }
 
+    public Changes changes() {
+        return changes;
+    }
+
     public MasterWatch watch() {
         return watch;
     }
@@ -106,7 +112,12 @@ public final class TransferTarget {
     /** Returns a new writer, which connects on first use. Thread-safe. */
     public ClusterWriter writer() {
         return new ClusterWriter(
-                new TargetLinks(side, watch, importMode, out), () -> new Retries(side, out), keyedWrites, unusable);
+                new TargetLinks(side, watch, importMode, out),
+                RdbVersion.of(version),
+                changes,
+                () -> new Retries(side, out),
+                keyedWrites,
+                unusable);
     }
 
     /** Rewrites a snapshot in the target's format. Throws with the names of any keys that the target cannot hold. */

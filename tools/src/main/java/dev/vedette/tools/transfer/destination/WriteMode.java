@@ -11,6 +11,8 @@ public enum WriteMode {
     MERGE,
     /** The keys of those databases are deleted. The rest is as in {@link #FILL}. */
     REPLACE_KEYS,
+    /** Only the {@link Changes} of an earlier transfer are deleted. */
+    UNDO,
     /** All databases and function libraries are deleted. */
     REPLACE_ALL;
 
@@ -21,6 +23,6 @@ public enum WriteMode {
     }
 
     public boolean deletes() {
-        return this == REPLACE_KEYS || this == REPLACE_ALL;
+        return this != FILL && this != MERGE;
     }
 }

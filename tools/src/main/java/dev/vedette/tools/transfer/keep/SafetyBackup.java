@@ -16,6 +16,7 @@ import dev.vedette.tools.nodes.SourceMasters;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
+import dev.vedette.tools.transfer.destination.SizeCheck;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -164,6 +165,7 @@ public final class SafetyBackup {
                     "vedette-replaced-",
                     "-" + UUID.randomUUID().toString().substring(0, 4));
             DurableFiles.publish(partial, finished);
+            target.changes().keepIn(finished);
             return finished;
         } catch (IOException failure) {
             throw ToolException.failed(
@@ -192,7 +194,13 @@ public final class SafetyBackup {
                 partial.resolve(NOTE_FILE),
                 "The data of " + target.side().seed() + " before a transfer. 'vedette restore' puts it back.\n"));
         // Read it back as a restore would.
-        Demands.of(BackupManifest.read(partial).parts());
+        Demands demands = Demands.of(BackupManifest.read(partial).parts());
+        try {
+            SizeCheck.require(target, demands);
+        } catch (ToolException tooLarge) {
+            throw tooLarge.withMessage(
+                    "the target could not take its own backup back: " + tooLarge.getMessage() + ", or " + WAIVER);
+        }
     }
 
     private void scan(MasterContents master, Path file) throws IOException, ToolException {

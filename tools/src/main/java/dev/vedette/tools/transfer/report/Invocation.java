@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.report;
 
+import dev.vedette.tools.backup.ShellWords;
 import dev.vedette.tools.backup.Tool;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -39,8 +40,8 @@ public record Invocation(String name, List<String> parameters, Map<String, Strin
 
     private static String value(CommandLine.Model.ArgSpec argument) {
         return argument.getValue() instanceof Path path
-                ? ShellCommand.quote(path)
-                : ShellCommand.quote(String.join(",", argument.originalStringValues()));
+                ? ShellWords.quote(path)
+                : ShellWords.quote(String.join(",", argument.originalStringValues()));
     }
 
     public boolean has(String option) {
@@ -60,7 +61,7 @@ public record Invocation(String name, List<String> parameters, Map<String, Strin
     }
 
     public Invocation withParameter(Path path) {
-        return new Invocation(name, List.of(ShellCommand.quote(path)), options);
+        return new Invocation(name, List.of(ShellWords.quote(path)), options);
     }
 
     /** Returns the text of those of these options that were given. */
@@ -72,6 +73,6 @@ public record Invocation(String name, List<String> parameters, Map<String, Strin
     public String toString() {
         return Stream.concat(parameters.stream(), options.values().stream())
                 .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(" ", "vedette " + name + " ", ""));
+                .collect(Collectors.joining(" ", ShellWords.program(name), ""));
     }
 }

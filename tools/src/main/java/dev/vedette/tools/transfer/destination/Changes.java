@@ -1,0 +1,92 @@
+package dev.vedette.tools.transfer.destination;
+
+import dev.vedette.file.Fsync;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.FunctionLibraries;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The databases, function libraries, search indexes and aliases that a transfer has changed. Each is listed in the target's
+ * backups before it is changed, so that the list is complete after SIGKILL too. Thread-safe.
+ */
+public final class Changes {
+
+    /** Each line has a kind, a space and a URL-encoded name. */
+    private static final String FILE_NAME = "changed.txt";
+
+    /** The kinds of named things. */
+    public enum Kind {
+        DATABASE,
+        LIBRARY,
+        INDEX,
+        ALIAS
+    }
+
+    private final Set<String> lines = new TreeSet<>();
+    private final List<Path> files = new ArrayList<>();
+
+    public static Changes read(Path backup) throws ToolException {
+        try {
+            Changes changes = new Changes();
+            changes.lines.addAll(Files.readAllLines(backup.resolve(FILE_NAME)));
+            return changes;
+        } catch (IOException failure) {
+            throw ToolException.failed("--undo needs the backup that a transfer has taken of its target", failure);
+        }
+    }
+
+    public synchronized void keepIn(Path backup) throws IOException {
+        files.add(Files.write(backup.resolve(FILE_NAME), lines));
+        Fsync.path(files.getLast());
+        Fsync.path(backup);
+    }
+
+    /** Records the subject of a command that is about to be sent to all masters. */
+    public void record(byte[][] command) throws ToolException {
+        String subject = command.length > 1 ? ByteText.of(command[1]) : "";
+        String last = ByteText.of(command[command.length - 1]);
+        switch (ByteText.of(command[0])) {
+            case "FUNCTION" -> add(Kind.LIBRARY, subject.equals("LOAD") ? FunctionLibraries.nameOf(last) : last);
+            case "FT.CREATE", "FT.DROPINDEX" -> add(Kind.INDEX, subject);
+            case "FT.ALIASADD", "FT.ALIASDEL" -> add(Kind.ALIAS, subject);
+            default -> {}
+        }
+    }
+
+    public void recordDatabase(int number) throws ToolException {
+        add(Kind.DATABASE, Integer.toString(number));
+    }
+
+    private synchronized void add(Kind kind, String name) throws ToolException {
+        String line = kind + " " + URLEncoder.encode(name, StandardCharsets.ISO_8859_1);
+        for (Path file : lines.contains(line) ? List.<Path>of() : files) {
+            try {
+                Fsync.path(Files.writeString(file, line + "\n", StandardOpenOption.APPEND));
+            } catch (NoSuchFileException deleted) {
+                // The operator no longer needs this backup.
+            } catch (IOException failure) {
+                throw ToolException.failed("cannot write " + file, failure);
+            }
+        }
+        lines.add(line);
+    }
+
+    public synchronized List<String> names(Kind kind) {
+        return lines.stream()
+                .filter(line -> line.startsWith(kind + " "))
+                .map(line -> URLDecoder.decode(line.substring(line.indexOf(' ') + 1), StandardCharsets.ISO_8859_1))
+                .toList();
+    }
+}

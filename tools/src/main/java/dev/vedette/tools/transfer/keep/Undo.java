@@ -1,0 +1,76 @@
+package dev.vedette.tools.transfer.keep;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.RdbExcerpt;
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.FunctionLibraries;
+import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.transfer.destination.Changes;
+import dev.vedette.tools.transfer.destination.Changes.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Limits the restore of a {@link SafetyBackup} to the {@link Changes} of its transfer. */
+public final class Undo implements AutoCloseable {
+
+    private final Changes changes;
+    private @Nullable Staging excerpts;
+
+    public Undo(Path backup) throws ToolException {
+        changes = Changes.read(backup);
+    }
+
+    /** Returns the commands with which the Copy step removes the transfer's data. */
+    public List<byte[][]> deletions(byte[][] flush, boolean hasSearchIndexes) {
+        List<List<String>> named = new ArrayList<>();
+        changes.names(Kind.LIBRARY).forEach(name -> named.add(List.of("FUNCTION", "DELETE", name)));
+        if (hasSearchIndexes) {
+            changes.names(Kind.ALIAS).forEach(name -> named.add(List.of("FT.ALIASDEL", name)));
+            changes.names(Kind.INDEX).forEach(name -> named.add(List.of("FT.DROPINDEX", name)));
+        }
+        List<byte[][]> commands =
+                new ArrayList<>(named.stream().map(ByteText::bytes).toList());
+        for (String database : changes.names(Kind.DATABASE)) {
+            // Database 0 comes first, and needs no permission for SELECT.
+            if (!database.equals("0")) {
+                commands.add(NodeConnections.utf8("SELECT", database));
+            }
+            // A flush would also drop the indexes of other applications.
+            commands.add(hasSearchIndexes ? NodeConnections.utf8("SCAN", "0") : flush);
+        }
+        return commands;
+    }
+
+    /** Returns the changed databases and libraries of the files. The result is valid until {@link #close}. */
+    public List<BackupManifest.Part> select(List<BackupManifest.Part> parts) throws ToolException {
+        List<BackupManifest.Part> selected = new ArrayList<>();
+        try {
+            excerpts = Staging.temporary("restore");
+            for (BackupManifest.Part part : parts) {
+                part.requireRecordedSize();
+                Path file = excerpts.file(selected.size() + ".rdb");
+                RdbExcerpt changed = new RdbExcerpt(
+                        database -> changes.names(Kind.DATABASE).contains(Integer.toString(database)),
+                        code -> changes.names(Kind.LIBRARY).contains(FunctionLibraries.nameOf(code)));
+                boolean shorter = changed.write(part.file(), file);
+                selected.add(shorter ? new BackupManifest.Part(file, part.slots(), Files.size(file)) : part);
+            }
+            return selected;
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot copy the changed part of the backup to TMPDIR", failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (excerpts != null) {
+            excerpts.close();
+        }
+    }
+}
