@@ -62,6 +62,7 @@ class UnusableDataLive {
         send(source, "ARSET seats 0 a");
         send(source, "VADD points VALUES 2 1 2 a");
         String[] named = {"type array, such as \"seats\"", "type vectorset, such as \"points\""};
+        new Import("--fence", "--dry-run").assertEnds(false, named);
         new Import("--fence").assertEnds(false, named);
         assertEquals("0", send(target, "DBSIZE"));
         assertNeverFenced();
@@ -69,6 +70,14 @@ class UnusableDataLive {
         new Import().assertEnds(true, named);
         new Import("--fence", "--replace", "--allow-unusable").assertEnds(true, named);
         assertEquals("array", send(target, "TYPE seats"));
+    }
+
+    @Test
+    void aScanNamesALargeValue() throws IOException {
+        send(source, "CONFIG SET rdbcompression no");
+        send(source, "ARSET seats 0 " + "a".repeat(600_000));
+        send(source, "ACL SETUSER default -psync -sync -config");
+        new Import().assertEnds(true, "SCAN", "type array, such as \"seats\"");
     }
 
     @ParameterizedTest

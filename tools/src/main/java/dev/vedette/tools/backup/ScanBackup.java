@@ -216,7 +216,7 @@ public final class ScanBackup {
             if (expiry >= 0) {
                 rdb.expireAtMillis(expiryCommand.equals("PTTL") ? System.currentTimeMillis() + expiry : expiry);
             }
-            versions.add(DumpPayload.version(payload));
+            versions.add(DumpPayload.knownVersion(payload));
             int valueBytes = payload.length - 1 - PAYLOAD_FOOTER_BYTES;
             rdb.opaque(key, 0, key.length, Byte.toUnsignedInt(payload[0]), payload, 1, valueBytes);
         }

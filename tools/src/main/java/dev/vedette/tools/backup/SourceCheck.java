@@ -154,6 +154,8 @@ final class SourceCheck {
                 .sorted()
                 .map(COMMAND_STAT::matcher)
                 .filter(stat -> stat.matches() && !known.contains(ByteText.lower(stat.group(1))))
+                .filter(stat ->
+                        !stat.group(1).matches("(?i)_ft\\..*|ft\\._.*ifn?x")) // internal to Redis's search module
                 .forEach(stat -> report.problem("Vedette lacks the command "
                         + stat.group(1).replace('|', ' ').toUpperCase(Locale.ROOT) + " (calls on the source: "
                         + stat.group(2) + ")"));

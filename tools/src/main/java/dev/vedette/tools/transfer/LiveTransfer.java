@@ -35,6 +35,7 @@ final class LiveTransfer implements Transfer {
     private final Destination destination;
     private final TransferTarget target;
     private final LiveOptions options;
+    private final boolean dryRun;
     private final StopSignals signals;
     private final BinaryOperator<String> summary;
     private final PrintWriter out;
@@ -50,6 +51,7 @@ final class LiveTransfer implements Transfer {
             Side source,
             Destination destination,
             LiveOptions options,
+            boolean dryRun,
             StopSignals signals,
             BinaryOperator<String> summary,
             PrintWriter out)
@@ -58,6 +60,7 @@ final class LiveTransfer implements Transfer {
         this.destination = destination;
         this.target = destination.target();
         this.options = options;
+        this.dryRun = dryRun;
         this.signals = signals;
         this.summary = summary;
         this.out = out;
@@ -81,6 +84,8 @@ final class LiveTransfer implements Transfer {
         findings.attempt(this::createSpool);
         if (hasTarget) {
             Demands demands = hasSource ? checkSource(findings) : new Demands();
+            demands.addTo(target.unusable());
+            findings.attempt(this::requireUsable);
             destination.check(demands, findings);
             if (spool != null) {
                 // Frees the space of the surveyed snapshots.
@@ -111,13 +116,12 @@ final class LiveTransfer implements Transfer {
             scanVerification.check(options.follow, options.fences(), findings);
         }
         findings.attempt(() -> indexes.check(copy.indexes(), false, findings));
-        findings.attempt(this::requireUsable);
         if (options.fences()) {
             findings.attempt(() -> fence.check(findings));
         }
         findings.attempt(() -> verification.check(options.demandsComparison(), findings));
         findings.attempt(() -> survey.checkWriteCommands(findings));
-        return spool == null ? new Demands() : survey.demands(spool, findings);
+        return spool == null ? new Demands() : survey.demands(spool, dryRun, findings);
     }
 
     @Override
@@ -134,6 +138,7 @@ final class LiveTransfer implements Transfer {
             prepareTarget();
         }
         copy.start(snapshots);
+        requireUsable();
         if (options.follow) {
             // The target can then build its indexes before the cutover.
             copyIndexes();
@@ -194,7 +199,6 @@ final class LiveTransfer implements Transfer {
     }
 
     private void follow() throws ToolException {
-        requireUsable();
         destination.continuity().watchEviction();
         verification.prepare();
         signals.expectCutOver();

@@ -77,7 +77,7 @@ public final class Pipeline {
     public void move(Side source, Side target, LiveOptions live, BinaryOperator<String> summary) throws ToolException {
         live.validate();
         Destination destination = new Destination(target, live.mode(), options, invocation, out);
-        run(new LiveTransfer(source, destination, live, signals, summary, out));
+        run(new LiveTransfer(source, destination, live, options.dryRun, signals, summary, out));
     }
 
     private void run(Transfer transfer) throws ToolException {

@@ -192,6 +192,16 @@ public final class DumpPayload {
         return payload.length < FOOTER_BYTES ? -1 : version(payload, payload.length - FOOTER_BYTES);
     }
 
+    /**
+     * Returns the version under which a file without a checksum may hold the payload's value. A later version is lowered to the
+     * last known one, once the payload's own checksum has been verified.
+     */
+    @ApiStatus.Internal
+    public static int knownVersion(byte[] payload) throws RdbFormatException {
+        int version = version(payload, verified(PayloadBytes.of(payload), false));
+        return Math.min(version, RdbFormat.isValkey(version) ? RdbFormat.VERSION_VALKEY_9 : RdbFormat.VERSION_READ_MAX);
+    }
+
     /** Returns whether Redis 7.0 accepts a valid payload's footer. It rejects a newer version, and a checksum of zero. */
     @ApiStatus.Internal
     public static boolean isPortable(byte[] payload) {

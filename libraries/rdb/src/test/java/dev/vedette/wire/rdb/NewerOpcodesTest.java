@@ -67,6 +67,16 @@ class NewerOpcodesTest {
         assertThrows(RdbFormatException.class, () -> Transcript.of(dump));
     }
 
+    @ParameterizedTest
+    @CsvSource({"16, 15", "81, 80"})
+    void aLaterPayloadGetsAKnownVersionOnlyIfItIsIntact(int version, int known) throws IOException {
+        byte[] content = {0, 1, 'v', (byte) version, 0};
+        byte[] payload = DumpBytes.join(content, DumpBytes.little(Crc64.update(0, content, 0, content.length), 8));
+        assertEquals(known, DumpPayload.knownVersion(payload));
+        payload[2] = 'w';
+        assertThrows(RdbFormatException.class, () -> DumpPayload.knownVersion(payload));
+    }
+
     private static DumpBytes oneKey(String header, int type) {
         return new DumpBytes().raw(DumpBytes.ascii(header)).key(type, "k").string("v");
     }

@@ -23,14 +23,24 @@ public record MasterCheck(
 
     /** A command that every server with the module type has. */
     private static final Map<String, String> COMMAND_BY_MODULE_TYPE = Map.of(
-            "ReJSON-RL", "JSON.TYPE",
-            "MBbloom--", "BF.SCANDUMP",
-            "MBbloomCF", "CF.INFO",
-            "CMSk-TYPE", "CMS.INFO",
-            "TopK-TYPE", "TOPK.INFO",
-            "TDIS-TYPE", "TDIGEST.INFO",
-            "TSDB-TYPE", "TS.INFO",
-            "vectorset", "VCARD");
+            "ReJSON-RL",
+            "JSON.TYPE",
+            "MBbloom--",
+            "BF.SCANDUMP",
+            "MBbloomCF",
+            "CF.INFO",
+            "CMSk-TYPE",
+            "CMS.INFO",
+            "TopK-TYPE",
+            "TOPK.INFO",
+            "TDIS-TYPE",
+            "TDIGEST.INFO",
+            "TSDB-TYPE",
+            "TS.INFO",
+            "array",
+            "ARLEN",
+            "vectorset",
+            "VCARD");
 
     /** Runs all checks. {@code deletions} are the commands that will delete the replaced data. */
     public void run(List<byte[][]> deletions) throws ToolException {

@@ -60,10 +60,10 @@ public record SourceSurvey(
         }
     }
 
-    /** Returns the demands of a snapshot in the spool directory, or none if the target clearly takes any data of this size. */
-    public Demands demands(Staging spool, Findings findings) throws ToolException {
+    /** Returns the demands of a snapshot in the spool directory. A real run reads none if the target clearly takes data of this size. */
+    public Demands demands(Staging spool, boolean dryRun, Findings findings) throws ToolException {
         List<BackupManifest.Part> parts = new ArrayList<>();
-        if (isInDoubt(spool)) {
+        if (dryRun || isInDoubt(spool)) {
             out.println("Reading a snapshot of the source, to check it against the target.");
             for (SourceShard shard : shards) {
                 Path file = spool.file("survey-" + shard.slots().first() + ".rdb");

@@ -4,6 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.ReplicatedIndexes;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.nodes.Table;
@@ -11,11 +12,15 @@ import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.RequestLimits;
+import dev.vedette.tools.transfer.destination.SizeCheck;
 import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -179,10 +184,20 @@ abstract class SourceFeed {
     /** Converts the file for the target, and returns its number of keys. */
     long verify(NodeAddress master) throws ToolException {
         context.target().convert(file);
-        return SnapshotLoad.count(file, master.toString(), slots, context.target(), command -> {
-            context.target().unusable().addCommand(command);
-            indexes.apply(Args.of(command));
-        });
+        Demands demands = Demands.of(List.of(new BackupManifest.Part(file, slots, -1)));
+        for (int database : demands.databases()) {
+            if (!context.target().takes(database)) {
+                throw ToolException.failed(
+                        master + " has keys in database " + database + ", but a cluster has only database 0");
+            }
+        }
+        // The Check step reads no snapshot for a target with the default limits.
+        if (demands.largeValuesIn(slots).stream().anyMatch(value -> value.bytes() > RequestLimits.DEFAULT_BYTES)) {
+            SizeCheck.require(context.target(), demands);
+        }
+        demands.addTo(context.target().unusable());
+        demands.indexes().definitions().forEach(command -> indexes.apply(Args.of(command)));
+        return demands.keys();
     }
 
     /** Verifies the snapshot in the file, and only then replaces any earlier copy with it. */

@@ -5,6 +5,7 @@ import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.DumpPayload;
@@ -13,7 +14,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -30,7 +33,8 @@ public final class Demands implements RdbKeys.Receiver {
     private final long[] bytesBySlot = new long[SlotSet.SLOTS];
     private final Set<Integer> databases = new TreeSet<>();
     private final Set<Integer> payloadVersions = new TreeSet<>();
-    private final Set<String> moduleTypes = new TreeSet<>();
+    private final Map<String, byte[]> keyByType = new TreeMap<>();
+    private final List<byte[][]> indexCommands = new ArrayList<>();
     private final Set<String> libraries = new LinkedHashSet<>();
     private final SearchIndexes indexes = new SearchIndexes();
     private final long nowMillis = System.currentTimeMillis();
@@ -65,7 +69,7 @@ public final class Demands implements RdbKeys.Receiver {
         }
         if (!isString) {
             payloadVersions.add(DumpPayload.version(value));
-            DumpPayload.moduleType(value).ifPresent(moduleTypes::add);
+            DumpPayload.opaqueType(value).ifPresent(type -> keyByType.putIfAbsent(type, command[1]));
         }
     }
 
@@ -82,8 +86,8 @@ public final class Demands implements RdbKeys.Receiver {
             if (!value.type().equals(LargeValue.STRING)) {
                 payloadVersions.add(value.rdbVersion());
             }
-            if (value.hasModuleType()) {
-                moduleTypes.add(value.type());
+            if (value.hasModuleType() || value.type().equals(LargeValue.ARRAY)) {
+                keyByType.putIfAbsent(value.type(), value.key());
             }
         }
         return true;
@@ -98,6 +102,12 @@ public final class Demands implements RdbKeys.Receiver {
     @Override
     public void indexes(List<byte[][]> definitions) {
         indexes.add(definitions);
+        indexCommands.addAll(definitions);
+    }
+
+    public void addTo(UnusableData unusable) {
+        keyByType.forEach((type, key) -> unusable.addKey(key, type));
+        indexCommands.forEach(unusable::addCommand);
     }
 
     public SearchIndexes indexes() {
@@ -121,8 +131,9 @@ public final class Demands implements RdbKeys.Receiver {
         return payloadVersions;
     }
 
+    /** Also includes the type array. */
     public Set<String> moduleTypes() {
-        return moduleTypes;
+        return keyByType.keySet();
     }
 
     /** Returns the source of each function library, one byte per char. */
@@ -130,7 +141,7 @@ public final class Demands implements RdbKeys.Receiver {
         return libraries;
     }
 
-    List<LargeValue> largeValuesIn(SlotSet slots) {
+    public List<LargeValue> largeValuesIn(SlotSet slots) {
         return largeValues.stream()
                 .filter(value -> slots.contains(HashSlot.of(value.key())))
                 .toList();
