@@ -238,7 +238,13 @@ public final class Connector implements AutoCloseable {
     public synchronized void close() {
         streams.forEach(RawConnection::close);
         if (vertx != null) {
-            vertx.close();
+            // An exiting JVM waits for event loops that are still polling.
+            vertx.close()
+                    .otherwiseEmpty()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+                    .join();
         }
     }
 }
