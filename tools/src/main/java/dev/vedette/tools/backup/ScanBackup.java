@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,8 @@ public final class ScanBackup {
     private static final Pattern FORBIDDEN =
             Pattern.compile("NOPERM|ERR (?i)(unknown|.*(not allowed|disabled|not supported|unsupported))");
     private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)");
-    private static final int KEYS_PER_READ = 200;
+    private static final String KEYS_PER_READ = "200";
+    private static final long NEW_KEYS_MIN = 1_000_000;
     private static final int PAYLOAD_FOOTER_BYTES = 10;
     private static final long MISSING = -2;
 
@@ -179,23 +179,30 @@ public final class ScanBackup {
         }
     }
 
+    /** Skips the keys that SCAN repeats, which would make the file unloadable. Two independent hashes identify a key. */
     private void scan(RdbWriter rdb, long expectedKeys) throws IOException, ToolException {
-        try (DistinctKeys keys = new DistinctKeys(DurableFiles.parent(file), expectedKeys)) {
+        long capacity = expectedKeys * 3 / 2 + NEW_KEYS_MIN;
+        try (KeyIndex seen = new KeyIndex(capacity)) {
             String cursor = "0";
             do {
-                List<Reply> page = call("SCAN", cursor, "COUNT", "1000").elements();
+                List<Reply> page = call("SCAN", cursor, "COUNT", KEYS_PER_READ).elements();
                 cursor = String.valueOf(page.getFirst().text());
+                List<String> keys = new ArrayList<>();
                 for (Reply name : page.getLast().elements()) {
-                    keys.add(ByteText.bytes(String.valueOf(name.byteText())));
+                    String key = String.valueOf(name.byteText());
+                    long secondHash = Integer.toUnsignedLong(key.hashCode()) + 1;
+                    if (seen.get(0, key) != secondHash) {
+                        seen.put(0, key, secondHash);
+                        keys.add(key);
+                    }
+                }
+                dump(rdb, keys);
+                capacity -= keys.size();
+                if (capacity < 0) {
+                    throw ToolException.failed(
+                            server.address() + " has gained too many keys during the scan; try again");
                 }
             } while (!cursor.equals("0"));
-            while (keys.hasPartitions()) {
-                for (List<String> batch : keys.takePartition().stream()
-                        .gather(Gatherers.windowFixed(KEYS_PER_READ))
-                        .toList()) {
-                    dump(rdb, batch);
-                }
-            }
         }
     }
 

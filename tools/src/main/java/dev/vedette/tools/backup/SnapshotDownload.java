@@ -98,10 +98,6 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
         return message.contains(" sent no snapshot: ") && ScanBackup.isForbidden(message);
     }
 
-    public long keys() {
-        return verified().keys();
-    }
-
     public VerifiedRdb verified() {
         return Objects.requireNonNull(verified, "the snapshot is unverified");
     }

@@ -1,17 +1,10 @@
 package dev.vedette.tools.backup;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.syntax.ByteText;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ScanBackupTest {
 
@@ -31,20 +24,5 @@ class ScanBackupTest {
                 "ERR BGSAVE failed")) {
             assertFalse(ScanBackup.isForbidden(error), error);
         }
-    }
-
-    @Test
-    void aKeyThatScanRepeatsIsReadOnce(@TempDir Path directory) throws IOException {
-        List<String> names = IntStream.range(0, 50).mapToObj("\u00ff"::repeat).toList();
-        List<String> found = new ArrayList<>();
-        try (DistinctKeys keys = new DistinctKeys(directory, 500_000)) {
-            for (int i = 0; i < 3 * names.size(); i++) {
-                keys.add(ByteText.bytes(names.get(i % names.size())));
-            }
-            while (keys.hasPartitions()) {
-                found.addAll(keys.takePartition());
-            }
-        }
-        assertEquals(names, found.stream().sorted().toList());
     }
 }

@@ -18,6 +18,7 @@ import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.Conversion;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.RequestLimits;
+import dev.vedette.tools.transfer.destination.MasterContents;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -76,7 +77,15 @@ public record SourceSurvey(
             parts.forEach(
                     part -> findings.attempt(() -> Conversion.rewrite(part.file(), part.file(), target.version())));
         }
-        return Demands.of(parts);
+        Demands demands = Demands.of(parts);
+        if (target.takesAllDatabases()) {
+            demands.databases()
+                    .addAll(MasterContents.of(
+                                    source.nodes(),
+                                    Member.standalone(shards.getFirst().master()))
+                            .databases());
+        }
+        return demands;
     }
 
     private boolean isInDoubt(Staging spool) throws ToolException {

@@ -4,11 +4,8 @@ import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
-import dev.vedette.tools.transfer.destination.MasterContents;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import java.util.List;
@@ -18,24 +15,13 @@ import java.util.Locale;
 record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTarget target, Findings findings) {
 
     void run(boolean scans) {
-        findings.attempt(target.takesAllDatabases() ? this::checkDatabases : () -> requireOneDatabase(master));
+        if (!target.takesAllDatabases()) {
+            findings.attempt(() -> requireOneDatabase(master));
+        }
         if (!scans) {
             checkMinReplicas();
         }
         findings.attempt(this::checkCommands);
-    }
-
-    private void checkDatabases() throws ToolException {
-        NodeAddress node = target.masters().getFirst().address();
-        for (int database : MasterContents.of(nodes, master.member()).databases()) {
-            String refusal = database == 0
-                    ? null
-                    : CommandProbe.selectRefusal(target.side().nodes(), node, database);
-            if (refusal != null) {
-                findings.problem(
-                        "the source has keys in database " + database + ", which " + node + " refuses: " + refusal);
-            }
-        }
     }
 
     static void requireOneDatabase(MasterWatch.Master master) throws ToolException {

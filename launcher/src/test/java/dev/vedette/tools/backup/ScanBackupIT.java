@@ -1,0 +1,44 @@
+package dev.vedette.tools.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.rdb.DumpPayload;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScanBackupIT {
+
+    @Test
+    void aRepeatedKeyIsWrittenOnceInTheVersionOfItsValue(@TempDir Path directory) throws Exception {
+        Function<List<String>, String> replies = command -> switch (command.getFirst()) {
+            case "INFO" -> bulk("# Keyspace\r\ndb0:keys=2\r\n");
+            // The two names have the same String.hashCode.
+            case "SCAN" -> "*2\r\n" + bulk(command.get(1).equals("0") ? "7" : "0") + "*2\r\n" + bulk("Aa") + bulk("BB");
+            case "PEXPIRETIME" -> ":-1\r\n";
+            case "DUMP" -> bulk(ByteText.of(DumpPayload.wrap(new byte[] {0, 1, 'v'}, 15)));
+            default -> "-ERR unknown command\r\n";
+        };
+        try (ScriptedServer server = new ScriptedServer(replies, () -> "");
+                Connector connector = new Connector(new CredentialOptions())) {
+            StringWriter output = new StringWriter();
+            VerifiedRdb file = new ScanBackup(
+                            connector.open(Endpoint.of("127.0.0.1", server.port())), directory.resolve("scan.rdb"))
+                    .writeVerified(new PrintWriter(output));
+            assertEquals(2, file.keys());
+            assertEquals(15, file.version());
+            assertTrue(output.toString().contains("function libraries are omitted"), output::toString);
+        }
+    }
+
+    private static String bulk(String text) {
+        return "$" + text.length() + "\r\n" + text + "\r\n";
+    }
+}
