@@ -68,7 +68,8 @@ class SaveWatchIT {
                 RawConnection connection = connect(server)) {
             SaveWatch watch = new SaveWatch(() -> connect(server), 1, new PrintWriter(output));
             return SnapshotDownload.to(directory.resolve(psyncReply.length() + ".rdb"), connection, watch)
-                    .verified().keys();
+                    .verified()
+                    .keys();
         }
     }
 

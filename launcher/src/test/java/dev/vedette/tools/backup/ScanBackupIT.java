@@ -23,7 +23,7 @@ class ScanBackupIT {
             // The two names have the same String.hashCode.
             case "SCAN" -> "*2\r\n" + bulk(command.get(1).equals("0") ? "7" : "0") + "*2\r\n" + bulk("Aa") + bulk("BB");
             case "PEXPIRETIME" -> ":-1\r\n";
-            case "DUMP" -> bulk(ByteText.of(DumpPayload.wrap(new byte[] {0, 1, 'v'}, 15)));
+            case "DUMP" -> bulk(ByteText.of(DumpPayload.wrap(new byte[] {0, 1, 'v'}, 12)));
             default -> "-ERR unknown command\r\n";
         };
         try (ScriptedServer server = new ScriptedServer(replies, () -> "");
@@ -33,7 +33,7 @@ class ScanBackupIT {
                             connector.open(Endpoint.of("127.0.0.1", server.port())), directory.resolve("scan.rdb"))
                     .writeVerified(new PrintWriter(output));
             assertEquals(2, file.keys());
-            assertEquals(15, file.version());
+            assertEquals(12, file.version());
             assertTrue(output.toString().contains("function libraries are omitted"), output::toString);
         }
     }

@@ -13,6 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports into servers and Sentinel groups, with all databases, and from replicas. */
 class ImportTargetsIT extends ImportFixture {
@@ -116,6 +117,25 @@ class ImportTargetsIT extends ImportFixture {
         assertPrinted(
                 runImport(ToolRun.REFUSED, target.address(), "--from", replica.address(), "--replace"),
                 "without a link");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--fence", "--scan"})
+    void theMasterReplacesAReplicaThatLosesItsLink(String option) throws IOException {
+        Node master = sources.startGroup(1);
+        Node replica = sources.servers().getLast();
+        Node target = targets.startServer();
+        send(replica, "CONFIG SET masterauth wrong");
+        runImport(
+                0,
+                ToolRun.IN_SYNC,
+                (_, _) -> send(master, "CLIENT KILL TYPE replica;SELECT 1;SET late 1"),
+                target.address(),
+                "--from",
+                replica.address(),
+                "--follow",
+                option);
+        assertCopied(master, target);
     }
 
     @Test

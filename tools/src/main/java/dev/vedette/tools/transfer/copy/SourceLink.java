@@ -74,7 +74,9 @@ final class SourceLink {
         while (!silence.isExhausted()) {
             MasterWatch.View view = context.sourceMasters().view();
             MasterWatch.Master owner = view.observedNanos() - session.openedNanos() > 0 ? view.ownerOf(slots) : null;
-            if (owner != null && !owner.replicationId().equals(session.start().replicationId())) {
+            if (owner != null
+                    && (!owner.address().equals(session.master())
+                            || !owner.replicationId().equals(session.start().replicationId()))) {
                 return;
             }
             // Offset 0 keeps the link open, and never counts for WAIT.
