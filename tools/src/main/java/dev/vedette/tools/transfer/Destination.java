@@ -136,6 +136,7 @@ final class Destination {
     }
 
     void check(Demands demands, Findings findings) {
+        findings.attempt(() -> target.changes().expect(demands));
         findings.attempt(() -> Fence.requireUnfenced(side, target.masters()));
         for (MasterContents master : contents) {
             findings.attempt(() -> new MasterCheck(target, master, mode, demands, findings).run(deletions()));

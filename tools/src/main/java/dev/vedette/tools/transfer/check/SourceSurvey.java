@@ -8,6 +8,7 @@ import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.nodes.FunctionLibraries;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
@@ -78,13 +79,17 @@ public record SourceSurvey(
                     part -> findings.attempt(() -> Conversion.rewrite(part.file(), part.file(), target.version())));
         }
         Demands demands = Demands.of(parts);
-        if (target.takesAllDatabases()) {
-            demands.databases()
-                    .addAll(MasterContents.of(
-                                    source.nodes(),
-                                    Member.standalone(shards.getFirst().master()))
-                            .databases());
-        }
+        List<NodeAddress> masters = shards.stream().map(SourceShard::master).toList();
+        demands.libraries()
+                .addAll(FunctionLibraries.ofNewcomers(source.nodes(), masters)
+                        .code()
+                        .values());
+        demands.databases()
+                .addAll(
+                        target.takesAllDatabases()
+                                ? MasterContents.of(source.nodes(), Member.standalone(masters.getFirst()))
+                                        .databases()
+                                : List.of(0));
         return demands;
     }
 

@@ -65,6 +65,16 @@ public final class Changes {
         }
     }
 
+    /** Records the source's databases and libraries in advance, so that undoing an interrupted run also undoes its retry. */
+    public void expect(Demands source) throws ToolException {
+        for (int database : source.databases()) {
+            recordDatabase(database);
+        }
+        for (String code : source.libraries()) {
+            add(Kind.LIBRARY, FunctionLibraries.nameOf(code));
+        }
+    }
+
     public void recordDatabase(int number) throws ToolException {
         add(Kind.DATABASE, Integer.toString(number));
     }
