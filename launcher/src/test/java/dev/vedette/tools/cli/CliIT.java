@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
@@ -82,6 +83,7 @@ class CliIT {
         expect(1, "ERR unknown command", cli("-p", server.port()).input("nonsense\nping\n"));
         expect(0, "", cli("-p", server.port(), "shutdown", "nosave"));
         expect(1, "cannot connect to 127.0.0.1:" + server.port(), cli("-p", server.port(), "ping"));
+        expect(2, "--timeout must be positive", cli("-p", server.port(), "-t", 0, "ping"));
         expect(2, "need --tls", cli("-p", server.port(), "--cacert", "file", "ping"));
     }
 
@@ -201,8 +203,7 @@ class CliIT {
     @Test
     void noticesThatTheServerHasClosedAnIdleConnection() throws IOException {
         int port = servers.start(Maker.REDIS).port();
-        try (CliConnection idle =
-                new CliConnection(ServerAddress.tcp("127.0.0.1", port), null, Duration.ofSeconds(30))) {
+        try (CliConnection idle = new CliConnection(Endpoint.of("127.0.0.1", port), null, Duration.ofSeconds(30))) {
             String id = idle.call(List.of("CLIENT", "ID")).text();
             assertTrue(idle.isOpen());
             TestClient.text(port, "CLIENT", "KILL", "ID", id);

@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.topology.SlotSet;
 import java.io.IOException;
@@ -52,13 +53,14 @@ public final class BackupCommand extends Tool {
             throw ToolException.failed("cannot write " + file + ": its directory does not exist");
         }
         try (Staging staging = Staging.in(DurableFiles.parent(file), "backup");
-                Connector connector = new Connector(connection);
-                RawConnection server = connector.openForSync()) {
+                Connector connector = new Connector(connection, true)) {
+            Endpoint source = connector.locate();
+            RawConnection server = connector.openForSync(source);
             Path partial = staging.file("partial");
             SlotSet owned = ShardMark.slotsOf(server);
             VerifiedRdb snapshot = scan
-                    ? new ScanBackup(connector.open(), partial).writeVerified(out)
-                    : SnapshotDownload.to(partial, server, connector.saveWatch(out))
+                    ? new ScanBackup(connector.open(source), partial).writeVerified(out)
+                    : SnapshotDownload.to(partial, server, connector.saveWatch(source, out))
                             .verified();
             long keys = snapshot.keys();
             SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;

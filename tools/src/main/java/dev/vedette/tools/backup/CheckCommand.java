@@ -87,7 +87,7 @@ public final class CheckCommand extends Tool {
             return compare(out);
         }
         if (source != null) {
-            return SourceCheck.run(ConnectionOptions.of(source, access), out);
+            return SourceCheck.run(ConnectionOptions.parse(source, ConnectionOptions.DEFAULT_PORT), access, out);
         }
         ServerDirectives config = settings.read();
         int status = 0;

@@ -32,7 +32,7 @@ final class ComparedServer {
 
     private ComparedServer(Connector connector, Endpoint endpoint) throws ToolException {
         this.connector = connector;
-        this.connection = connect(connector, endpoint);
+        this.connection = connector.open(endpoint);
     }
 
     /** The connection ends with {@link #close}, or with the connector. */
@@ -44,14 +44,6 @@ final class ComparedServer {
         Reply usage = server.attempt("MEMORY", "USAGE", "vedette-probe");
         server.memoryUsage = !usage.isError() || text(usage).startsWith("MOVED");
         return server;
-    }
-
-    private static BlockingConnection connect(Connector connector, Endpoint endpoint) throws ToolException {
-        try {
-            return connector.open(endpoint);
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot connect", failure);
-        }
     }
 
     private void handshake() throws ToolException {
@@ -193,7 +185,7 @@ final class ComparedServer {
 
     List<Reply> pipeline(List<byte[][]> commands) throws ToolException {
         if (!connection.isOpen()) {
-            connection = connect(connector, connection.endpoint());
+            connection = connector.open(connection.endpoint());
             handshake();
         }
         connection.sendBatch(commands);

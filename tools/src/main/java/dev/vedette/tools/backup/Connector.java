@@ -24,17 +24,10 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Opens an authenticated connection to the server that the options select, directly or through Sentinel. */
 public final class Connector implements AutoCloseable {
-
-    static final int DEFAULT_PORT = 6379;
-    private static final int DEFAULT_SENTINEL_PORT = 26379;
-    /** Matches HOST or [IPv6] as group 1, and the optional port as group 2. */
-    public static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
 
     private static final int CONNECT_MILLIS = 10_000;
     private static final ReplyLimits LIMITS = new ReplyLimits(ReplyLimits.DEFAULT.bulkBytes(), 4_000_000);
@@ -51,11 +44,7 @@ public final class Connector implements AutoCloseable {
 
     /** Creates a connector for {@link #open(Endpoint)}. It leaves the process's log as it is. */
     public Connector(CredentialOptions access) throws ToolException {
-        this(ConnectionOptions.of("127.0.0.1", access), false);
-    }
-
-    public Connector(ConnectionOptions options) throws ToolException {
-        this(options, true);
+        this(new ConnectionOptions(access), false);
     }
 
     public Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
@@ -76,19 +65,23 @@ public final class Connector implements AutoCloseable {
         return options.access;
     }
 
-    /** Connects and authenticates. The exception's message starts with the address. Thread-safe. */
-    public BlockingConnection open(Endpoint server) throws IOException, ToolException {
+    /** Connects and authenticates. Thread-safe. */
+    public BlockingConnection open(Endpoint server) throws ToolException {
         return open(server, Long.MAX_VALUE);
     }
 
     /** Like {@link #open(Endpoint)}, with an upper bound on the configured timeout. */
-    public BlockingConnection open(Endpoint server, long timeoutMillisMax) throws IOException, ToolException {
-        return BlockingConnection.open(
-                client(), server, options.access.serverLogin(), Math.min(timeoutMillis(), timeoutMillisMax));
+    public BlockingConnection open(Endpoint server, long timeoutMillisMax) throws ToolException {
+        Login login = options.access.serverLogin();
+        try {
+            return BlockingConnection.open(client(), server, login, Math.min(timeoutMillis(), timeoutMillisMax));
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot connect to " + failure.getMessage());
+        }
     }
 
     /** Like {@link #open(Endpoint)}, for PSYNC and SYNC, whose transfer and stream are not replies. */
-    public RawConnection openForSync(Endpoint server) throws IOException, ToolException {
+    public RawConnection openForSync(Endpoint server) throws ToolException {
         Login login = options.access.serverLogin();
         try {
             RawConnection stream = connectRaw(server);
@@ -99,7 +92,7 @@ public final class Connector implements AutoCloseable {
             stream.login(login.user(), login.password());
             return stream;
         } catch (IOException failure) {
-            throw new IOException(server + ": " + failure.getMessage(), failure);
+            throw ToolException.failed("cannot connect to " + server + ": " + failure.getMessage());
         }
     }
 
@@ -128,44 +121,22 @@ public final class Connector implements AutoCloseable {
         }
     }
 
-    /** Connects to the selected server, or to the master that the sentinels report. */
-    public BlockingConnection open() throws ToolException {
+    /** Returns the selected server, or the master that the sentinels report. */
+    public Endpoint locate() throws ToolException {
         String name = options.masterName;
-        if (name != null) {
-            Login login = options.access.serverLogin();
-            return querySentinels(
-                    name, sentinel -> SentinelLookup.openMaster(client(), sentinel, name, login, timeoutMillis()));
+        if (name == null) {
+            return options.endpoint();
         }
-        try {
-            return open(options.endpoint());
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot connect", failure);
-        }
-    }
-
-    /** Like {@link #open()}, for PSYNC and SYNC. */
-    RawConnection openForSync() throws ToolException {
-        Endpoint server = options.endpoint();
-        if (options.masterName != null) {
-            try (BlockingConnection master = open()) {
-                server = master.endpoint();
-            }
-        }
-        try {
-            return openForSync(server);
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot connect", failure);
+        Login login = options.access.serverLogin();
+        try (BlockingConnection master = querySentinels(
+                name, sentinel -> SentinelLookup.openMaster(client(), sentinel, name, login, timeoutMillis()))) {
+            return master.endpoint();
         }
     }
 
     /** Returns a watch for a snapshot from this server. Thread-safe. */
     public SaveWatch saveWatch(Endpoint server, PrintWriter out) {
         return new SaveWatch(() -> openForSync(server), options.access.timeoutSeconds, out);
-    }
-
-    /** Returns a watch for a snapshot from the selected server. */
-    SaveWatch saveWatch(PrintWriter out) {
-        return new SaveWatch(this::openForSync, options.access.timeoutSeconds, out);
     }
 
     /** Returns the fields of each replica that a sentinel knows, or nothing if the master is not selected through sentinels. */
@@ -183,18 +154,9 @@ public final class Connector implements AutoCloseable {
     private <T> T querySentinels(String name, SentinelQuery<T> query) throws ToolException {
         Login sentinelLogin = options.sentinelLogin();
         List<String> failures = new ArrayList<>();
-        for (String sentinel : options.sentinels) {
-            Matcher address = HOST_AND_PORT.matcher(sentinel);
-            if (!address.matches()) {
-                throw ToolException.usage("invalid sentinel address '" + sentinel + "': use HOST:PORT or [IPv6]:PORT");
-            }
+        for (Endpoint sentinel : options.sentinels()) {
             try (BlockingConnection connection = BlockingConnection.open(
-                    client(),
-                    Endpoint.of(
-                            address.group(1).replaceAll("[\\[\\]]", ""),
-                            address.group(2) == null ? DEFAULT_SENTINEL_PORT : Integer.parseInt(address.group(2))),
-                    sentinelLogin,
-                    Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX))) {
+                    client(), sentinel, sentinelLogin, Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX))) {
                 return query.run(connection);
             } catch (IOException failure) {
                 failures.add(failure.getMessage());

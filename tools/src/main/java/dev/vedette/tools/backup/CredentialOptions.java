@@ -35,7 +35,7 @@ public final class CredentialOptions {
     @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--tls", description = "Connect over TLS.")
+    @Option(names = "--tls", description = "Connect over TLS. As in redis-cli, the host name is not verified.")
     boolean tls;
 
     @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: those of the JDK")
@@ -93,7 +93,7 @@ public final class CredentialOptions {
         return other;
     }
 
-    /** Returns the user and the TLS settings as command-line arguments, with absolute paths. */
+    /** Returns the credentials and TLS settings as command-line arguments, with absolute paths and without a password. */
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>();
         if (user != null) {
@@ -105,20 +105,14 @@ public final class CredentialOptions {
         absolute(caFile).ifPresent(file -> arguments.addAll(List.of("--cacert", file.toString())));
         absolute(certificate).ifPresent(file -> arguments.addAll(List.of("--cert", file.toString())));
         absolute(key).ifPresent(file -> arguments.addAll(List.of("--key", file.toString())));
+        absolute(passwordFile).ifPresent(file -> arguments.addAll(List.of("--password-file", file.toString())));
+        absolute(keyPasswordFile).ifPresent(file -> arguments.addAll(List.of("--key-password-file", file.toString())));
         return arguments;
     }
 
-    public Optional<Path> passwordFile() {
-        return absolute(passwordFile);
-    }
-
-    public Optional<Path> keyPasswordFile() {
-        return absolute(keyPasswordFile);
-    }
-
-    /** Returns whether REDISCLI_AUTH is set but meant for another server. */
-    public boolean ignoresEnvironmentPassword() {
-        return !inheritsPassword && System.getenv().containsKey("REDISCLI_AUTH");
+    /** Returns whether a command with these {@link #arguments} would send a REDISCLI_AUTH that is meant for another server. */
+    public boolean wouldInheritForeignPassword() {
+        return !inheritsPassword && passwordFile == null && System.getenv().containsKey("REDISCLI_AUTH");
     }
 
     private static Optional<Path> absolute(@Nullable Path file) {
@@ -146,14 +140,14 @@ public final class CredentialOptions {
         }
     }
 
-    Login serverLogin() throws ToolException {
+    public Login serverLogin() throws ToolException {
         String given = secret(password, passwordFile);
         String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
         return Login.ofText(user, given != null || inherited.isEmpty() ? given : inherited);
     }
 
     /** Returns the first line of the file, or the argument if there is no file. */
-    public static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
+    static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
         if (file == null) {
             return argument;
         }
@@ -176,16 +170,27 @@ public final class CredentialOptions {
         return "the password file " + file + " is not UTF-8 text; save it as UTF-8";
     }
 
+    public @Nullable Path caFile() {
+        return caFile;
+    }
+
+    /** Returns the client certificate, or null. The password applies to its key unless a file specifies another. */
+    public TlsSettings.@Nullable Identity identity(@Nullable String defaultKeyPassword) throws ToolException {
+        if (certificate == null) {
+            return null;
+        }
+        return new TlsSettings.Identity(
+                certificate, key, keyPasswordFile == null ? defaultKeyPassword : secret(null, keyPasswordFile));
+    }
+
     /** Returns null without {@code --tls}. */
     @Nullable
     Encryption encryption() throws ToolException {
         if (!tls || loadedEncryption != null) {
             return loadedEncryption;
         }
-        TlsSettings.Identity identity =
-                certificate == null ? null : new TlsSettings.Identity(certificate, key, secret(null, keyPasswordFile));
         try {
-            return Encryption.ofClient(caFile, identity);
+            return Encryption.ofClient(caFile, identity(null));
         } catch (TlsException invalid) {
             throw ToolException.failed("cannot set up TLS", invalid);
         }

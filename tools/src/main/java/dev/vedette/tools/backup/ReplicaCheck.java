@@ -71,9 +71,7 @@ final class ReplicaCheck {
     }
 
     private static Endpoint endpoint(String address) throws ToolException {
-        ConnectionOptions parsed = ConnectionOptions.of(address, new CredentialOptions());
-        parsed.validate();
-        return parsed.endpoint();
+        return ConnectionOptions.parse(address, ConnectionOptions.DEFAULT_PORT);
     }
 
     /** Returns the masters of the server's cluster with their slots. Outside cluster mode, returns the server itself. */

@@ -1,6 +1,7 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
@@ -56,9 +57,10 @@ final class SourceCheck {
     }
 
     /** Prints the report and returns the exit status. */
-    static int run(ConnectionOptions options, PrintWriter out) throws ToolException {
-        try (Connector connector = new Connector(options);
-                BlockingConnection source = connector.open();
+    static int run(Endpoint server, CredentialOptions access, PrintWriter out) throws ToolException {
+        Connector.logOnlyWarnings();
+        try (Connector connector = new Connector(access);
+                BlockingConnection source = connector.open(server);
                 Staging staging = Staging.temporary("check")) {
             try (TemporaryServer vedette = staging.emptyServer()) {
                 vedette.start();
@@ -213,8 +215,8 @@ final class SourceCheck {
     }
 
     private void download(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
-        try (RawConnection stream = connector.openForSync()) {
-            SnapshotDownload.run(stream, snapshot, connector.saveWatch(out));
+        try (RawConnection stream = connector.openForSync(source.endpoint())) {
+            SnapshotDownload.run(stream, snapshot, connector.saveWatch(source.endpoint(), out));
         } catch (ToolException failure) {
             if (!SnapshotDownload.isForbidden(failure)) {
                 throw failure;

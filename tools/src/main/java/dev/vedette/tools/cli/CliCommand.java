@@ -1,9 +1,13 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
+import dev.vedette.tools.backup.ConnectionOptions;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ToolProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +21,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -24,6 +29,7 @@ import picocli.CommandLine.Spec;
 /** The {@code vedette cli} command. */
 @Command(
         name = "cli",
+        modelTransformer = CliCommand.OwnDefaults.class,
         sortOptions = false,
         abbreviateSynopsis = true,
         usageHelpWidth = 100,
@@ -34,13 +40,12 @@ import picocli.CommandLine.Spec;
 public final class CliCommand implements Callable<Integer> {
 
     private static final int FAILED = 1;
-    private static final int USAGE = 2;
 
     @Spec
     private @Nullable CommandSpec spec;
 
     @Mixin
-    private TargetOptions target = new TargetOptions();
+    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Option(names = "-n", paramLabel = "DB", description = "Database number.")
     private int database;
@@ -103,17 +108,14 @@ public final class CliCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        CliTarget target;
         try {
-            target.validate();
-            if (resp2 && resp3) {
-                throw new IllegalArgumentException("use only one of -2 and -3");
-            }
-            if (lastFromInput && command.isEmpty()) {
-                throw new IllegalArgumentException("-x needs a command");
-            }
-        } catch (IllegalArgumentException invalid) {
+            target = new CliTarget(connection);
+            CredentialOptions.require(!resp2 || !resp3, "use only one of -2 and -3");
+            CredentialOptions.require(!lastFromInput || !command.isEmpty(), "-x needs a command");
+        } catch (ToolException invalid) {
             report(invalid);
-            return USAGE;
+            return ToolException.USAGE;
         }
         ToolProcess.get().installLog("cli", "nothing");
         boolean terminal = Boolean.getBoolean("vedette.terminal");
@@ -211,13 +213,12 @@ public final class CliCommand implements Callable<Integer> {
         return succeeded;
     }
 
-    private static ServerAddress endpoint(String host, String port) throws IOException {
-        try {
-            return ServerAddress.tcp(ByteText.decode(host), Integer.parseInt(port));
-        } catch (IllegalArgumentException invalid) {
-            throw new IOException(
-                    "cannot connect to " + ByteText.decode(host) + ": invalid port '" + port + "'", invalid);
+    private static Endpoint endpoint(String host, String port) throws IOException {
+        long number = InfoFields.whole(port, 0);
+        if (number < 1 || number > 65535) {
+            throw new IOException("cannot connect to " + ByteText.decode(host) + ": invalid port '" + port + "'");
         }
+        return Endpoint.of(ByteText.decode(host), (int) number);
     }
 
     private void report(Exception failure) {
@@ -225,5 +226,31 @@ public final class CliCommand implements Callable<Integer> {
                 .commandLine()
                 .getErr()
                 .println("vedette cli: " + failure.getMessage());
+    }
+
+    /** Redefines the connection options whose defaults or meaning differ from the other tools'. Keeps the order of the help. */
+    static final class OwnDefaults implements CommandLine.IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec cli) {
+            for (OptionSpec option : List.copyOf(cli.options())) {
+                OptionSpec.Builder own = option.toBuilder();
+                switch (option.longestName()) {
+                    case "--timeout" ->
+                        own.names("-t", "--timeout")
+                                .defaultValue("10")
+                                .description("Time limit for connecting. Default: 10");
+                    case "--sentinel" -> own.description("Find the master through these sentinels, tried in order.");
+                    case "--master-name" -> own.description("Its name there. Default: mymaster");
+                    case "--sentinel-password" ->
+                        own.description("Password on the sentinels. Default: the server's, if they require one");
+                    case "--user" -> own.description("ACL user.");
+                    case "--cacert" -> own.description("CA certificates (PEM). Default: the system's");
+                    case "--key" -> own.description("Its private key (PEM). If it is encrypted, set VEDETTE_KEY_PASS.");
+                    default -> {}
+                }
+                cli.remove(option).addOption(own.build());
+            }
+            return cli;
+        }
     }
 }

@@ -1,11 +1,11 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,32 +18,32 @@ final class CliConnection implements AutoCloseable {
     /** A connection that has replied this recently is not probed, because that would slow down scripts. */
     private static final Duration RECENT = Duration.ofMillis(10);
 
-    private final ServerAddress endpoint;
+    private final Endpoint endpoint;
     private final RawConnection socket;
     private final Duration setupTimeout;
     private long repliedNanos = System.nanoTime();
 
     /** Connects. The timeout also applies to replies, until {@link #endSetup}. */
-    CliConnection(ServerAddress endpoint, RawConnection.@Nullable Tls tls, Duration setupTimeout) throws IOException {
+    CliConnection(Endpoint endpoint, RawConnection.@Nullable Tls tls, Duration setupTimeout) throws IOException {
         this.endpoint = endpoint;
         this.setupTimeout = setupTimeout;
         try {
-            socket = endpoint.port() == 0
-                    ? RawConnection.unix(Path.of(endpoint.host()), setupTimeout)
-                    : RawConnection.open(endpoint.host(), endpoint.port(), tls, setupTimeout);
+            socket = switch (endpoint) {
+                case Endpoint.Unix unix -> RawConnection.unix(unix.path(), setupTimeout);
+                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, setupTimeout);
+            };
         } catch (IOException failure) {
             throw new IOException("cannot connect to " + named(failure).getMessage(), failure);
         }
     }
 
-    ServerAddress endpoint() {
+    Endpoint endpoint() {
         return endpoint;
     }
 
-    void login(@Nullable String user, @Nullable String password) throws IOException {
+    void login(Login login) throws IOException {
         try {
-            Login encoded = Login.ofText(user, password);
-            socket.login(encoded.user(), encoded.password());
+            socket.login(login.user(), login.password());
         } catch (IOException failure) {
             throw named(failure);
         }

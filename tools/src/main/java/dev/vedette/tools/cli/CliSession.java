@@ -1,8 +1,10 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.client.Redirect;
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,13 +34,13 @@ final class CliSession {
     private static final int REDIRECTS_MAX = 16;
     private static final Duration INPUT_POLL = Duration.ofMillis(50);
 
-    private final TargetOptions target;
+    private final CliTarget target;
     private final PrintStream out;
     private final Options options;
     private String database;
     private @Nullable CliConnection connection;
     /** The server that a {@code connect} line has selected instead of the options' target, or null. */
-    private @Nullable ServerAddress selected;
+    private @Nullable Endpoint selected;
 
     /** The database that EXEC will leave selected, or null outside a transaction. */
     private @Nullable String databaseAfterExec;
@@ -47,7 +49,7 @@ final class CliSession {
     private boolean hasShardChannels;
     private boolean pushesMessages;
 
-    CliSession(TargetOptions target, PrintStream out, Options options, int database) {
+    CliSession(CliTarget target, PrintStream out, Options options, int database) {
         this.target = target;
         this.out = out;
         this.options = options;
@@ -63,7 +65,7 @@ final class CliSession {
     }
 
     /** Switches to another server. If that fails, later commands try it again and never reach the previous server. */
-    void connectTo(ServerAddress server) throws IOException {
+    void connectTo(Endpoint server) throws IOException {
         disconnect();
         selected = server;
         connection();
@@ -207,8 +209,7 @@ final class CliSession {
             if (redirect == null) {
                 break;
             }
-            ServerAddress owner =
-                    new ServerAddress(redirect.target(used.endpoint().host()).host(), redirect.port());
+            Endpoint owner = redirect.target(NodeAddress.of(used.endpoint()).host());
             if (options.showsRedirects()) {
                 write("-> Redirected to slot [" + redirect.slot() + "] located at " + owner + "\n");
             }

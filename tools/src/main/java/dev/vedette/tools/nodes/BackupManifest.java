@@ -13,7 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** The {@code cluster.json} of a cluster backup. It lists the RDB files, and the slots whose keys are valid in each. */
 public record BackupManifest(List<Part> parts) {
@@ -65,9 +64,12 @@ public record BackupManifest(List<Part> parts) {
 
     private static Part part(Path directory, JsonObject json) {
         String slots = Objects.requireNonNullElse(json.getString("slots"), "");
+        if (slots.isEmpty()) {
+            throw new IllegalArgumentException("a shard has no slots");
+        }
         return new Part(
                 directory.resolve(Objects.requireNonNullElse(json.getString("file"), "")),
-                new SlotSet(Stream.of(slots.split(" ", -1)).map(Member::range).toList()),
+                SlotSet.parse(slots),
                 Objects.requireNonNullElse(json.getLong("bytes"), -1L));
     }
 

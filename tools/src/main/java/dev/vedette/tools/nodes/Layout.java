@@ -95,9 +95,7 @@ public record Layout(List<Member> members) {
 
     public SlotSet unassigned() {
         return SlotSet.of(0, SlotSet.SLOTS - 1)
-                .minus(new SlotSet(members.stream()
-                        .flatMap(member -> member.slots().ranges().stream())
-                        .toList()));
+                .minus(members.stream().map(Member::slots).reduce(SlotSet.EMPTY, SlotSet::plus));
     }
 
     /** Returns the slots of each master that has some, by node id. */

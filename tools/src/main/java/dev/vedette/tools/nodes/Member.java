@@ -1,11 +1,9 @@
 package dev.vedette.tools.nodes;
 
-import dev.vedette.topology.SlotRange;
 import dev.vedette.topology.SlotSet;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /**
  * One line of CLUSTER NODES.
@@ -43,13 +41,13 @@ public record Member(
         NodeAddress address = flags.contains("myself")
                 ? asked
                 : new NodeAddress(fields[1].substring(0, colon), Integer.parseInt(fields[1].substring(colon + 1, at)));
-        List<SlotRange> slots = new ArrayList<>();
-        List<SlotRange> open = new ArrayList<>();
+        StringJoiner slots = new StringJoiner(" ");
+        StringJoiner open = new StringJoiner(" ");
         for (int i = FIRST_SLOT_FIELD; i < fields.length; i++) {
             if (fields[i].startsWith("[")) {
-                open.add(range(fields[i].substring(1).split("-", -1)[0]));
+                open.add(fields[i].substring(1).split("-", -1)[0]);
             } else {
-                slots.add(range(fields[i]));
+                slots.add(fields[i]);
             }
         }
         return new Member(
@@ -59,21 +57,13 @@ public record Member(
                 flags,
                 fields[3].equals("-") ? fields[0] : fields[3],
                 Long.parseLong(fields[6]),
-                new SlotSet(slots),
-                new SlotSet(open));
+                SlotSet.parse(slots.toString()),
+                SlotSet.parse(open.toString()));
     }
 
     /** Describes a master outside cluster mode, which holds the keys of all slots. */
     public static Member standalone(NodeAddress address) {
         return new Member("", address, 0, Set.of("master"), "", 0, SlotSet.of(0, SlotSet.SLOTS - 1), SlotSet.EMPTY);
-    }
-
-    /** Parses {@code 7} or {@code 7-9}. */
-    public static SlotRange range(String text) {
-        int dash = text.indexOf('-');
-        return new SlotRange(
-                Integer.parseInt(dash < 0 ? text : text.substring(0, dash)),
-                Integer.parseInt(text.substring(dash + 1)));
     }
 
     public boolean isMaster() {

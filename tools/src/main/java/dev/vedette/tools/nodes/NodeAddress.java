@@ -2,15 +2,13 @@ package dev.vedette.tools.nodes;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.Connector;
-import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ConnectionOptions;
 import dev.vedette.tools.backup.ToolException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 
 /** A node's client address. */
 public record NodeAddress(String host, int port) {
@@ -18,15 +16,9 @@ public record NodeAddress(String host, int port) {
     /** The port of an address whose host is the path of a Unix socket. */
     public static final int UNIX_SOCKET = -1;
 
-    private static final int DEFAULT_PORT = 6379;
-
     /** Parses HOST, HOST:PORT or [IPv6]:PORT. */
     public static NodeAddress parse(String text) throws ToolException {
-        Matcher parts = Connector.HOST_AND_PORT.matcher(text);
-        CredentialOptions.require(parts.matches(), "invalid address '" + text + "': use HOST:PORT or [IPv6]:PORT");
-        int port = parts.group(2) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(2));
-        CredentialOptions.require(port > 0 && port <= 65535, "invalid port in '" + text + "'");
-        return new NodeAddress(parts.group(1).replaceAll("[\\[\\]]", ""), port);
+        return of(ConnectionOptions.parse(text, ConnectionOptions.DEFAULT_PORT));
     }
 
     public static List<NodeAddress> parse(List<String> texts) throws ToolException {
@@ -35,6 +27,12 @@ public record NodeAddress(String host, int port) {
             addresses.add(parse(text));
         }
         return addresses;
+    }
+
+    public static NodeAddress of(Endpoint endpoint) {
+        return endpoint instanceof Endpoint.Tcp tcp
+                ? new NodeAddress(tcp.host(), tcp.port())
+                : new NodeAddress(endpoint.toString(), UNIX_SOCKET);
     }
 
     /** Returns the master that a replica's INFO names. */

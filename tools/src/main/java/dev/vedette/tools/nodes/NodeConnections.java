@@ -48,8 +48,6 @@ public final class NodeConnections implements AutoCloseable {
     private final Connector connector;
     private final boolean ownsConnector;
     private final long replyMillisMax;
-    private final int timeoutSeconds;
-    private final boolean tls;
     private final PrintWriter out;
     private final Map<NodeAddress, BlockingConnection> connections = new HashMap<>();
 
@@ -67,8 +65,6 @@ public final class NodeConnections implements AutoCloseable {
         this.connector = connector;
         this.ownsConnector = ownsConnector;
         this.replyMillisMax = replyMillisMax;
-        this.timeoutSeconds = connector.access().timeoutSeconds();
-        this.tls = connector.access().usesTls();
         this.out = out;
     }
 
@@ -86,22 +82,21 @@ public final class NodeConnections implements AutoCloseable {
         return connector;
     }
 
+    /** Returns the node that the connector's options select. Throws if it is unreachable. */
+    public NodeAddress selected() throws ToolException {
+        try (BlockingConnection server = connector.open(connector.locate())) {
+            return NodeAddress.of(server.endpoint());
+        }
+    }
+
     /** Opens a connection that the caller owns. Thread-safe. */
     public BlockingConnection open(NodeAddress node) throws ToolException {
-        try {
-            return connector.open(node.endpoint(), replyMillisMax);
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot connect to " + failure.getMessage());
-        }
+        return connector.open(node.endpoint(), replyMillisMax);
     }
 
     /** Like {@link #open}, for PSYNC and SYNC. */
     public RawConnection openForSync(NodeAddress node) throws ToolException {
-        try {
-            return connector.openForSync(node.endpoint());
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot connect to " + failure.getMessage());
-        }
+        return connector.openForSync(node.endpoint());
     }
 
     /** Returns a watch for a snapshot from this node. Thread-safe. */
@@ -192,7 +187,8 @@ public final class NodeConnections implements AutoCloseable {
         if (shard != null) {
             return map.orElseThrow().replicasOf(shard).stream()
                     .map(node -> new NodeAddress(
-                            node.endpoint().host(), node.endpoint().portFor(tls)))
+                            node.endpoint().host(),
+                            node.endpoint().portFor(connector.access().usesTls())))
                     .toList();
         }
         return connector.monitoredReplicas().stream()
@@ -265,7 +261,8 @@ public final class NodeConnections implements AutoCloseable {
             }
             patience.observe(missing);
             if (patience.isExhausted()) {
-                throw ToolException.failed("gave up after " + timeoutSeconds + " s without progress: " + missing);
+                throw ToolException.failed(
+                        "gave up after " + connector.access().timeoutSeconds() + " s without progress: " + missing);
             }
             if (patience.shouldReport()) {
                 out.println(WAITING + missing);
@@ -276,7 +273,7 @@ public final class NodeConnections implements AutoCloseable {
     }
 
     public Patience patience() {
-        return new Patience(Duration.ofSeconds(timeoutSeconds), System::nanoTime);
+        return new Patience(Duration.ofSeconds(connector.access().timeoutSeconds()), System::nanoTime);
     }
 
     /** Sends a repeatable change of the map until the voters commit or refuse it. */

@@ -4,8 +4,8 @@ import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.nodes.NodeConnections;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -65,17 +65,14 @@ public final class ClusterCommand {
      * @param waiting receives the reasons for long waits
      */
     public static void create(List<String> arguments, Consumer<String> waiting) throws IOException {
-        StringWriter output = new StringWriter();
-        PrintWriter filter = new PrintWriter(output) {
-            @Override
-            public void println(String line) {
-                if (line.startsWith(NodeConnections.WAITING)) {
-                    waiting.accept(line.substring(NodeConnections.WAITING.length()));
-                } else {
-                    super.println(line);
-                }
+        StringJoiner output = new StringJoiner(System.lineSeparator());
+        PrintWriter filter = new PrintWriter(new LineWriter(line -> {
+            if (line.startsWith(NodeConnections.WAITING)) {
+                waiting.accept(line.substring(NodeConnections.WAITING.length()));
+            } else {
+                output.add(line);
             }
-        };
+        }));
         if (execute(Stream.concat(Stream.of("create"), arguments.stream()).toList(), filter) != 0) {
             throw new IOException(output.toString().strip());
         }

@@ -96,8 +96,7 @@ public final class ImportCommand extends Tool {
                 NodeConnections others = new NodeConnections(otherAccess, out)) {
             Side source = new Side(others, NodeAddress.parse(from), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
-            NodeAddress master =
-                    seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(() -> RestoreCommand.address(connector));
+            NodeAddress master = seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(nodes::selected);
             pipeline.move(
                     source,
                     new Side(nodes, master, access),

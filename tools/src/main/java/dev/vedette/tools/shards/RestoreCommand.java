@@ -1,7 +1,5 @@
 package dev.vedette.tools.shards;
 
-import dev.vedette.client.BlockingConnection;
-import dev.vedette.client.Endpoint;
 import dev.vedette.tools.backup.ConnectionOptions;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
@@ -9,7 +7,6 @@ import dev.vedette.tools.backup.OfflineRestore;
 import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.Pipeline;
 import dev.vedette.tools.transfer.RestoreRequest;
@@ -84,22 +81,14 @@ public final class RestoreCommand extends Tool {
             return 0;
         }
         CredentialOptions.require(directory == null, "specify either --dir or a running deployment");
-        Connector connector = new Connector(target);
+        Connector connector = new Connector(target, true);
         try (NodeConnections nodes = new NodeConnections(connector, out);
                 RestoreFiles files = new RestoreFiles(source, out)) {
             WriteMode mode = undo ? WriteMode.UNDO : WriteMode.REPLACE_ALL;
             RestoreRequest request = new RestoreRequest(files, mode, confirmed, allowPartial);
             Pipeline pipeline = new Pipeline(this, options, out);
-            pipeline.restore(request, new Side(nodes, pipeline.lookUp(() -> address(connector)), connector.access()));
+            pipeline.restore(request, new Side(nodes, pipeline.lookUp(nodes::selected), connector.access()));
             return 0;
-        }
-    }
-
-    static NodeAddress address(Connector connector) throws ToolException {
-        try (BlockingConnection server = connector.open()) {
-            return server.endpoint() instanceof Endpoint.Unix
-                    ? new NodeAddress(server.address(), NodeAddress.UNIX_SOCKET)
-                    : NodeAddress.parse(server.address());
         }
     }
 

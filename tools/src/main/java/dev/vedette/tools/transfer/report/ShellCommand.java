@@ -16,8 +16,6 @@ public final class ShellCommand {
     /** Returns a command of a tool that takes the connection options of {@code vedette backup}. */
     public static String of(String tool, String address, CredentialOptions access, List<String> arguments) {
         List<String> words = new ArrayList<>(access.arguments());
-        access.passwordFile().ifPresent(file -> words.addAll(List.of("--password-file", file.toString())));
-        access.keyPasswordFile().ifPresent(file -> words.addAll(List.of("--key-password-file", file.toString())));
         words.addAll(arguments);
         return withoutForeignPassword(access) + ShellWords.program(tool) + address + " " + join(words);
     }
@@ -34,6 +32,6 @@ public final class ShellCommand {
     }
 
     private static String withoutForeignPassword(CredentialOptions access) {
-        return access.ignoresEnvironmentPassword() && access.passwordFile().isEmpty() ? "REDISCLI_AUTH= " : "";
+        return access.wouldInheritForeignPassword() ? "REDISCLI_AUTH= " : "";
     }
 }
