@@ -88,6 +88,21 @@ class BusyTargetIT {
         }
     }
 
+    @Test
+    void unrelatedCommandsExplainNoDifference(@TempDir Path directory) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node server = servers.start(Maker.REDIS, "databases 1");
+            int port = server.port();
+            // The restore itself sends UNLINK and RENAME for this value, which take several keys.
+            TestClient.text(port, "SETRANGE", "large", "2000000", "x");
+            TestClient.text(port, "FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() end)");
+            List<Object> restore = restoreOfOwnDump(server, directory);
+            sending("[5/5]", port, "INCR n").expect(0, restore, "--no-backup");
+            sending("[5/5]", port, "INCR n", "DEBUG POPULATE 50 stray").expect(1, restore, "--no-backup");
+            sending("[5/5]", port, "DEL other", "FUNCTION DELETE l").expect(1, restore, "--no-backup");
+        }
+    }
+
     private static List<Object> restoreOfOwnDump(Node server, Path directory) throws IOException {
         TestClient.text(server.port(), "DEBUG", "POPULATE", "100");
         TestClient.text(server.port(), "SAVE");

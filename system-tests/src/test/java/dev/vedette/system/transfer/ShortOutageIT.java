@@ -149,6 +149,26 @@ class ShortOutageIT {
         }
     }
 
+    @Test
+    void librariesThatTheSourceCannotListAreComparedInASnapshot() throws IOException {
+        Node hiding = servers.withMaker(Maker.REDIS)
+                .startServer("rename-command FUNCTION hidden", "repl-diskless-sync-delay 0");
+        Node empty = servers.withMaker(Maker.VEDETTE).startServer();
+        TestClient.text(hiding.port(), "hidden", "LOAD", "#!lua name=l\nredis.register_function('f', function() end)");
+        ToolRun run = new ToolRun(false, ToolRun.FINISH)
+                .expect(
+                        0,
+                        "cluster",
+                        "import",
+                        empty.address(),
+                        "--from",
+                        hiding.address(),
+                        "--no-backup",
+                        "--spool-dir",
+                        directory);
+        assertTrue(run.printed("Comparing the target with a second snapshot"), run.output());
+    }
+
     private void select(boolean importing) {
         source = importing ? redis : vedette;
         target = importing ? vedette : redis;

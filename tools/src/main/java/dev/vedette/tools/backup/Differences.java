@@ -18,6 +18,7 @@ public final class Differences {
     private long extra;
     private long different;
     private long uncompared;
+    private boolean lacksLibrary;
 
     public Differences(PrintWriter out) {
         this(out, null);
@@ -41,6 +42,10 @@ public final class Differences {
 
     public long missing() {
         return missing;
+    }
+
+    public boolean lacksLibrary() {
+        return lacksLibrary;
     }
 
     /** Returns the number of keys that were written too often to be compared. */
@@ -78,6 +83,7 @@ public final class Differences {
     }
 
     void addLibrary(String name, boolean onSource, boolean onTarget, String target) {
+        lacksLibrary |= !onTarget;
         add("function library " + Quoting.quote(name), onSource, onTarget, "has other code", target);
     }
 

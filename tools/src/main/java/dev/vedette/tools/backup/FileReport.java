@@ -60,10 +60,6 @@ record FileReport(
         UNREPAIRABLE
     }
 
-    static FileReport unrepairable(DataFiles.Part part, long offset, String reason) {
-        return refused(part, new Damage(Kind.UNREPAIRABLE, offset, reason));
-    }
-
     static FileReport ofDump(DataFiles.Part part, VerifiedRdb rdb) {
         return new FileReport(
                 part, rdb, 0, rdb.bytes(), rdb.databases(), Timeline.UNKNOWN, Timeline.UNKNOWN, List.of(), null);

@@ -75,7 +75,8 @@ final class Verification {
             throws IOException {
         Path file = part.file();
         if (Files.notExists(file) || Files.isDirectory(file)) {
-            return FileReport.unrepairable(part, 0, "the manifest lists this file, but it is missing");
+            return FileReport.refused(
+                    part, new Damage(Kind.UNREPAIRABLE, 0, "the manifest lists this file, but it is missing"));
         }
         String compression = COMPRESSIONS.get(HexFormat.of().formatHex(bytesAt(file, 0, 3)));
         if (compression != null) {

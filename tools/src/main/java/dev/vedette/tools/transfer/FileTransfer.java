@@ -54,7 +54,7 @@ final class FileTransfer implements Transfer {
         this.request = request;
         this.destination = destination;
         this.target = destination.target();
-        this.verification = new FileVerification(target, out);
+        this.verification = new FileVerification(target, destination.continuity(), out);
         this.indexes = new IndexCopy(target, out);
         this.out = out;
         destination.allowUnreadable();

@@ -15,8 +15,8 @@ import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ public final class ClusterWriter implements AutoCloseable {
     private final RdbVersion format;
     private final Changes changes;
     private final Supplier<Retries> newRetries;
-    private final AtomicLong keyedWrites;
+    private final Map<String, Long> keyedWrites;
     private final UnusableData unusable;
 
     // One batch is filled while the previous one is in flight.
@@ -49,7 +49,7 @@ public final class ClusterWriter implements AutoCloseable {
             RdbVersion format,
             Changes changes,
             Supplier<Retries> newRetries,
-            AtomicLong keyedWrites,
+            Map<String, Long> keyedWrites,
             UnusableData unusable) {
         this.links = links;
         this.format = format;
@@ -148,7 +148,7 @@ public final class ClusterWriter implements AutoCloseable {
                     List<Write> batch = commands.stream()
                             .map(command -> new Write(slot, command))
                             .toList();
-                    keyedWrites.addAndGet(batch.size());
+                    count(batch);
                     List<Reply> replies = once(batch);
                     forbidden.set(replies.stream().anyMatch(ClusterWriter::isForbidden));
                     failure.set(transientFailure(batch, replies, _ -> forbidden.get()));
@@ -237,11 +237,15 @@ public final class ClusterWriter implements AutoCloseable {
         return masters;
     }
 
+    private void count(List<Write> writes) {
+        writes.forEach(write -> keyedWrites.merge(ByteText.lower(ByteText.of(write.command[0])), 1L, Long::sum));
+    }
+
     private void sendQueued() throws ToolException {
         if (!unsent.isEmpty()) {
             awaitInFlight();
             connect();
-            keyedWrites.addAndGet(unsent.size());
+            count(unsent);
             changes.recordDatabase(database);
             links.send(unsent);
             inFlight = unsent;
@@ -272,7 +276,7 @@ public final class ClusterWriter implements AutoCloseable {
             }
             retries.failed(failure);
             batch = again;
-            keyedWrites.addAndGet(batch.size());
+            count(batch);
             connect();
             links.send(batch);
         }

@@ -12,7 +12,8 @@ import dev.vedette.wire.rdb.ServerVersion;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The deployment that a transfer writes to. */
 public final class TransferTarget {
@@ -22,7 +23,7 @@ public final class TransferTarget {
     private final PrintWriter out;
     private final MasterWatch watch;
     private final Changes changes = new Changes();
-    private final AtomicLong keyedWrites = new AtomicLong();
+    private final Map<String, Long> keyedWrites = new ConcurrentHashMap<>();
     private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
     private volatile boolean allDatabases;
@@ -99,9 +100,9 @@ public final class TransferTarget {
         return version;
     }
 
-    /** Returns the number of commands that the writers have sent to replace or delete keys, including repeated ones. Thread-safe. */
-    public long keyedWrites() {
-        return keyedWrites.get();
+    /** Returns how often the writers have sent each command that replaces or deletes keys, by lower-case name. Thread-safe. */
+    public Map<String, Long> keyedWrites() {
+        return keyedWrites;
     }
 
     /** Returns the data that Vedette cannot serve. Every writer adds to it. */

@@ -8,16 +8,16 @@ import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The Verify step of a restore, which reads every key back. Clients may keep writing to the target. Its command statistics can
@@ -30,16 +30,16 @@ public final class FileVerification {
     private final TransferTarget target;
     private final NodeConnections nodes;
     private final PrintWriter out;
+    private final Continuity continuity;
     private final ReadAccess access;
     private CommandCounts beforeCopy = new CommandCounts(Map.of());
     private CommandCounts beforeComparison = beforeCopy;
-    private Set<String> runIdsBefore = Set.of();
-    private long ownWritesBefore;
     private long ownFlushes;
     private String caveat = "";
 
-    public FileVerification(TransferTarget target, PrintWriter out) {
+    public FileVerification(TransferTarget target, Continuity continuity, PrintWriter out) {
         this.target = target;
+        this.continuity = continuity;
         this.nodes = target.side().nodes();
         this.out = out;
         access = new ReadAccess(target, out);
@@ -52,8 +52,7 @@ public final class FileVerification {
     /** Call this just before a copy in place, with the number of flush commands that it sends to each master. */
     public void begin(long flushesPerMaster) throws ToolException {
         ownFlushes = flushesPerMaster * target.masters().size();
-        ownWritesBefore = target.keyedWrites();
-        runIdsBefore = runIds();
+        target.keyedWrites().clear();
         beforeCopy = commandCounts();
     }
 
@@ -75,7 +74,7 @@ public final class FileVerification {
             return;
         }
         if (staged
-                || !runIds().equals(runIdsBefore)
+                || !continuity.isUnbroken()
                 || flushesSince(beforeCopy) > ownFlushes
                 || !clientsMayHaveCaused(found)) {
             throw ToolException.damaged("the target differs from the backup as listed above: " + found);
@@ -99,10 +98,15 @@ public final class FileVerification {
 
     /** A write command changes one key, or any number if it takes several. */
     private boolean clientsMayHaveCaused(Differences found) throws ToolException {
-        long writes = ownWritesBefore - target.keyedWrites();
+        Map<String, Long> ownLeft = new HashMap<>(target.keyedWrites());
+        long writes = 0;
         long removable = 0;
         boolean anyNumber = false;
         for (Map.Entry<String, Long> command : commandCounts().since(beforeCopy).entrySet()) {
+            // The restore's own commands explain nothing. Their counts do not distinguish subcommands.
+            String name = command.getKey().replaceFirst("\\|.*", "");
+            long calls = command.getValue() - ownLeft.getOrDefault(name, 0L);
+            ownLeft.put(name, Math.max(0, -calls));
             // The fields are the name, the arity, the flags, and the positions of the first and the last key.
             List<Reply> fields = nodes
                     .send(target.masters().getFirst().address(), "COMMAND", "INFO", command.getKey())
@@ -110,19 +114,20 @@ public final class FileVerification {
                     .stream()
                     .flatMap(description -> description.elements().stream())
                     .toList();
-            if (hasFlag(fields, "write")
+            if (calls > 0
+                    && hasFlag(fields, "write")
                     && (hasFlag(fields, "movablekeys")
                             || !"0".equals(fields.get(3).text()))) {
                 boolean several =
                         hasFlag(fields, "movablekeys") || !fields.get(3).equals(fields.get(4));
                 anyNumber |= several;
-                writes += command.getValue();
+                writes += calls;
                 if (REMOVING.matcher(command.getKey()).find()) {
-                    removable += several ? found.missing() : command.getValue();
+                    removable += several ? found.missing() : calls;
                 }
             }
         }
-        return writes >= (anyNumber ? 1 : found.total()) && removable >= found.missing();
+        return writes >= (anyNumber ? 1 : found.total()) && removable >= found.missing() && !found.lacksLibrary();
     }
 
     private static boolean hasFlag(List<Reply> fields, String name) {
@@ -142,11 +147,5 @@ public final class FileVerification {
             sections.append(nodes.text(master.address(), "INFO", "commandstats"));
         }
         return CommandCounts.parse(sections.toString());
-    }
-
-    private Set<String> runIds() throws ToolException {
-        return target.watch().refresh().masters().stream()
-                .map(master -> master.info().text("run_id"))
-                .collect(Collectors.toSet());
     }
 }

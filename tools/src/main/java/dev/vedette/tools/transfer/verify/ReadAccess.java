@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a target for the Verify step, in the best way that its user's permissions allow. */
@@ -37,11 +36,8 @@ final class ReadAccess {
     static final String REMEDY = "Grant the permissions %R~* +@read +function|list";
 
     private static final String KEY = "vedette-probe";
-    private static final List<String> ESSENTIAL =
-            List.of("SCAN 0 COUNT 1", "DUMP " + KEY, "EXISTS " + KEY, "TYPE " + KEY);
-
-    /** The comparison works with a server that lacks these commands, but not with one that forbids them. */
-    private static final List<String> NEWER = List.of("PEXPIRETIME " + KEY, "FUNCTION LIST");
+    private static final List<String> READS = List.of(
+            "SCAN 0 COUNT 1", "DUMP " + KEY, "EXISTS " + KEY, "TYPE " + KEY, "PEXPIRETIME " + KEY, "FUNCTION LIST");
 
     private enum Method {
         KEYS,
@@ -66,11 +62,17 @@ final class ReadAccess {
      * @param allKeys false to accept a user who is limited to some key patterns
      */
     static @Nullable String refusal(NodeConnections nodes, NodeAddress node, boolean allKeys) throws ToolException {
-        for (String command : Stream.concat(ESSENTIAL.stream(), NEWER.stream()).toList()) {
+        for (String command : READS) {
             String[] arguments = command.split(" ", -1);
+            // The comparison works with a server that lacks the newer commands, unless that hides data.
+            boolean essential = switch (arguments[0]) {
+                case "PEXPIRETIME" -> false;
+                case "FUNCTION" -> nodes.info(node).number("number_of_libraries", 0) > 0;
+                default -> true;
+            };
             if (nodes.send(node, arguments) instanceof Reply.Error(String error)
                     && ((error.startsWith("NOPERM") && (allKeys || error.contains("command")))
-                            || (error.startsWith("ERR unknown") && ESSENTIAL.contains(command)))) {
+                            || (error.startsWith("ERR unknown") && essential))) {
                 return node + " refuses " + arguments[0] + " (" + error.strip() + ")";
             }
         }
