@@ -288,7 +288,7 @@ class ComparisonIT {
     @Test
     void largeValuesMatchTheirFileInPagesWithOrWithoutAdministrativeCommands() throws Exception {
         Node redis = servers.start(Maker.REDIS);
-        run(redis, "EVAL " + Quoting.quote(FILL) + " 0 k: 1500; XDEL k:stream 7-1 1500-1; XADD k:stream * a 1 b -2");
+        run(redis, "EVAL " + Quoting.quote(FILL) + " 0 k: 2000; XDEL k:stream 7-1 2000-1; XADD k:stream * a 1 b -2");
         run(redis, "XGROUP CREATE k:stream idle $; ZADD k:zset inf a -inf b -0 c; SAVE");
         compare(redis.file("dump.rdb"), redis, Scope.EVERYTHING).expect(0, "6 keys");
         run(redis, "ACL SETUSER default -memory -@admin");
@@ -296,6 +296,38 @@ class ComparisonIT {
         run(redis, "XCLAIM k:stream g other 0 1400-1; SETRANGE k:string 1400000 y");
         compare(redis.file("dump.rdb"), redis, Scope.EVERYTHING).expect(1, "2 different");
         assertFalse(TestClient.text(redis.port(), "INFO", "commandstats").contains("cmdstat_dump"));
+    }
+
+    @Test
+    void aServerThatHidesItsDatabasesIsNotTakenForEmpty() throws Exception {
+        Node redis = servers.start(Maker.REDIS);
+        try (ScriptedServer hiding = new ScriptedServer(
+                command -> command.getFirst().equals("INFO") ? "+role:master\r\n" : "-ERR unknown command\r\n",
+                () -> "")) {
+            Run.vedette(scratch, "check", "--replicas", "127.0.0.1:" + hiding.port(), address(redis))
+                    .expect(3, "lists no databases");
+        }
+    }
+
+    @Test
+    void disabledFunctionCommandsMatterOnlyIfThereAreLibraries() throws Exception {
+        Node withoutList = servers.start(
+                Maker.REDIS, "rename-command FUNCTION hidden", "user default on nopass ~* +@all -psync -sync");
+        Node withoutCall = servers.start(Maker.REDIS, "rename-command FCALL \"\"");
+        check(withoutList, withoutCall).expect(0);
+        String load = " LOAD \"#!lua name=l\\nredis.register_function('f', function() end)\"";
+        run(withoutCall, "FUNCTION" + load);
+        check(withoutCall, withoutList).expect(1, "library \"l\" is missing");
+        run(withoutList, "hidden" + load);
+        check(withoutList, withoutCall).expect(3, "refused FUNCTION LIST");
+        Run.vedette(scratch, "check", "--source", address(withoutList)).expect(3, "NOT CHECKED: function libraries");
+    }
+
+    @Test
+    void textThatStartsLikeAHyperLogLogIsComparedCompletely() throws Exception {
+        Node redis = servers.start(Maker.REDIS);
+        run(redis, "SET k HYLLESTAD-order-1; SAVE; SET k HYLLESTAD-offer-1");
+        compare(redis.file("dump.rdb"), redis, Scope.EVERYTHING).expect(1, "1 different");
     }
 
     private static FileKeys keysOf(Path file) {

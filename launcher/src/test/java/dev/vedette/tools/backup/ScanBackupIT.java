@@ -19,7 +19,7 @@ class ScanBackupIT {
     @Test
     void aRepeatedKeyIsWrittenOnceInTheVersionOfItsValue(@TempDir Path directory) throws Exception {
         Function<List<String>, String> replies = command -> switch (command.getFirst()) {
-            case "INFO" -> bulk("# Keyspace\r\ndb0:keys=2\r\n");
+            case "INFO" -> bulk("role:master\r\nnumber_of_libraries:1\r\n# Keyspace\r\ndb0:keys=2\r\n");
             // The two names have the same String.hashCode.
             case "SCAN" -> "*2\r\n" + bulk(command.get(1).equals("0") ? "7" : "0") + "*2\r\n" + bulk("Aa") + bulk("BB");
             case "PEXPIRETIME" -> ":-1\r\n";

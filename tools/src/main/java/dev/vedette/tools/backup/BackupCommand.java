@@ -49,9 +49,6 @@ public final class BackupCommand extends Tool {
                 ? DurableFiles.timestamped(destination, "vedette-", ".rdb")
                 : destination;
         DurableFiles.requireReplaceable(file, force);
-        if (Files.notExists(DurableFiles.parent(file))) {
-            throw ToolException.failed("cannot write " + file + ": its directory does not exist");
-        }
         try (Staging staging = Staging.in(DurableFiles.parent(file), "backup");
                 Connector connector = new Connector(connection, true)) {
             Endpoint source = connector.locate();

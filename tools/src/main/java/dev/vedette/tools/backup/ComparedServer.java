@@ -9,41 +9,37 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
-/** A comparison's connection to one server, which survives the server's idle timeout. Arguments have one byte per char. Blocks. */
+/** A connection that reads one server's data, for a comparison or a scan. Arguments have one byte per char. Blocks. */
 final class ComparedServer {
 
     /** The number of keys in a database, and of those with a TTL. */
     record KeyCount(long keys, long expiring) {}
 
-    private final Connector connector;
+    private final @Nullable Connector connector;
     private final Map<String, Boolean> knownCommands = new HashMap<>();
     private BlockingConnection connection;
     private String runId = "";
     private boolean clustered;
     private int database;
-    private boolean exactExpiries;
-    private boolean memoryUsage;
 
-    private ComparedServer(Connector connector, Endpoint endpoint) throws ToolException {
+    /** Takes a connection with database 0 selected. With a connector, it reconnects after the server's idle timeout. */
+    ComparedServer(BlockingConnection connection, @Nullable Connector connector) throws ToolException {
+        this.connection = connection;
         this.connector = connector;
-        this.connection = connector.open(endpoint);
+        handshake();
     }
 
     /** The connection ends with {@link #close}, or with the connector. */
     static ComparedServer open(Connector connector, Endpoint endpoint) throws ToolException {
-        ComparedServer server = new ComparedServer(connector, endpoint);
-        server.handshake();
-        server.exactExpiries = server.has("PEXPIRETIME");
-        // A redirection means that the command is allowed.
-        Reply usage = server.attempt("MEMORY", "USAGE", "vedette-probe");
-        server.memoryUsage = !usage.isError() || text(usage).startsWith("MOVED");
-        return server;
+        return new ComparedServer(connector.open(endpoint), connector);
     }
 
     private void handshake() throws ToolException {
@@ -107,18 +103,14 @@ final class ComparedServer {
         return known;
     }
 
-    boolean hasExactExpiries() {
-        return exactExpiries;
-    }
-
-    boolean reportsMemoryUsage() {
-        return memoryUsage;
-    }
-
     /** Returns the number of keys in each database that has some. */
     Map<Integer, KeyCount> keyCounts() throws ToolException {
+        String keyspace = text(call("INFO", "keyspace"));
+        if (!keyspace.contains("# Keyspace")) {
+            throw ToolException.failed(address() + " lists no databases in INFO, so its keys cannot be found");
+        }
         Map<Integer, KeyCount> counts = new TreeMap<>();
-        InfoFields.scan(text(call("INFO", "keyspace")), (name, value) -> {
+        InfoFields.scan(keyspace, (name, value) -> {
             if (name.matches("db\\d+")) {
                 Map<String, String> parts = InfoFields.parts(value);
                 long keys = InfoFields.whole(parts.getOrDefault("keys", ""), 0);
@@ -129,7 +121,25 @@ final class ComparedServer {
         return counts;
     }
 
-    /** Returns false if the server has no such database. */
+    /** Returns the code of each function library by name, or null if the server may have some but refuses to list them. */
+    @Nullable
+    Map<String, String> libraries() throws ToolException {
+        Reply list = callIfAllowed("FUNCTION", "LIST", "WITHCODE");
+        if (list.isError() && info("memory").number("number_of_libraries", has("FCALL") ? 1 : 0) > 0) {
+            return null;
+        }
+        Map<String, String> code = new TreeMap<>();
+        list.elements().forEach(library -> code.put(field(library, "library_name"), field(library, "library_code")));
+        return code;
+    }
+
+    void requireSelected(int number) throws ToolException {
+        if (!select(number)) {
+            throw ToolException.failed(address() + " refuses to select its database " + number);
+        }
+    }
+
+    /** Returns false if the server has no such database. Sends no needless SELECT, which some services forbid. */
     boolean select(int number) throws ToolException {
         if (number != database) {
             Reply reply = attempt("SELECT", Integer.toString(number));
@@ -147,6 +157,7 @@ final class ComparedServer {
         if (keyCounts().getOrDefault(database, new KeyCount(0, 0)).expiring() == 0) {
             return keys.stream().mapToLong(_ -> -1).toArray();
         }
+        boolean exactExpiries = has("PEXPIRETIME");
         long origin = exactExpiries ? 0 : System.currentTimeMillis();
         return LongStream.of(numbers(keys, exactExpiries ? "PEXPIRETIME" : "PTTL"))
                 .map(time -> time < 0 ? -1 : origin + time)
@@ -178,23 +189,38 @@ final class ComparedServer {
         return require(attempt(command), command[0]);
     }
 
+    /** Like {@link #call}, but returns an error by which the server refuses the command permanently. */
+    Reply callIfAllowed(String... command) throws ToolException {
+        Reply reply = attempt(command);
+        return reply.isError() && ScanBackup.isForbidden(reply.text()) ? reply : require(reply, command[0]);
+    }
+
     /** Runs a command whose reply may be an error. */
     Reply attempt(String... command) throws ToolException {
         return pipeline(List.<byte[][]>of(ByteText.bytes(List.of(command)))).getFirst();
     }
 
     List<Reply> pipeline(List<byte[][]> commands) throws ToolException {
-        if (!connection.isOpen()) {
+        if (!connection.isOpen() && connector != null) {
             connection = connector.open(connection.endpoint());
             handshake();
         }
         connection.sendBatch(commands);
         List<Reply> replies = new ArrayList<>(commands.size());
+        while (replies.size() < commands.size()) {
+            replies.add(receive());
+        }
+        return replies;
+    }
+
+    /** Sends commands whose replies may not fit in memory together. Call {@link #receive} for each. */
+    void send(List<byte[][]> commands) {
+        connection.send(commands);
+    }
+
+    Reply receive() throws ToolException {
         try {
-            while (replies.size() < commands.size()) {
-                replies.add(connection.reply());
-            }
-            return replies;
+            return connection.reply();
         } catch (IOException failure) {
             throw ToolException.failed(address(), failure);
         }
@@ -220,14 +246,22 @@ final class ComparedServer {
         return reply instanceof Reply.Int(long value) ? value : 0;
     }
 
-    /** Returns a value from a list of names and values, or an empty string. */
-    static String field(Reply pairs, String name) {
-        List<Reply> elements = pairs.elements();
+    static List<String> texts(Reply array) {
+        return array.elements().stream().map(ComparedServer::text).toList();
+    }
+
+    /** Parses a list of names and values. */
+    static Map<String, Reply> pairs(Reply reply) {
+        Map<String, Reply> pairs = new LinkedHashMap<>();
+        List<Reply> elements = reply.elements();
         for (int i = 0; i + 1 < elements.size(); i += 2) {
-            if (text(elements.get(i)).equals(name)) {
-                return text(elements.get(i + 1));
-            }
+            pairs.put(text(elements.get(i)), elements.get(i + 1));
         }
-        return "";
+        return pairs;
+    }
+
+    /** Returns a value from a list of names and values, or an empty string. */
+    static String field(Reply reply, String name) {
+        return text(pairs(reply).getOrDefault(name, Reply.Array.of()));
     }
 }

@@ -66,9 +66,6 @@ public final class ConvertCommand extends Tool {
                     "cannot read " + input + ": " + (Files.exists(input) ? "not a regular file" : "no such file"));
         }
         DurableFiles.requireReplaceable(output, force);
-        if (Files.notExists(DurableFiles.parent(output))) {
-            throw ToolException.failed("cannot write " + output + ": its directory does not exist");
-        }
         try (Staging staging = Staging.in(DurableFiles.parent(output), "convert")) {
             Path partial = staging.file("partial");
             long keys = convert(target, partial, out);

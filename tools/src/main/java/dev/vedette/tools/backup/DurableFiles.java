@@ -80,13 +80,16 @@ public final class DurableFiles {
         return path;
     }
 
-    /** Throws if the file exists, unless it is a regular file and {@code force} is set. */
+    /** Throws if the directory is missing, or if the file exists, unless it is a regular file and {@code force} is set. */
     static void requireReplaceable(Path file, boolean force) throws ToolException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw ToolException.refused(file + " is not a regular file");
         }
         if (Files.exists(file) && !force) {
             throw ToolException.refused(file + " exists; use --force to replace it");
+        }
+        if (Files.notExists(parent(file))) {
+            throw ToolException.failed("cannot write " + file + ": its directory does not exist");
         }
     }
 

@@ -1,14 +1,16 @@
 package dev.vedette.tools.backup;
 
+import static dev.vedette.tools.backup.ComparedServer.pairs;
+import static dev.vedette.tools.backup.ComparedServer.text;
+import static dev.vedette.tools.backup.ComparedServer.texts;
+
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -171,22 +173,5 @@ public final class IndexInfo {
 
     private Reply field(String field) {
         return fields.getOrDefault(field, NONE);
-    }
-
-    private static Map<String, Reply> pairs(Reply reply) {
-        Map<String, Reply> pairs = new LinkedHashMap<>();
-        List<Reply> elements = reply.elements();
-        for (int i = 0; i + 1 < elements.size(); i += 2) {
-            pairs.put(text(elements.get(i)), elements.get(i + 1));
-        }
-        return pairs;
-    }
-
-    private static List<String> texts(Reply reply) {
-        return reply.elements().stream().map(IndexInfo::text).toList();
-    }
-
-    private static String text(Reply reply) {
-        return Objects.requireNonNullElse(reply.byteText(), "");
     }
 }

@@ -4,14 +4,10 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.wire.rdb.RdbReader;
-import dev.vedette.wire.rdb.RdbSource;
 import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.resp.HashSlot;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -33,8 +29,6 @@ public record LargeValue(
     /** A list, set, hash or sorted set. */
     static final String COLLECTION = "collection";
 
-    private static final int HEADER_BYTES = 9;
-
     /** Receives batches of commands whose first argument is a key. */
     @FunctionalInterface
     public interface Sink {
@@ -50,10 +44,8 @@ public record LargeValue(
         byte[] name = type.equals(COLLECTION) ? key : temporaryName();
         ValuePieces pieces = new ValuePieces(name, sink);
         sink.send(List.<byte[][]>of(new byte[][] {ByteText.bytes("UNLINK"), key, name}));
-        try (InputStream input = Files.newInputStream(file)) {
-            InputStream header = new ByteArrayInputStream(input.readNBytes(HEADER_BYTES));
-            input.skipNBytes(position - HEADER_BYTES);
-            RdbReader reader = new RdbReader(RdbSource.of(new SequenceInputStream(header, input)), false);
+        try (FileChannel input = FileChannel.open(file)) {
+            RdbReader reader = RdbReader.at(input, position);
             reader.next(pieces);
             if (type.equals(STRING) || type.equals(COLLECTION)) {
                 reader.next(pieces);

@@ -44,7 +44,7 @@ public final class OfflineRestore {
 
     /** Locks the directory against servers, if it exists, and throws if a restore into it would have no lasting effect. */
     public void checkDirectory() throws ToolException {
-        Path from = sourceFiles().path();
+        Path from = RestoreSource.files(source.path(), config).path();
         if (!DurableFiles.canCreateFilesIn(target)) {
             throw ToolException.failed("cannot restore into " + target + ": it is not writable");
         }
@@ -63,16 +63,15 @@ public final class OfflineRestore {
     /** Verifies the source completely. */
     public void checkSource() throws ToolException {
         try {
-            reports = source.verify(sourceFiles(), timeline, config, out);
+            reports = source.verify(RestoreSource.files(source.path(), config), timeline, config, out);
         } catch (IOException failure) {
             throw ToolException.failed("cannot read " + source.path(), failure);
         }
         if (reports.stream().mapToLong(FileReport::usableBytes).sum() > DurableFiles.freeBytes(target)) {
             out.println("Warning: " + target + " has less free space than the size of the source.");
         }
-        SlotSet slots = reports.getFirst().rdb() == null
-                ? null
-                : ShardMark.read(reports.getFirst().file());
+        VerifiedRdb base = reports.getFirst().rdb();
+        SlotSet slots = base == null ? null : base.shardSlots();
         if (slots != null && slots.size() < SlotSet.SLOTS) {
             out.println("Warning: the source is the backup of one shard, with keys only in the slots " + slots + ".");
         }
@@ -133,14 +132,6 @@ public final class OfflineRestore {
             }
         } catch (IOException stillLocked) {
             // The lock ends with the process.
-        }
-    }
-
-    private DataFiles sourceFiles() throws ToolException {
-        try {
-            return RestoreSource.files(source.path(), config);
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot read " + source.path(), failure);
         }
     }
 

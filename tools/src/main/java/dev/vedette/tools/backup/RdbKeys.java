@@ -3,7 +3,6 @@ package dev.vedette.tools.backup;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.DumpPayload;
-import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,7 @@ public final class RdbKeys extends RdbScan {
         }
 
         /** Receives the source of a function library. */
-        void library(byte[] code) throws ToolException;
+        default void library(byte[] code) throws ToolException {}
 
         /** Receives the commands that recreate the search indexes. */
         default void indexes(List<byte[][]> definitions) {}
@@ -71,11 +69,8 @@ public final class RdbKeys extends RdbScan {
     public static void read(Path file, Receiver receiver) throws ToolException {
         try (FileChannel channel = FileChannel.open(file)) {
             new RdbKeys(LARGE_BYTES).read(file, channel, receiver);
-        } catch (RdbFormatException invalid) {
-            throw ToolException.damaged(
-                    file + " is " + FileReport.Damage.of(invalid).describe());
         } catch (IOException failure) {
-            throw ToolException.failed("cannot read " + file, failure);
+            throw unreadable(file, failure);
         }
     }
 
@@ -176,14 +171,6 @@ public final class RdbKeys extends RdbScan {
     }
 
     @Override
-    public void string(byte[] name, int nameAt, int nameLength, byte[] value, int valueAt, int length, RdbMeta meta) {
-        string(
-                Arrays.copyOfRange(name, nameAt, nameAt + nameLength),
-                Arrays.copyOfRange(value, valueAt, valueAt + length),
-                meta);
-    }
-
-    @Override
     public void largeString(byte[] name, RdbString value, RdbMeta meta) throws IOException {
         found(name, meta, LargeValue.STRING);
         stringBytes = value.length();
@@ -191,22 +178,7 @@ public final class RdbKeys extends RdbScan {
     }
 
     @Override
-    public void beginList(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta, LargeValue.COLLECTION);
-    }
-
-    @Override
-    public void beginSet(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta, LargeValue.COLLECTION);
-    }
-
-    @Override
-    public void beginHash(byte[] name, RdbMeta meta, int sizeHint) {
-        found(name, meta, LargeValue.COLLECTION);
-    }
-
-    @Override
-    public void beginZset(byte[] name, RdbMeta meta, int sizeHint) {
+    void begin(byte[] name, RdbMeta meta) {
         found(name, meta, LargeValue.COLLECTION);
     }
 

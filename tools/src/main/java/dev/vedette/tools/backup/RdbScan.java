@@ -5,6 +5,7 @@ import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.ModuleRecord;
+import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
@@ -31,12 +32,10 @@ class RdbScan implements RdbVisitor {
     private int databases;
     private @Nullable SlotSet shardSlots;
 
-    RdbScan() {}
-
     /**
      * Reads the RDB data at the start of the file.
      *
-     * @throws dev.vedette.wire.rdb.RdbFormatException if it is damaged
+     * @throws RdbFormatException if it is damaged
      */
     static VerifiedRdb read(Path file) throws IOException {
         return read(file, true);
@@ -73,6 +72,14 @@ class RdbScan implements RdbVisitor {
         }
     }
 
+    /** Distinguishes a damaged file from one that cannot be read. */
+    static ToolException unreadable(Path file, IOException failure) {
+        return failure instanceof RdbFormatException invalid
+                ? ToolException.damaged(
+                        file + " is " + FileReport.Damage.of(invalid).describe())
+                : ToolException.failed("cannot read " + file, failure);
+    }
+
     @Override
     public void aux(byte[] name, byte[] value) {
         String field = ByteText.of(name);
@@ -96,11 +103,6 @@ class RdbScan implements RdbVisitor {
 
     @Override
     public void string(byte[] key, byte[] value, RdbMeta meta) {
-        keys++;
-    }
-
-    @Override
-    public void string(byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int length, RdbMeta meta) {
         keys++;
     }
 

@@ -79,16 +79,21 @@ public final class RestoreSource {
                 : rdb;
     }
 
-    static DataFiles files(Path source, ServerDirectives config) throws IOException, ToolException {
-        List<Path> found = DataFiles.find(source, config);
-        if (found.size() > 1) {
-            throw ToolException.refused(source + " holds several data sets; specify one of " + found);
+    static DataFiles files(Path source, ServerDirectives config) throws ToolException {
+        try {
+            List<Path> found = DataFiles.find(source, config);
+            if (found.size() > 1) {
+                throw ToolException.refused(source + " holds several data sets; specify one of " + found);
+            }
+            Path path = found.getFirst();
+            if (DataFiles.isNamedAsPart(path) && name(path).endsWith(".incr.aof")) {
+                throw ToolException.refused(
+                        path + " is only one part of an AOF; specify the directory with its manifest");
+            }
+            return DataFiles.of(path);
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read " + source, failure);
         }
-        Path path = found.getFirst();
-        if (DataFiles.isNamedAsPart(path) && name(path).endsWith(".incr.aof")) {
-            throw ToolException.refused(path + " is only one part of an AOF; specify the directory with its manifest");
-        }
-        return DataFiles.of(path);
     }
 
     List<FileReport> verify(DataFiles files, Timeline timeline, ServerDirectives config, PrintWriter out)

@@ -1,5 +1,7 @@
 package dev.vedette.tools.backup;
 
+import static dev.vedette.tools.backup.ComparedServer.text;
+
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
@@ -19,9 +21,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,6 @@ public final class ScanBackup {
 
     private static final Pattern FORBIDDEN =
             Pattern.compile("NOPERM|ERR (?i)(unknown|.*(not allowed|disabled|not supported|unsupported))");
-    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)");
     private static final String KEYS_PER_READ = "200";
     private static final long NEW_KEYS_MIN = 1_000_000;
     private static final int PAYLOAD_FOOTER_BYTES = 10;
@@ -49,7 +50,7 @@ public final class ScanBackup {
         void writeTo(RdbWriter rdb) throws IOException, ToolException;
     }
 
-    private final BlockingConnection server;
+    private final ComparedServer server;
     private final Path file;
     private final String expiryCommand;
     private final SearchIndexes indexes = new SearchIndexes();
@@ -57,12 +58,12 @@ public final class ScanBackup {
     private final TreeSet<Integer> versions = new TreeSet<>(Set.of(RdbVersion.BASELINE.number()));
 
     /** The connection must have database 0 selected, and has again after a success. */
-    public ScanBackup(BlockingConnection server, Path file) throws ToolException {
-        this.server = server;
+    public ScanBackup(BlockingConnection connection, Path file) throws ToolException {
+        this.server = new ComparedServer(connection, null);
         this.file = file;
-        server.send("PEXPIRETIME", "vedette-probe");
+        Reply probe = server.attempt("PEXPIRETIME", "vedette-probe");
         expiryCommand =
-                receive() instanceof Reply.Error(String error) && error.contains("command") ? "PTTL" : "PEXPIRETIME";
+                probe instanceof Reply.Error(String error) && error.contains("command") ? "PTTL" : "PEXPIRETIME";
     }
 
     /** Returns whether the text has an error by which a server refuses a command permanently, unlike an outage or a failed login. */
@@ -74,15 +75,11 @@ public final class ScanBackup {
 
     /** Writes all keys, function libraries and search indexes. */
     public void writeAll() throws IOException, ToolException {
-        String info = String.valueOf(call("INFO").text());
-        if (!info.contains("# Keyspace") || info.contains("master_link_status:down") || info.contains("\nloading:1")) {
-            throw ToolException.failed(
-                    server.address() + " lists no databases, is loading its data, or is a disconnected replica");
+        String info = text(server.call("INFO"));
+        if (info.contains("master_link_status:down") || info.contains("\nloading:1")) {
+            throw ToolException.failed(server.address() + " is loading its data, or is a disconnected replica");
         }
-        if (info.contains("cluster_enabled:1") && info.contains("role:slave")) {
-            call("READONLY");
-        }
-        indexes.add(this::callIfAllowed);
+        indexes.add(server::callIfAllowed);
         write(rdb -> {
             for (byte[] code : libraries()) {
                 rdb.function(code);
@@ -90,8 +87,12 @@ public final class ScanBackup {
             if (!indexes.creates().isEmpty()) {
                 DefinitionRecord.write(rdb, indexes.definitions());
             }
-            for (MatchResult database : DATABASE.matcher(info).results().toList()) {
-                inDatabase(rdb, Integer.parseInt(database.group(1)), _ -> scan(rdb, Long.parseLong(database.group(2))));
+            for (Map.Entry<Integer, ComparedServer.KeyCount> database :
+                    server.keyCounts().entrySet()) {
+                inDatabase(
+                        rdb,
+                        database.getKey(),
+                        _ -> scan(rdb, database.getValue().keys()));
             }
         });
     }
@@ -125,15 +126,12 @@ public final class ScanBackup {
 
     /** Returns the source of each function library. */
     public List<byte[]> libraries() throws ToolException {
-        Reply list = callIfAllowed("FUNCTION", "LIST", "WITHCODE");
-        if (list.isError()) {
+        Map<String, String> code = server.libraries();
+        if (code == null) {
             omissions.add(server.address() + " refuses FUNCTION LIST, so any function libraries are omitted.");
+            return List.of();
         }
-        return list.elements().stream()
-                .map(Reply::elements)
-                .map(fields -> fields.get(fields.lastIndexOf(Reply.Bulk.of("library_code")) + 1))
-                .map(code -> ByteText.bytes(String.valueOf(code.byteText())))
-                .toList();
+        return code.values().stream().map(ByteText::bytes).toList();
     }
 
     /** Returns sentences about data that the server hides, apart from search indexes. */
@@ -167,16 +165,11 @@ public final class ScanBackup {
         }
     }
 
-    /** Sends no SELECT for database 0, because services with one database forbid it. */
     private void inDatabase(RdbWriter rdb, int database, Contents keys) throws IOException, ToolException {
         rdb.selectDb(database);
-        if (database == 0) {
-            keys.writeTo(rdb);
-        } else {
-            call("SELECT", Integer.toString(database));
-            keys.writeTo(rdb);
-            call("SELECT", "0");
-        }
+        server.requireSelected(database);
+        keys.writeTo(rdb);
+        server.requireSelected(0);
     }
 
     /** Skips the keys that SCAN repeats, which would make the file unloadable. Two independent hashes identify a key. */
@@ -185,11 +178,11 @@ public final class ScanBackup {
         try (KeyIndex seen = new KeyIndex(capacity)) {
             String cursor = "0";
             do {
-                List<Reply> page = call("SCAN", cursor, "COUNT", KEYS_PER_READ).elements();
-                cursor = String.valueOf(page.getFirst().text());
+                List<Reply> page =
+                        server.call("SCAN", cursor, "COUNT", KEYS_PER_READ).elements();
+                cursor = text(page.getFirst());
                 List<String> keys = new ArrayList<>();
-                for (Reply name : page.getLast().elements()) {
-                    String key = String.valueOf(name.byteText());
+                for (String key : ComparedServer.texts(page.getLast())) {
                     long secondHash = Integer.toUnsignedLong(key.hashCode()) + 1;
                     if (seen.get(0, key) != secondHash) {
                         seen.put(0, key, secondHash);
@@ -215,8 +208,9 @@ public final class ScanBackup {
         List<byte[]> missing = new ArrayList<>();
         for (String name : keys) {
             byte[] key = ByteText.bytes(name);
-            long expiry = checked(expiryCommand, receive()) instanceof Reply.Int(long millis) ? millis : MISSING;
-            if (!(checked("DUMP", receive()) instanceof Reply.Bulk(byte[] payload)) || expiry == MISSING) {
+            long expiry = ComparedServer.number(server.require(server.receive(), expiryCommand));
+            if (!(server.require(server.receive(), "DUMP") instanceof Reply.Bulk(byte[] payload))
+                    || expiry == MISSING) {
                 missing.add(key);
                 continue;
             }
@@ -228,30 +222,5 @@ public final class ScanBackup {
             rdb.opaque(key, 0, key.length, Byte.toUnsignedInt(payload[0]), payload, 1, valueBytes);
         }
         return missing;
-    }
-
-    private Reply call(String... command) throws ToolException {
-        return checked(command[0], callIfAllowed(command));
-    }
-
-    private Reply callIfAllowed(String... command) throws ToolException {
-        server.send(List.<byte[][]>of(ByteText.bytes(List.of(command))));
-        Reply reply = receive();
-        return reply.isError() && isForbidden(reply.text()) ? reply : checked(command[0], reply);
-    }
-
-    private Reply checked(String command, Reply reply) throws ToolException {
-        if (reply instanceof Reply.Error(String error)) {
-            throw ToolException.failed(server.address() + " refused " + command + ": " + error);
-        }
-        return reply;
-    }
-
-    private Reply receive() throws ToolException {
-        try {
-            return server.reply();
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot read the keys of " + server.address(), failure);
-        }
     }
 }

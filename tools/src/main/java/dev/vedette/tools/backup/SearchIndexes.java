@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -46,8 +45,7 @@ public final class SearchIndexes {
         if (list instanceof Reply.Error(String error)) {
             denied |= !error.startsWith("ERR unknown");
         }
-        for (Reply element : list.elements()) {
-            String name = Objects.requireNonNullElse(element.byteText(), "");
+        for (String name : ComparedServer.texts(list)) {
             if (creates.containsKey(name) || unreadable.containsKey(name)) {
                 continue;
             }

@@ -1,6 +1,5 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.field;
 import static dev.vedette.tools.backup.ComparedServer.number;
 import static dev.vedette.tools.backup.ComparedServer.text;
 
@@ -34,6 +33,8 @@ public final class ServerKeys implements KeySource {
     private final Map<ComparedServer, SlotSet> servers = new LinkedHashMap<>();
     private final ComparedServer[] bySlot = new ComparedServer[SlotSet.SLOTS];
     private final ValueHash hash = new ValueHash();
+    private boolean exactExpiries = true;
+    private boolean memoryUsage = true;
     private Predicate<String> abandoned = _ -> false;
 
     /** Connects to each server. Its keys outside the given slots are ignored. */
@@ -43,6 +44,10 @@ public final class ServerKeys implements KeySource {
                 ComparedServer server = ComparedServer.open(connector, shard.getKey());
                 servers.put(server, shard.getValue());
                 shard.getValue().bits().stream().forEach(slot -> bySlot[slot] = server);
+                exactExpiries &= server.has("PEXPIRETIME");
+                // A redirection means that the command is allowed.
+                Reply usage = server.attempt("MEMORY", "USAGE", "vedette-probe");
+                memoryUsage &= !usage.isError() || text(usage).startsWith("MOVED");
             }
         } catch (ToolException failure) {
             close();
@@ -93,13 +98,10 @@ public final class ServerKeys implements KeySource {
     private void scan(ComparedServer server, int database, BatchReceiver receiver) throws ToolException {
         String cursor = "0";
         do {
-            if (!server.select(database)) {
-                throw ToolException.failed(server.address() + " refuses to select its database " + database);
-            }
+            server.requireSelected(database);
             Reply page = server.call("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS));
             cursor = text(page.elements().getFirst());
-            List<String> keys = page.elements().getLast().elements().stream()
-                    .map(ComparedServer::text)
+            List<String> keys = ComparedServer.texts(page.elements().getLast()).stream()
                     .filter(key -> server.equals(ownerOf(key)))
                     .toList();
             receiver.accept(batch(database, keys, KeyState.horizon(0)));
@@ -156,8 +158,8 @@ public final class ServerKeys implements KeySource {
     }
 
     /** Estimates each value's bytes from its memory usage, or else from its length. */
-    private static long[] sizes(ComparedServer server, List<String> keys) throws ToolException {
-        if (server.reportsMemoryUsage()) {
+    private long[] sizes(ComparedServer server, List<String> keys) throws ToolException {
+        if (memoryUsage) {
             return server.numbers(keys, "MEMORY", "USAGE");
         }
         List<Reply> types = server.forEach(keys, "TYPE");
@@ -190,11 +192,10 @@ public final class ServerKeys implements KeySource {
         List<Libraries> all = new ArrayList<>();
         for (Map.Entry<ComparedServer, SlotSet> shard : servers.entrySet()) {
             ComparedServer server = shard.getKey();
-            Map<String, String> code = new TreeMap<>();
-            if (server.has("FCALL")) {
-                for (Reply library : server.call("FUNCTION", "LIST", "WITHCODE").elements()) {
-                    code.put(field(library, "library_name"), field(library, "library_code"));
-                }
+            Map<String, String> code = server.libraries();
+            if (code == null) {
+                throw ToolException.failed(
+                        server.address() + " refused FUNCTION LIST, so its libraries cannot be compared");
             }
             all.add(new Libraries(server.address(), shard.getValue(), code));
         }
@@ -208,7 +209,7 @@ public final class ServerKeys implements KeySource {
 
     @Override
     public boolean hasExactExpiries() {
-        return servers().stream().allMatch(ComparedServer::hasExactExpiries);
+        return exactExpiries;
     }
 
     private ComparedServer ownerOf(String key) {

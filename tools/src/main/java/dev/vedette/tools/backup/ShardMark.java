@@ -3,7 +3,6 @@ package dev.vedette.tools.backup;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,11 +25,8 @@ public final class ShardMark {
     public static @Nullable SlotSet read(Path rdb) throws ToolException {
         try {
             return RdbScan.read(rdb, false).shardSlots();
-        } catch (RdbFormatException invalid) {
-            throw ToolException.damaged(
-                    rdb + " is " + FileReport.Damage.of(invalid).describe());
         } catch (IOException failure) {
-            throw ToolException.failed("cannot read " + rdb, failure);
+            throw RdbScan.unreadable(rdb, failure);
         }
     }
 
@@ -95,15 +91,7 @@ public final class ShardMark {
 
     static SlotSet slotsWithKeys(Path rdb) throws ToolException {
         BitSet slots = new BitSet();
-        RdbKeys.read(rdb, new RdbKeys.Receiver() {
-            @Override
-            public void key(int database, byte[][] command) {
-                slots.set(HashSlot.of(command[1]));
-            }
-
-            @Override
-            public void library(byte[] code) {}
-        });
+        RdbKeys.read(rdb, (_, command) -> slots.set(HashSlot.of(command[1])));
         return SlotSet.of(slots);
     }
 }

@@ -62,7 +62,8 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
         return toNewFile(file, server, watch, true);
     }
 
-    private static SnapshotDownload toNewFile(Path file, RawConnection server, SaveWatch watch, boolean follow)
+    /** Writes the snapshot without verifying it. With {@code follow}, the replication stream comes next. */
+    static SnapshotDownload toNewFile(Path file, RawConnection server, SaveWatch watch, boolean follow)
             throws IOException, ToolException {
         SnapshotDownload download = new SnapshotDownload(watch);
         try (FileChannel channel = createPrivate(file);
@@ -70,11 +71,6 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             download.receive(server, channel, follow);
         }
         return download;
-    }
-
-    /** Writes the snapshot to a new file without verifying it. Throws like {@link #to}. */
-    static void run(RawConnection server, Path file, SaveWatch watch) throws IOException, ToolException {
-        toNewFile(file, server, watch, false);
     }
 
     static FileChannel createPrivate(Path file) throws IOException {

@@ -1,5 +1,7 @@
 package dev.vedette.tools.backup;
 
+import static dev.vedette.tools.backup.ComparedServer.text;
+
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
@@ -22,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -99,10 +100,6 @@ final class SourceCheck {
         return reply;
     }
 
-    private static String text(Reply reply) {
-        return Objects.requireNonNullElse(reply.byteText(), "");
-    }
-
     private void identify() throws IOException, ToolException {
         InfoFields info = InfoFields.parse(text(query("version", "INFO")));
         if (info.text("redis_mode").equals("sentinel")
@@ -141,15 +138,13 @@ final class SourceCheck {
 
     private static List<String> moduleNames(Reply moduleList) {
         return moduleList.elements().stream()
-                .map(Reply::elements)
-                .filter(fields -> fields.size() > 1)
-                .map(fields -> text(fields.get(1)))
+                .map(module -> ComparedServer.field(module, "name"))
                 .toList();
     }
 
     private void commands() throws IOException {
         Set<String> known = vedette.call(List.of("COMMAND", "LIST")).elements().stream()
-                .map(SourceCheck::text)
+                .map(ComparedServer::text)
                 .collect(Collectors.toSet());
         text(query("commands in use", "INFO", "commandstats"))
                 .lines()
@@ -164,11 +159,9 @@ final class SourceCheck {
     }
 
     private void directives() throws IOException {
-        List<Reply> pairs = query("settings", "CONFIG", "GET", "*").elements();
         Map<String, String> values = new TreeMap<>();
-        for (int i = 0; i + 1 < pairs.size(); i += 2) {
-            values.put(ByteText.lower(text(pairs.get(i))), text(pairs.get(i + 1)));
-        }
+        ComparedServer.pairs(query("settings", "CONFIG", "GET", "*"))
+                .forEach((name, value) -> values.put(ByteText.lower(name), text(value)));
         Set<String> seen = new HashSet<>();
         Set<String> moduleSettings = new TreeSet<>();
         values.forEach((name, value) -> {
@@ -216,7 +209,7 @@ final class SourceCheck {
 
     private void download(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
         try (RawConnection stream = connector.openForSync(source.endpoint())) {
-            SnapshotDownload.run(stream, snapshot, connector.saveWatch(source.endpoint(), out));
+            SnapshotDownload.toNewFile(snapshot, stream, connector.saveWatch(source.endpoint(), out), false);
         } catch (ToolException failure) {
             if (!SnapshotDownload.isForbidden(failure)) {
                 throw failure;
@@ -226,7 +219,10 @@ final class SourceCheck {
             report.waive("settings", "ACL users");
             ScanBackup scan = new ScanBackup(source, snapshot);
             scan.writeAll();
-            scan.omissions().forEach(report::note);
+            scan.omissions().forEach(omission -> report.unchecked("function libraries", omission));
+            if (scan.indexes().isDenied()) {
+                report.note("the source refuses FT._LIST, so any search indexes are neither checked nor copied");
+            }
             scan.indexes().unreadable().forEach((name, reason) -> report.unchecked("search index " + name, reason));
         }
     }

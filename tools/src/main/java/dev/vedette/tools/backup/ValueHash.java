@@ -50,12 +50,19 @@ class ValueHash extends RdbScan {
     /** Adds the next bytes of a string, and may overwrite them. */
     final void stringPiece(byte[] piece) {
         boolean isFirst = !type.equals("string");
-        if (isFirst && piece.length >= CACHED_COUNT_TO && Arrays.mismatch(piece, HYPERLOGLOG) == HYPERLOGLOG.length) {
+        if (isFirst && isHyperLogLog(piece)) {
             // PFCOUNT on a Redis replica stores its result in the value.
             Arrays.fill(piece, CACHED_COUNT_FROM, CACHED_COUNT_TO, (byte) 0);
         }
         type = "string";
         ordered.putBytes(piece);
+    }
+
+    /** The signature is followed by the encoding, which is 0 or 1. */
+    private static boolean isHyperLogLog(byte[] start) {
+        return start.length >= CACHED_COUNT_TO
+                && Arrays.mismatch(start, HYPERLOGLOG) == HYPERLOGLOG.length
+                && Byte.toUnsignedInt(start[HYPERLOGLOG.length]) <= 1;
     }
 
     final void streamEntry(String id, List<byte[]> fieldsAndValues) {
@@ -75,14 +82,6 @@ class ValueHash extends RdbScan {
     public void string(byte[] key, byte[] value, RdbMeta meta) {
         begin(key, meta);
         stringPiece(value);
-    }
-
-    @Override
-    public void string(byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int length, RdbMeta meta) {
-        string(
-                Arrays.copyOfRange(key, keyAt, keyAt + keyLength),
-                Arrays.copyOfRange(value, valueAt, valueAt + length),
-                meta);
     }
 
     @Override

@@ -7,11 +7,11 @@ import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.Crc64;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.RdbWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,6 @@ public record VerifiedRdb(
         List<String> remarks) {
 
     static final int CHECKSUM_SINCE_VERSION = 5;
-    private static final int OPCODE_EOF = 0xFF;
     private static final int BUFFER_BYTES = 256 * 1024;
 
     /** File offsets; {@code to} is exclusive. */
@@ -92,17 +91,12 @@ public record VerifiedRdb(
 
     /** Inserts an auxiliary field before the EOF opcode, and updates the checksum. This record is outdated afterwards. */
     void appendAux(String name, String value) throws IOException {
-        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-        RdbWriter writer = new RdbWriter(encoded::write, false, false);
-        writer.aux(name, value);
-        writer.flush();
-        encoded.write(OPCODE_EOF);
-        byte[] tail = encoded.toByteArray();
-        try (Source source = new Source(path);
-                FileChannel out = FileChannel.open(path, WRITE)) {
-            source.readTo(contentBytes() - 1, (array, offset, length) -> {});
-            DurableFiles.write(out.position(contentBytes() - 1), ByteBuffer.wrap(tail));
-            writeChecksum(out, Crc64.update(source.crc, tail, 0, tail.length));
+        try (FileChannel out = FileChannel.open(path, WRITE)) {
+            out.position(contentBytes() - 1);
+            RdbWriter writer = new RdbWriter(Channels.newOutputStream(out)::write, false, false);
+            writer.aux(name, value);
+            writer.end();
+            storeChecksum(path, out.position() - Long.BYTES);
         }
     }
 
