@@ -24,7 +24,7 @@ class PagedValueIT {
     void theReadingOfAGrowingValueEnds() throws Exception {
         try (ScriptedServer fake = new ScriptedServer(this::reply, () -> "");
                 Connector connector = new Connector(new CredentialOptions())) {
-            ComparedServer server = ComparedServer.open(connector, Endpoint.of("127.0.0.1", fake.port()));
+            ServerReader server = ServerReader.open(connector, Endpoint.of("127.0.0.1", fake.port()));
             for (String type : List.of("string", "list", "zset", "set", "hash", "stream")) {
                 commands.set(0);
                 ValueHash hash = new ValueHash();

@@ -7,6 +7,8 @@ import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -136,6 +138,29 @@ class ImportTargetsIT extends ImportFixture {
                 "--follow",
                 option);
         assertCopied(master, target);
+    }
+
+    @Test
+    void aScanCopiesTheConsumerStateThatTheComparisonIgnores() throws IOException {
+        Node source = sources.startServer();
+        Node target = targets.startServer();
+        send(source, "XADD s 1-1 f v;XGROUP CREATE s g 0;XREADGROUP GROUP g c STREAMS s >");
+        runImport(
+                0,
+                ToolRun.IN_SYNC,
+                (_, _) -> send(source, "XCLAIM s g c 0 1-1 RETRYCOUNT 9;XGROUP CREATECONSUMER s g idle"),
+                target.address(),
+                "--from",
+                source.address(),
+                "--follow",
+                "--scan");
+        try (TestClient client = target.connect()) {
+            Reply pending =
+                    client.call("XPENDING", "s", "g", "-", "+", "1").elements().getFirst();
+            assertEquals("9", pending.elements().getLast().text());
+            assertEquals(
+                    2, client.call("XINFO", "CONSUMERS", "s", "g").elements().size());
+        }
     }
 
     @Test

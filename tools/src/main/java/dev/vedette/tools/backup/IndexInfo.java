@@ -1,8 +1,8 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.pairs;
-import static dev.vedette.tools.backup.ComparedServer.text;
-import static dev.vedette.tools.backup.ComparedServer.texts;
+import static dev.vedette.tools.backup.ServerReader.pairs;
+import static dev.vedette.tools.backup.ServerReader.text;
+import static dev.vedette.tools.backup.ServerReader.texts;
 
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;

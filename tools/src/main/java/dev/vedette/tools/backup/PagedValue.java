@@ -1,8 +1,8 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.field;
-import static dev.vedette.tools.backup.ComparedServer.number;
-import static dev.vedette.tools.backup.ComparedServer.text;
+import static dev.vedette.tools.backup.ServerReader.field;
+import static dev.vedette.tools.backup.ServerReader.number;
+import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param abandoned ends the reading early, with an invalid hash
  */
-record PagedValue(ComparedServer server, String key, ValueHash hash, Predicate<String> abandoned) {
+record PagedValue(ServerReader server, String key, ValueHash hash, Predicate<String> abandoned) {
 
     static final int PAGE_BYTES = 1 << 20;
 

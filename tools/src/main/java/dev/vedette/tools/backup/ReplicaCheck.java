@@ -1,7 +1,7 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.number;
-import static dev.vedette.tools.backup.ComparedServer.text;
+import static dev.vedette.tools.backup.ServerReader.number;
+import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
@@ -34,7 +34,7 @@ final class ReplicaCheck {
     static int run(String address, CredentialOptions access, PrintWriter out) throws ToolException {
         try (Connector connector = new Connector(access)) {
             ReplicaCheck check = new ReplicaCheck(connector, out);
-            check.deployment(ComparedServer.open(connector, endpoint(address)));
+            check.deployment(ServerReader.open(connector, endpoint(address)));
             if (check.visited.isEmpty()) {
                 throw ToolException.refused(address + " has no replica to compare with");
             }
@@ -48,14 +48,14 @@ final class ReplicaCheck {
             throws ToolException {
         try (Connector toSource = new Connector(access);
                 Connector toTarget = new Connector(secondAccess)) {
-            ServerKeys source = new ServerKeys(toSource, masters(ComparedServer.open(toSource, endpoint(first))));
-            ServerKeys target = new ServerKeys(toTarget, masters(ComparedServer.open(toTarget, endpoint(second))));
+            ServerKeys source = new ServerKeys(toSource, masters(ServerReader.open(toSource, endpoint(first))));
+            ServerKeys target = new ServerKeys(toTarget, masters(ServerReader.open(toTarget, endpoint(second))));
             String subject = first + " and " + second;
             String runId = source.servers().getFirst().runId();
             CredentialOptions.require(
                     runId.isEmpty()
                             || target.servers().stream()
-                                    .map(ComparedServer::runId)
+                                    .map(ServerReader::runId)
                                     .noneMatch(runId::equals),
                     subject + " are the same server or cluster; to check its replicas, specify one address");
             return new ReplicaCheck(toSource, out).report(subject, source, target);
@@ -75,7 +75,7 @@ final class ReplicaCheck {
     }
 
     /** Returns the masters of the server's cluster with their slots. Outside cluster mode, returns the server itself. */
-    private static Map<Endpoint, SlotSet> masters(ComparedServer seed) throws ToolException {
+    private static Map<Endpoint, SlotSet> masters(ServerReader seed) throws ToolException {
         if (!seed.isClustered()) {
             return Map.of(endpoint(seed.address()), ALL_SLOTS);
         }
@@ -92,14 +92,14 @@ final class ReplicaCheck {
         return masters;
     }
 
-    private void deployment(ComparedServer seed) throws ToolException {
+    private void deployment(ServerReader seed) throws ToolException {
         InfoFields info = seed.info("replication");
         if (!seed.isClustered() && info.text("role").equals("slave")) {
             compare(seed.addressOf(info.text("master_host"), info.text("master_port")), seed.address(), ALL_SLOTS);
             return;
         }
         for (Map.Entry<Endpoint, SlotSet> owner : masters(seed).entrySet()) {
-            ComparedServer master = ComparedServer.open(connector, owner.getKey());
+            ServerReader master = ServerReader.open(connector, owner.getKey());
             List<String> replicas = master.isClustered() ? shardReplicas(master) : connectedReplicas(master);
             if (replicas.isEmpty() && master.isClustered()) {
                 out.println("NOTE: " + master.address() + " has no replica");
@@ -115,7 +115,7 @@ final class ReplicaCheck {
         }
         try (ServerKeys original = new ServerKeys(connector, Map.of(endpoint(masterAddress), slots));
                 ServerKeys copy = new ServerKeys(connector, Map.of(endpoint(address), slots))) {
-            ComparedServer replica = copy.servers().getFirst();
+            ServerReader replica = copy.servers().getFirst();
             if (!replica.info("replication").text("master_link_status").equals("up")) {
                 throw ToolException.failed("it is disconnected from its master, or in a full sync");
             }
@@ -127,7 +127,7 @@ final class ReplicaCheck {
         }
     }
 
-    private static List<String> connectedReplicas(ComparedServer server) throws ToolException {
+    private static List<String> connectedReplicas(ServerReader server) throws ToolException {
         InfoFields info = server.info("replication");
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < info.number("connected_slaves", 0); i++) {
@@ -142,7 +142,7 @@ final class ReplicaCheck {
     }
 
     /** Includes the replicas that are down, which INFO omits. */
-    private static List<String> shardReplicas(ComparedServer master) throws ToolException {
+    private static List<String> shardReplicas(ServerReader master) throws ToolException {
         List<String> addresses = new ArrayList<>();
         for (Reply line : master.call("CLUSTER", "REPLICAS", text(master.call("CLUSTER", "MYID")))
                 .elements()) {

@@ -13,14 +13,14 @@ final class ReplicationLag implements Traffic {
     private static final int REPLICA_WINDOW_SAMPLES = 4;
     private static final int LAGGING_WINDOW_SAMPLES = 128;
 
-    private final ComparedServer source;
-    private final ComparedServer target;
+    private final ServerReader source;
+    private final ServerReader target;
     private final Connector connector;
     private final boolean replicated;
     private long awaitedOffset = -1;
 
     /** Takes any server of each side, because a side with several servers has only masters. */
-    ReplicationLag(ComparedServer source, ComparedServer target, Connector connector) throws ToolException {
+    ReplicationLag(ServerReader source, ServerReader target, Connector connector) throws ToolException {
         this.source = source;
         this.target = target;
         this.connector = connector;
@@ -59,7 +59,7 @@ final class ReplicationLag implements Traffic {
         return replicated ? REPLICA_WINDOW_SAMPLES : LAGGING_WINDOW_SAMPLES;
     }
 
-    private static long offset(ComparedServer server) throws ToolException {
+    private static long offset(ServerReader server) throws ToolException {
         InfoFields info = server.info("replication");
         return info.number("slave_repl_offset", info.number("master_repl_offset", 0));
     }

@@ -1,6 +1,6 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.text;
+import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
@@ -50,7 +50,7 @@ public final class ScanBackup {
         void writeTo(RdbWriter rdb) throws IOException, ToolException;
     }
 
-    private final ComparedServer server;
+    private final ServerReader server;
     private final Path file;
     private final String expiryCommand;
     private final SearchIndexes indexes = new SearchIndexes();
@@ -59,7 +59,7 @@ public final class ScanBackup {
 
     /** The connection must have database 0 selected, and has again after a success. */
     public ScanBackup(BlockingConnection connection, Path file) throws ToolException {
-        this.server = new ComparedServer(connection, null);
+        this.server = new ServerReader(connection, null);
         this.file = file;
         Reply probe = server.attempt("PEXPIRETIME", "vedette-probe");
         expiryCommand =
@@ -87,7 +87,7 @@ public final class ScanBackup {
             if (!indexes.creates().isEmpty()) {
                 DefinitionRecord.write(rdb, indexes.definitions());
             }
-            for (Map.Entry<Integer, ComparedServer.KeyCount> database :
+            for (Map.Entry<Integer, ServerReader.KeyCount> database :
                     server.keyCounts().entrySet()) {
                 inDatabase(
                         rdb,
@@ -182,7 +182,7 @@ public final class ScanBackup {
                         server.call("SCAN", cursor, "COUNT", KEYS_PER_READ).elements();
                 cursor = text(page.getFirst());
                 List<String> keys = new ArrayList<>();
-                for (String key : ComparedServer.texts(page.getLast())) {
+                for (String key : ServerReader.texts(page.getLast())) {
                     long secondHash = Integer.toUnsignedLong(key.hashCode()) + 1;
                     if (seen.get(0, key) != secondHash) {
                         seen.put(0, key, secondHash);
@@ -208,7 +208,7 @@ public final class ScanBackup {
         List<byte[]> missing = new ArrayList<>();
         for (String name : keys) {
             byte[] key = ByteText.bytes(name);
-            long expiry = ComparedServer.number(server.require(server.receive(), expiryCommand));
+            long expiry = ServerReader.number(server.require(server.receive(), expiryCommand));
             if (!(server.require(server.receive(), "DUMP") instanceof Reply.Bulk(byte[] payload))
                     || expiry == MISSING) {
                 missing.add(key);

@@ -45,7 +45,7 @@ public final class SearchIndexes {
         if (list instanceof Reply.Error(String error)) {
             denied |= !error.startsWith("ERR unknown");
         }
-        for (String name : ComparedServer.texts(list)) {
+        for (String name : ServerReader.texts(list)) {
             if (creates.containsKey(name) || unreadable.containsKey(name)) {
                 continue;
             }

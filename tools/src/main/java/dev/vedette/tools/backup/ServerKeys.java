@@ -1,7 +1,7 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.number;
-import static dev.vedette.tools.backup.ComparedServer.text;
+import static dev.vedette.tools.backup.ServerReader.number;
+import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -30,8 +31,8 @@ public final class ServerKeys implements KeySource {
     /** The size of a collection's element on a server that refuses MEMORY USAGE. */
     private static final long ASSUMED_ELEMENT_BYTES = 1024;
 
-    private final Map<ComparedServer, SlotSet> servers = new LinkedHashMap<>();
-    private final ComparedServer[] bySlot = new ComparedServer[SlotSet.SLOTS];
+    private final Map<ServerReader, SlotSet> servers = new LinkedHashMap<>();
+    private final ServerReader[] bySlot = new ServerReader[SlotSet.SLOTS];
     private final ValueHash hash = new ValueHash();
     private boolean exactExpiries = true;
     private boolean memoryUsage = true;
@@ -41,7 +42,7 @@ public final class ServerKeys implements KeySource {
     public ServerKeys(Connector connector, Map<Endpoint, SlotSet> shards) throws ToolException {
         try {
             for (Map.Entry<Endpoint, SlotSet> shard : shards.entrySet()) {
-                ComparedServer server = ComparedServer.open(connector, shard.getKey());
+                ServerReader server = ServerReader.open(connector, shard.getKey());
                 servers.put(server, shard.getValue());
                 shard.getValue().bits().stream().forEach(slot -> bySlot[slot] = server);
                 exactExpiries &= server.has("PEXPIRETIME");
@@ -60,13 +61,13 @@ public final class ServerKeys implements KeySource {
         abandoned = keys;
     }
 
-    List<ComparedServer> servers() {
+    List<ServerReader> servers() {
         return List.copyOf(servers.keySet());
     }
 
     @Override
     public Map<Integer, Long> keyCounts() throws ToolException {
-        return counts(ComparedServer.KeyCount::keys);
+        return counts(ServerReader.KeyCount::keys);
     }
 
     /** Returns the number of keys without a TTL in each database that has some. */
@@ -74,9 +75,9 @@ public final class ServerKeys implements KeySource {
         return counts(count -> count.keys() - count.expiring());
     }
 
-    private Map<Integer, Long> counts(ToLongFunction<ComparedServer.KeyCount> measure) throws ToolException {
+    private Map<Integer, Long> counts(ToLongFunction<ServerReader.KeyCount> measure) throws ToolException {
         Map<Integer, Long> counts = new TreeMap<>();
-        for (ComparedServer server : servers()) {
+        for (ServerReader server : servers()) {
             server.keyCounts()
                     .forEach((database, count) -> counts.merge(database, measure.applyAsLong(count), Long::sum));
         }
@@ -86,7 +87,7 @@ public final class ServerKeys implements KeySource {
 
     @Override
     public void scan(IntPredicate databases, BatchReceiver receiver) throws ToolException {
-        for (ComparedServer server : servers()) {
+        for (ServerReader server : servers()) {
             for (int database : server.keyCounts().keySet()) {
                 if (databases.test(database)) {
                     scan(server, database, receiver);
@@ -95,13 +96,29 @@ public final class ServerKeys implements KeySource {
         }
     }
 
-    private void scan(ComparedServer server, int database, BatchReceiver receiver) throws ToolException {
+    /** Passes each key of this type with its database. */
+    public void forEachOfType(String type, ObjIntConsumer<String> receiver) throws ToolException {
+        for (ServerReader server : servers()) {
+            for (int database : server.keyCounts().keySet()) {
+                scan(server, database, batch -> {
+                    List<Reply> types = server.forEach(batch.keys(), "TYPE");
+                    for (int i = 0; i < types.size(); i++) {
+                        if (text(server.require(types.get(i), "TYPE")).equals(type)) {
+                            receiver.accept(batch.keys().get(i), database);
+                        }
+                    }
+                });
+            }
+        }
+    }
+
+    private void scan(ServerReader server, int database, BatchReceiver receiver) throws ToolException {
         String cursor = "0";
         do {
             server.requireSelected(database);
             Reply page = server.call("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS));
             cursor = text(page.elements().getFirst());
-            List<String> keys = ComparedServer.texts(page.elements().getLast()).stream()
+            List<String> keys = ServerReader.texts(page.elements().getLast()).stream()
                     .filter(key -> server.equals(ownerOf(key)))
                     .toList();
             receiver.accept(batch(database, keys, KeyState.horizon(0)));
@@ -111,7 +128,7 @@ public final class ServerKeys implements KeySource {
     @Override
     public List<KeyState> read(int database, List<String> keys, long horizonMillis) throws ToolException {
         Map<String, KeyState> states = HashMap.newHashMap(keys.size());
-        for (Map.Entry<ComparedServer, List<String>> shard : byOwner(keys)) {
+        for (Map.Entry<ServerReader, List<String>> shard : byOwner(keys)) {
             if (shard.getKey().select(database)) {
                 read(shard.getKey(), shard.getValue(), horizonMillis, states);
             }
@@ -122,7 +139,7 @@ public final class ServerKeys implements KeySource {
     }
 
     /** Reads small values in pipelines of at most one page, and each large one in pages. */
-    private void read(ComparedServer server, List<String> keys, long horizonMillis, Map<String, KeyState> states)
+    private void read(ServerReader server, List<String> keys, long horizonMillis, Map<String, KeyState> states)
             throws ToolException {
         long[] sizes = sizes(server, keys);
         long[] expiries = server.expiries(keys);
@@ -158,7 +175,7 @@ public final class ServerKeys implements KeySource {
     }
 
     /** Estimates each value's bytes from its memory usage, or else from its length. */
-    private long[] sizes(ComparedServer server, List<String> keys) throws ToolException {
+    private long[] sizes(ServerReader server, List<String> keys) throws ToolException {
         if (memoryUsage) {
             return server.numbers(keys, "MEMORY", "USAGE");
         }
@@ -178,8 +195,8 @@ public final class ServerKeys implements KeySource {
     @Override
     public List<String> lacking(int database, List<String> keys) throws ToolException {
         List<String> lacking = new ArrayList<>();
-        for (Map.Entry<ComparedServer, List<String>> shard : byOwner(keys)) {
-            ComparedServer server = shard.getKey();
+        for (Map.Entry<ServerReader, List<String>> shard : byOwner(keys)) {
+            ServerReader server = shard.getKey();
             List<String> own = shard.getValue();
             long[] exists = server.select(database) ? server.numbers(own, "EXISTS") : new long[own.size()];
             IntStream.range(0, own.size()).filter(i -> exists[i] == 0).forEach(i -> lacking.add(own.get(i)));
@@ -190,8 +207,8 @@ public final class ServerKeys implements KeySource {
     @Override
     public List<Libraries> libraries() throws ToolException {
         List<Libraries> all = new ArrayList<>();
-        for (Map.Entry<ComparedServer, SlotSet> shard : servers.entrySet()) {
-            ComparedServer server = shard.getKey();
+        for (Map.Entry<ServerReader, SlotSet> shard : servers.entrySet()) {
+            ServerReader server = shard.getKey();
             Map<String, String> code = server.libraries();
             if (code == null) {
                 throw ToolException.failed(
@@ -212,16 +229,16 @@ public final class ServerKeys implements KeySource {
         return exactExpiries;
     }
 
-    private ComparedServer ownerOf(String key) {
+    private ServerReader ownerOf(String key) {
         return bySlot[HashSlot.of(ByteText.bytes(key))];
     }
 
-    private Set<Map.Entry<ComparedServer, List<String>>> byOwner(List<String> keys) {
+    private Set<Map.Entry<ServerReader, List<String>>> byOwner(List<String> keys) {
         return keys.stream().collect(Collectors.groupingBy(this::ownerOf)).entrySet();
     }
 
     @Override
     public void close() {
-        servers().forEach(ComparedServer::close);
+        servers().forEach(ServerReader::close);
     }
 }

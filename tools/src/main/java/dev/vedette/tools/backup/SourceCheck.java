@@ -1,6 +1,6 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ComparedServer.text;
+import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
@@ -138,13 +138,13 @@ final class SourceCheck {
 
     private static List<String> moduleNames(Reply moduleList) {
         return moduleList.elements().stream()
-                .map(module -> ComparedServer.field(module, "name"))
+                .map(module -> ServerReader.field(module, "name"))
                 .toList();
     }
 
     private void commands() throws IOException {
         Set<String> known = vedette.call(List.of("COMMAND", "LIST")).elements().stream()
-                .map(ComparedServer::text)
+                .map(ServerReader::text)
                 .collect(Collectors.toSet());
         text(query("commands in use", "INFO", "commandstats"))
                 .lines()
@@ -160,7 +160,7 @@ final class SourceCheck {
 
     private void directives() throws IOException {
         Map<String, String> values = new TreeMap<>();
-        ComparedServer.pairs(query("settings", "CONFIG", "GET", "*"))
+        ServerReader.pairs(query("settings", "CONFIG", "GET", "*"))
                 .forEach((name, value) -> values.put(ByteText.lower(name), text(value)));
         Set<String> seen = new HashSet<>();
         Set<String> moduleSettings = new TreeSet<>();

@@ -6,6 +6,7 @@ import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.SaveWatch;
+import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
@@ -15,6 +16,7 @@ import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,6 +99,13 @@ public final class NodeConnections implements AutoCloseable {
     /** Like {@link #open}, for PSYNC and SYNC. */
     public RawConnection openForSync(NodeAddress node) throws ToolException {
         return connector.openForSync(node.endpoint());
+    }
+
+    /** Writes the node's snapshot to a new file, as {@link SnapshotDownload#to} does. Thread-safe. */
+    public SnapshotDownload download(NodeAddress node, Path file) throws IOException, ToolException {
+        try (RawConnection server = openForSync(node)) {
+            return SnapshotDownload.to(file, server, saveWatch(node));
+        }
     }
 
     /** Returns a watch for a snapshot from this node. Thread-safe. */

@@ -1,7 +1,6 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.file.Fsync;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.DurableFiles;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.ShardMark;
@@ -73,8 +72,8 @@ final class ClusterBackupCommand extends ClusterTool {
         if (scan) {
             return new ScanBackup(nodes.open(master), file).writeVerified(out);
         }
-        try (RawConnection server = nodes.openForSync(master)) {
-            return SnapshotDownload.to(file, server, nodes.saveWatch(master)).verified();
+        try {
+            return nodes.download(master, file).verified();
         } catch (ToolException failure) {
             throw SnapshotDownload.advised(failure);
         }

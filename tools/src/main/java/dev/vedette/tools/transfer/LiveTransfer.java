@@ -70,7 +70,7 @@ final class LiveTransfer implements Transfer {
         indexes = new IndexCopy(target, out);
         fence = new Fence(source, copy, out);
         verification = new LiveVerification(source, copy, target, destination.continuity(), merge, out);
-        scanVerification = new ScanVerification(copy, verification, merge, out);
+        scanVerification = new ScanVerification(source, copy, verification, merge, out);
     }
 
     @Override

@@ -77,11 +77,6 @@ final class KeyPermissions implements RdbKeys.Receiver {
         return true;
     }
 
-    @Override
-    public void library(byte[] code) {
-        // A library has no key.
-    }
-
     private void send() throws ToolException {
         CommandProbe.refusals(nodes, node, batch).forEach((index, error) -> {
             if (firstRefusal == null) {

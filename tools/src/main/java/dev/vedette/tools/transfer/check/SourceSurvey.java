@@ -1,10 +1,8 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ScanBackup;
-import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
@@ -125,10 +123,8 @@ public record SourceSurvey(
         try {
             if (scans) {
                 new ScanBackup(source.nodes().open(master), file).writeAll();
-                return;
-            }
-            try (RawConnection server = source.nodes().openForSync(master)) {
-                SnapshotDownload.to(file, server, source.nodes().saveWatch(master));
+            } else {
+                source.nodes().download(master, file);
             }
         } catch (IOException failure) {
             throw ToolException.failed("cannot spool the snapshot of " + master + " (--spool-dir)", failure);

@@ -3,7 +3,6 @@ package dev.vedette.tools.transfer.keep;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.DurableFiles;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -218,8 +217,8 @@ public final class SafetyBackup {
 
     /** Returns false if the master does not allow replication. */
     private boolean download(NodeAddress master, Path file) throws IOException, ToolException {
-        try (RawConnection server = nodes.openForSync(master)) {
-            SnapshotDownload.to(file, server, nodes.saveWatch(master));
+        try {
+            nodes.download(master, file);
             return true;
         } catch (ToolException failure) {
             if (!SnapshotDownload.isForbidden(failure)) {

@@ -261,7 +261,8 @@ public final class LiveVerification implements AutoCloseable {
             List<FileKeys.Part> files = new ArrayList<>();
             for (SourceShard shard : copy.shards()) {
                 Path file = spool.file("compared-" + files.size() + ".rdb");
-                feeds.advance(shard.slots().first(), ReadAccess.download(source.nodes(), shard.master(), file));
+                long offset = source.nodes().download(shard.master(), file).offset();
+                feeds.advance(shard.slots().first(), offset);
                 files.add(new FileKeys.Part(file, shard.slots(), shard.master().toString()));
             }
             return targetAccess.compare(new FileKeys(files, IntUnaryOperator.identity()), scope);

@@ -1,13 +1,11 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.Comparison;
 import dev.vedette.tools.backup.Differences;
 import dev.vedette.tools.backup.FileKeys;
 import dev.vedette.tools.backup.KeySource;
 import dev.vedette.tools.backup.Scope;
 import dev.vedette.tools.backup.ServerKeys;
-import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.backup.Traffic;
@@ -133,17 +131,10 @@ final class ReadAccess {
         List<FileKeys.Part> parts = new ArrayList<>();
         for (Member master : target.masters()) {
             Path file = staging.file(parts.size() + ".rdb");
-            download(nodes, master.address(), file);
+            nodes.download(master.address(), file);
             parts.add(new FileKeys.Part(file, master.slots(), master.address().toString()));
         }
         return new FileKeys(parts, IntUnaryOperator.identity());
-    }
-
-    /** Downloads a snapshot, and returns its replication offset. */
-    static long download(NodeConnections nodes, NodeAddress node, Path file) throws ToolException, IOException {
-        try (RawConnection server = nodes.openForSync(node)) {
-            return SnapshotDownload.to(file, server, nodes.saveWatch(node)).offset();
-        }
     }
 
     static ServerKeys keysOf(TransferTarget target) throws ToolException {

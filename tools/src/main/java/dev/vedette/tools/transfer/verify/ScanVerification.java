@@ -1,15 +1,18 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.tools.backup.Differences;
+import dev.vedette.tools.backup.ServerKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.copy.ScanFeed;
+import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.deployment.WriteCount;
 import dev.vedette.tools.transfer.report.Findings;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -20,13 +23,15 @@ public final class ScanVerification {
 
     private static final int ROUNDS_MAX = 4;
 
+    private final Side source;
     private final LiveCopy copy;
     private final LiveVerification verification;
     private final boolean merge;
     private final PrintWriter out;
     private List<WriteCount> quietSince = List.of();
 
-    public ScanVerification(LiveCopy copy, LiveVerification verification, boolean merge, PrintWriter out) {
+    public ScanVerification(Side source, LiveCopy copy, LiveVerification verification, boolean merge, PrintWriter out) {
+        this.source = source;
         this.copy = copy;
         this.verification = verification;
         this.merge = merge;
@@ -60,6 +65,9 @@ public final class ScanVerification {
         }
         for (int round = 1; ; round++) {
             quietSince = copy.writeCounts();
+            if (round == 1) {
+                copyStreams();
+            }
             Differences found = compareAndRepair(round == ROUNDS_MAX ? out : new PrintWriter(Writer.nullWriter()));
             boolean quiet = requireNoWrites();
             long unequal = found.total() + found.uncompared();
@@ -75,12 +83,26 @@ public final class ScanVerification {
         }
     }
 
-    private Differences compareAndRepair(PrintWriter listing) throws ToolException {
+    /** The comparison ignores a stream's delivery counts, idle consumers and idempotent IDs, so it cannot repair them. */
+    private void copyStreams() throws ToolException {
+        ObjIntConsumer<String> repair = repair();
+        try (ServerKeys keys = ReadAccess.keysOf(source, copy.shards())) {
+            copy.whilePolling(() -> {
+                keys.forEachOfType("stream", repair);
+                return true;
+            });
+        }
+    }
+
+    private ObjIntConsumer<String> repair() {
         List<ScanFeed> feeds = copy.feeds(ScanFeed.class);
-        feeds.forEach(ScanFeed::repairLibraries);
+        return (key, database) -> feeds.forEach(feed -> feed.repair(key, database));
+    }
+
+    private Differences compareAndRepair(PrintWriter listing) throws ToolException {
+        copy.feeds(ScanFeed.class).forEach(ScanFeed::repairLibraries);
         copy.catchUp();
-        return verification.compareServers(
-                true, new Differences(listing, (key, database) -> feeds.forEach(feed -> feed.repair(key, database))));
+        return verification.compareServers(true, new Differences(listing, repair()));
     }
 
     /** Throws if the source has taken a write since the last comparison began. Returns false if a save may have hidden one. */

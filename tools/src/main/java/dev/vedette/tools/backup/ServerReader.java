@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that reads one server's data, for a comparison or a scan. Arguments have one byte per char. Blocks. */
-final class ComparedServer {
+final class ServerReader {
 
     /** The number of keys in a database, and of those with a TTL. */
     record KeyCount(long keys, long expiring) {}
@@ -31,15 +31,15 @@ final class ComparedServer {
     private int database;
 
     /** Takes a connection with database 0 selected. With a connector, it reconnects after the server's idle timeout. */
-    ComparedServer(BlockingConnection connection, @Nullable Connector connector) throws ToolException {
+    ServerReader(BlockingConnection connection, @Nullable Connector connector) throws ToolException {
         this.connection = connection;
         this.connector = connector;
         handshake();
     }
 
     /** The connection ends with {@link #close}, or with the connector. */
-    static ComparedServer open(Connector connector, Endpoint endpoint) throws ToolException {
-        return new ComparedServer(connector.open(endpoint), connector);
+    static ServerReader open(Connector connector, Endpoint endpoint) throws ToolException {
+        return new ServerReader(connector.open(endpoint), connector);
     }
 
     private void handshake() throws ToolException {
@@ -247,7 +247,7 @@ final class ComparedServer {
     }
 
     static List<String> texts(Reply array) {
-        return array.elements().stream().map(ComparedServer::text).toList();
+        return array.elements().stream().map(ServerReader::text).toList();
     }
 
     /** Parses a list of names and values. */
