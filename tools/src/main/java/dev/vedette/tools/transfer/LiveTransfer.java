@@ -93,7 +93,9 @@ final class LiveTransfer implements Transfer {
             }
             destination.checkBackup(false, findings);
             // A scan copies whole values, so an early expiry on the target loses nothing.
-            if (!copy.scans()) {
+            if (copy.scans()) {
+                destination.importMode().checkLeftOn(target, options.mode().deletes(), findings);
+            } else {
                 destination.importMode().check(target, findings);
             }
         }

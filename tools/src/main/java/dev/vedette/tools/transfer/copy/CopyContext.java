@@ -3,14 +3,15 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.Changes;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.TransferTarget;
-import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 
 /**
  * The state that the feeds of a {@link LiveCopy} share. Thread-safe.
@@ -39,12 +40,14 @@ record CopyContext(
         out.flush();
     }
 
-    /** Deletes the copied keys of these slots, in all databases. */
-    void clear(SlotSet slots, ClusterWriter writer) throws ToolException {
-        if (target.takesAllDatabases()) {
-            writer.sendToAll(Write.command("FLUSHALL"));
-        } else {
-            writer.clear(slots);
+    /** Deletes the copied keys of these slots and databases. A flush would also drop the target's own search indexes. */
+    void clear(SlotSet slots, IntPredicate databases, ClusterWriter writer) throws ToolException {
+        for (String name : target.changes().names(Changes.Kind.DATABASE)) {
+            int database = Integer.parseInt(name);
+            if (target.takes(database) && databases.test(database)) {
+                writer.select(database);
+                writer.clear(slots);
+            }
         }
     }
 

@@ -132,11 +132,13 @@ public final class LiveCopy implements AutoCloseable {
         }
     }
 
-    /** Returns the current count of each shard. */
+    /** Returns the current count of each shard. Prefers a replica's master, because a replica also counts expired keys. */
     public List<WriteCount> writeCounts() throws ToolException {
-        return watch.refresh().masters().stream()
-                .map(master -> WriteCount.of(master.info()))
-                .toList();
+        List<WriteCount> counts = new ArrayList<>();
+        for (MasterWatch.Master node : watch.refresh().masters()) {
+            counts.add(WriteCount.of(awaitsUpstream ? upstream.of(node).info() : node.info()));
+        }
+        return counts;
     }
 
     /** Returns the nodes that take the source's writes. */

@@ -209,7 +209,7 @@ abstract class SourceFeed {
         writer.startOver();
         if (hasCopy) {
             context.reloads().incrementAndGet();
-            context.clear(slots, writer);
+            context.clear(slots, _ -> true, writer);
             context.libraries().deleteAll(slots, writer);
         }
         hasCopy = true;

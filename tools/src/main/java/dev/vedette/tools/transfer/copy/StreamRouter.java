@@ -174,12 +174,7 @@ final class StreamRouter {
         context.requireOnlyCopiedKeys("the source ran " + command);
         context.report(
                 "The source ran " + command + ". Deleting the copied keys of the slots " + Table.slots(slots) + ".");
-        if (command.name.equals("flushdb") && context.target().takesAllDatabases()) {
-            writer.select((int) database);
-            writer.sendToAll(command.arguments);
-        } else {
-            context.clear(slots, writer);
-        }
+        context.clear(slots, number -> command.name.equals("flushall") || number == database, writer);
         indexes.clear();
         stale.discardReads();
     }

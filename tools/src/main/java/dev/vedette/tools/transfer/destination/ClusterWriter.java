@@ -95,7 +95,7 @@ public final class ClusterWriter implements AutoCloseable {
     /** Like {@link #sendToAll(byte[][])}, but ignores the errors that match. */
     public void sendToAll(byte[][] command, Predicate<String> harmless) throws ToolException {
         changes.record(command);
-        if (ByteText.of(command[0]).equalsIgnoreCase("FLUSHDB")) {
+        if (ByteText.of(command[0]).equals("FLUSHDB")) {
             changes.recordDatabase(database);
         }
         Retries retries = newRetries.get();

@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
@@ -10,9 +11,11 @@ import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.rdb.ServerVersion;
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -23,6 +26,13 @@ public final class ImportMode {
     private static final String TURN_OFF = "turn import mode off";
 
     private final Set<NodeAddress> enabled = ConcurrentHashMap.newKeySet();
+
+    /** The statistics of CONFIG REWRITE before the mode was turned on. A later call, as in a failover, saves the mode. */
+    private final Map<NodeAddress, String> rewritesBefore = new ConcurrentHashMap<>();
+
+    /** The nodes whose configuration files may still have the mode on. */
+    private final Set<NodeAddress> saved = ConcurrentHashMap.newKeySet();
+
     private volatile boolean wanted;
 
     /** Decides whether the transfer uses import mode. */
@@ -82,6 +92,7 @@ public final class ImportMode {
     void enter(NodeAddress node, BlockingConnection connection) throws IOException, ToolException {
         if (wanted) {
             enabled.add(node);
+            rewritesBefore.putIfAbsent(node, rewrites(connection));
             NodeConnections.checked(
                     node, "CONFIG SET import-mode", connection.call("CONFIG", "SET", "import-mode", "yes"));
             NodeConnections.checked(node, "CLIENT IMPORT-SOURCE", connection.call("CLIENT", "IMPORT-SOURCE", "ON"));
@@ -105,16 +116,29 @@ public final class ImportMode {
                 report.command(TURN_OFF, command(side, List.of(node)));
             }
         }
+        saved.forEach(
+                node -> report.command("keep import mode off after a restart", side.cli(node, "CONFIG", "REWRITE")));
     }
 
     private boolean turnOff(Side side, NodeAddress node) {
         try (BlockingConnection server = side.nodes().open(node)) {
             NodeConnections.checked(node, "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
+            String rewrites = rewrites(server);
+            if (!rewrites.equals(rewritesBefore.getOrDefault(node, rewrites))
+                    && server.call("CONFIG", "REWRITE") instanceof Reply.Error(String error)
+                    && !error.contains("without a config file")) {
+                saved.add(node);
+            }
             enabled.remove(node);
             return true;
         } catch (ToolException | IOException failure) {
             return false;
         }
+    }
+
+    private static String rewrites(BlockingConnection server) throws IOException {
+        Reply statistics = server.call("INFO", "commandstats");
+        return InfoFields.parse(String.valueOf(statistics.text())).text("cmdstat_config|rewrite");
     }
 
     private static String command(Side side, List<NodeAddress> nodes) {

@@ -1,0 +1,128 @@
+package dev.vedette.system.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.vedette.testkit.Deployment;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Flushes, expiry and configuration changes during an import. */
+class ImportSideEffectsIT extends ImportFixture {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHALL", "SELECT 1;FLUSHDB;SELECT 20;FLUSHDB", "SWAPDB 1 2"})
+    void deletingTheCopySparesTheTargetsOwnIndexesAndDatabases(String commands) throws IOException {
+        Node source = sources.startServer("databases 32");
+        Node target = targets.startServer();
+        send(source, "SET k 0;SELECT 1;SET k 1");
+        send(target, "FT.CREATE own SCHEMA f TAG");
+
+        runImport(
+                0,
+                ToolRun.IN_SYNC,
+                (_, _) -> {
+                    send(target, "SELECT 9;SET other 1");
+                    send(source, commands);
+                },
+                target.address(),
+                "--from",
+                source.address(),
+                "--merge",
+                "--follow");
+
+        assertEquals(List.of("own"), TestClient.list(target.port(), "FT._LIST"));
+        send(source, "SELECT 9;SET other 1");
+        assertCopied(source, target);
+    }
+
+    @Test
+    void aFailoverLeavesNoImportModeInTheConfigurationFiles() throws IOException {
+        Node source = sources.startServer();
+        targets.start(Deployment.Mode.CLASSIC);
+        Node first = targets.announcedMaster();
+        Node sentinel = targets.sentinels().getFirst();
+        send(source, "SET k v");
+
+        runImport(
+                0,
+                ToolRun.IN_SYNC,
+                (_, _) -> {
+                    Eventually.equal(
+                            "the failover starts",
+                            "OK",
+                            () -> TestClient.text(sentinel.port(), "SENTINEL", "FAILOVER", Deployment.MASTER));
+                    Eventually.match(
+                            "the new role is saved", () -> configuration(first), text -> text.contains("replicaof"));
+                },
+                first.address(),
+                "--from",
+                source.address(),
+                "--follow");
+
+        for (Node server : targets.servers()) {
+            assertFalse(configuration(server).contains("import-mode yes"), server.address());
+        }
+    }
+
+    @Test
+    void aRefusedRewriteIsPrinted() throws IOException {
+        Node source = sources.startServer();
+        Node target = targets.startServer();
+        ToolRun tool = runImport(
+                0,
+                "[4/5]",
+                (_, _) -> send(target, "CONFIG REWRITE;ACL SETUSER default -config|rewrite"),
+                target.address(),
+                "--from",
+                source.address());
+
+        send(target, "ACL SETUSER default +@all");
+        tool.follow("keep import mode off after a restart");
+        assertFalse(configuration(target).contains("import-mode yes"));
+    }
+
+    @Test
+    void aScanEndsTheImportModeOfAKilledRun() throws IOException {
+        Node source = sources.startServer();
+        Node target = targets.startServer();
+        send(target, "CONFIG SET import-mode yes");
+
+        runImport(0, target.address(), "--from", source.address(), "--scan", "--replace");
+
+        Side.of(target).assertNoImportMode();
+    }
+
+    @Test
+    void aScanOfAReplicaDistinguishesExpiryFromWrites() throws IOException {
+        Node master = sources.startGroup(1);
+        Node replica = sources.servers().getLast();
+        Node target = targets.startServer();
+        Object[] arguments = {target.address(), "--from", replica.address(), "--scan", "--replace"};
+        send(master, "DEBUG SET-ACTIVE-EXPIRE 0;SET k 1;SET expired 1 PX 1");
+
+        runImport(
+                0,
+                "Saving",
+                (_, _) -> {
+                    send(master, "EXISTS expired");
+                    replica.awaitSynced(master);
+                },
+                arguments);
+
+        assertCopied(master, target);
+        assertPrinted(runImport(3, "Saving", (_, _) -> send(master, "INCR k"), arguments), "still takes writes");
+    }
+
+    private static String configuration(Node node) throws IOException {
+        return Files.readString(Path.of(node.info("server", "config_file")));
+    }
+}
