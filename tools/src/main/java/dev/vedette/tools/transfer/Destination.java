@@ -10,7 +10,6 @@ import dev.vedette.tools.transfer.check.MasterCheck;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.Demands;
-import dev.vedette.tools.transfer.destination.ImportMode;
 import dev.vedette.tools.transfer.destination.MasterContents;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.WriteMode;
@@ -51,7 +50,6 @@ final class Destination {
     private final WriteMode mode;
     private final Invocation invocation;
     private final PrintWriter out;
-    private final ImportMode importMode = new ImportMode();
     private final TransferTarget target;
     private final SafetyBackup backup;
     private final Continuity continuity;
@@ -68,7 +66,7 @@ final class Destination {
         this.mode = mode;
         this.invocation = invocation;
         this.out = out;
-        target = new TransferTarget(side, importMode, out);
+        target = new TransferTarget(side, out);
         backup = new SafetyBackup(target, options.backupDirectory, options.noBackup, out);
         continuity = new Continuity(target);
         replicas = new TargetReplicas(target);
@@ -77,10 +75,6 @@ final class Destination {
 
     TransferTarget target() {
         return target;
-    }
-
-    ImportMode importMode() {
-        return importMode;
     }
 
     Continuity continuity() {
@@ -110,10 +104,6 @@ final class Destination {
     /** Returns whether the previous data has a backup, or the operator has waived it. */
     boolean mayDeleteFirst() {
         return backup.isWaived() || backup.path() != null;
-    }
-
-    boolean hasWritten() {
-        return state != State.UNCHANGED;
     }
 
     /** Finds and lists the masters. */
@@ -175,7 +165,6 @@ final class Destination {
         }
         copies.add(backup.takeAnother());
         out.println(ClosingReport.line(PUT_COPY_BACK, restoreCommand(copies.getLast())));
-        out.flush();
     }
 
     /** Returns the commands that delete the replaced data on a master. */
@@ -260,7 +249,7 @@ final class Destination {
 
     /** Ends import mode and describes the target. {@code caveat} follows the statement of success. */
     void finish(boolean succeeded, String caveat, ClosingReport report) {
-        if (!hasWritten()) {
+        if (state == State.UNCHANGED) {
             backup.deleteIfEmpty();
             return;
         }
@@ -275,7 +264,7 @@ final class Destination {
                     + (state == State.DURABLE ? "." : ", replicated or saved."));
         }
         durability.finish(report);
-        importMode.finish(side, report);
+        target.importMode().finish(report);
         copies.forEach(copy -> report.command(PUT_COPY_BACK, restoreCommand(copy)));
         putBack().ifPresent(command -> report.command(PUT_BACK, command));
     }
@@ -302,12 +291,5 @@ final class Destination {
         return invocation.has("--sentinel") && !invocation.has("--sentinel-password")
                 ? invocation.select("--sentinel", "--master-name", "--sentinel-user", "--sentinel-password-file")
                 : ShellCommand.address(target.masters().getFirst().address());
-    }
-
-    Invocation retry() {
-        // The partial copy may be the only one left, so the added flag never deletes it without a backup.
-        return mode == WriteMode.FILL && hasWritten()
-                ? invocation.with("--replace").without("--no-backup")
-                : invocation;
     }
 }

@@ -74,14 +74,4 @@ final class DirectoryTransfer implements Transfer {
                             .toString());
         }
     }
-
-    @Override
-    public boolean hasWritten() {
-        return swapStarted;
-    }
-
-    @Override
-    public Invocation retry() {
-        return invocation;
-    }
 }

@@ -17,7 +17,6 @@ import dev.vedette.tools.transfer.keep.StagedDatabases;
 import dev.vedette.tools.transfer.keep.Undo;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.tools.transfer.report.Invocation;
 import dev.vedette.tools.transfer.verify.FileVerification;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -55,7 +54,7 @@ final class FileTransfer implements Transfer {
         this.destination = destination;
         this.target = destination.target();
         this.verification = new FileVerification(target, destination.continuity(), out);
-        this.indexes = new IndexCopy(target, out);
+        this.indexes = new IndexCopy(target);
         this.out = out;
         destination.allowUnreadable();
     }
@@ -75,7 +74,7 @@ final class FileTransfer implements Transfer {
         destination.check(demands, findings);
         findings.attempt(() -> indexes.check(demands.indexes(), true, findings));
         destination.checkBackup(staged != null, findings);
-        destination.importMode().checkLeftOn(target, request.mode().deletes(), findings);
+        target.importMode().checkLeftOn(request.mode().deletes(), findings);
         verification.check(findings);
     }
 
@@ -169,7 +168,7 @@ final class FileTransfer implements Transfer {
         if (spare == null) {
             verification.requireNoLaterFlush();
         }
-        destination.importMode().requireOff(target);
+        target.importMode().requireOff();
         int masters = target.masters().size();
         int replicas =
                 ConnectedReplicas.of(target.side().nodes(), target.masters()).count();
@@ -189,21 +188,11 @@ final class FileTransfer implements Transfer {
         }
         destination.finish(succeeded, verification.caveat() + indexes.caveat(), report);
         StagedDatabases spare = staged;
-        if (spare != null && !spare.isSwapped() && hasWritten()) {
+        if (spare != null && !spare.isSwapped() && report.isTargetTouched()) {
             report.target(
                     spare.discard() && destination.continuity().isUnbroken()
                             ? "unchanged."
                             : "not replaced, but it may have lost data, or have staged keys left in " + spare + ".");
         }
-    }
-
-    @Override
-    public boolean hasWritten() {
-        return destination.hasWritten();
-    }
-
-    @Override
-    public Invocation retry() {
-        return destination.retry();
     }
 }

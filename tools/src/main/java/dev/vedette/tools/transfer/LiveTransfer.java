@@ -17,7 +17,6 @@ import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.fence.Fence;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.tools.transfer.report.Invocation;
 import dev.vedette.tools.transfer.verify.LiveVerification;
 import dev.vedette.tools.transfer.verify.ScanVerification;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -67,7 +66,7 @@ final class LiveTransfer implements Transfer {
         lateFindings = new Findings(out);
         boolean merge = options.mode() == WriteMode.MERGE;
         copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
-        indexes = new IndexCopy(target, out);
+        indexes = new IndexCopy(target);
         fence = new Fence(source, copy, out);
         verification = new LiveVerification(source, copy, target, destination.continuity(), merge, out);
         scanVerification = new ScanVerification(source, copy, verification, merge, out);
@@ -94,9 +93,9 @@ final class LiveTransfer implements Transfer {
             destination.checkBackup(false, findings);
             // A scan copies whole values, so an early expiry on the target loses nothing.
             if (copy.scans()) {
-                destination.importMode().checkLeftOn(target, options.mode().deletes(), findings);
+                target.importMode().checkLeftOn(options.mode().deletes(), findings);
             } else {
-                destination.importMode().check(target, findings);
+                target.importMode().check(findings);
             }
         }
     }
@@ -196,7 +195,7 @@ final class LiveTransfer implements Transfer {
     private void prepareTarget() throws ToolException {
         requireUsable();
         destination.beginWrites();
-        destination.importMode().announce(target, out);
+        target.importMode().announce(out);
         destination.deleteReplacedData();
     }
 
@@ -208,7 +207,6 @@ final class LiveTransfer implements Transfer {
                 options.fences()
                         ? "In sync. Press Ctrl-C to fence the source and finish."
                         : "In sync. Stop the clients of the source, then press Ctrl-C to finish.");
-        out.flush();
         while (signals.awaitsCutOver()) {
             verification.keepUp();
             copy.poll();
@@ -254,7 +252,7 @@ final class LiveTransfer implements Transfer {
         if (copy.scans()) {
             scanVerification.requireNoWrites();
         }
-        destination.importMode().requireOff(target);
+        target.importMode().requireOff();
         long keys = destination.keys();
         destination.continuity().require();
         requireUsable();
@@ -286,15 +284,5 @@ final class LiveTransfer implements Transfer {
         if (spool != null) {
             spool.close();
         }
-    }
-
-    @Override
-    public boolean hasWritten() {
-        return destination.hasWritten();
-    }
-
-    @Override
-    public Invocation retry() {
-        return destination.retry();
     }
 }

@@ -5,6 +5,7 @@ import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
@@ -15,11 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the five steps of a transfer, and ends every outcome with a {@link ClosingReport}. */
 public final class Pipeline {
-
-    @FunctionalInterface
-    private interface Action {
-        void run() throws ToolException;
-    }
 
     /** Finds a node's address. */
     @FunctionalInterface
@@ -34,7 +30,7 @@ public final class Pipeline {
     private final StopSignals signals = new StopSignals();
     private @Nullable Side cluster;
 
-    /** Takes over the command's signals. The transfer must run on the calling thread. */
+    /** Takes over the command's signals. The transfer must run on the calling thread, and {@code out} must flush each line. */
     public Pipeline(Tool command, TransferOptions options, PrintWriter out) {
         this.command = command;
         this.invocation = Invocation.of(command);
@@ -61,12 +57,13 @@ public final class Pipeline {
 
     /** Restores files into a running deployment. */
     public void restore(RestoreRequest request, Side target) throws ToolException {
-        run(new FileTransfer(request, new Destination(target, request.mode(), options, invocation, out), out));
+        Destination destination = new Destination(target, request.mode(), options, invocation, out);
+        run(new FileTransfer(request, destination, out), request.mode());
     }
 
     /** Restores into the directory of a stopped server. */
     public void restore(OfflineRestore restore) throws ToolException {
-        run(new DirectoryTransfer(restore, invocation, signals, out));
+        run(new DirectoryTransfer(restore, invocation, signals, out), WriteMode.REPLACE_ALL);
     }
 
     /**
@@ -77,10 +74,10 @@ public final class Pipeline {
     public void move(Side source, Side target, LiveOptions live, BinaryOperator<String> summary) throws ToolException {
         live.validate();
         Destination destination = new Destination(target, live.mode(), options, invocation, out);
-        run(new LiveTransfer(source, destination, live, options.dryRun, signals, summary, out));
+        run(new LiveTransfer(source, destination, live, options.dryRun, signals, summary, out), live.mode());
     }
 
-    private void run(Transfer transfer) throws ToolException {
+    private void run(Transfer transfer, WriteMode mode) throws ToolException {
         ToolException failure = attempt(transfer);
         String signal = signals.stopInterrupting();
         ClosingReport report = new ClosingReport();
@@ -91,18 +88,19 @@ public final class Pipeline {
         }
         if (signal != null) {
             failure = ToolException.failed("interrupted by SIG" + signal);
-        } else if (transfer.hasWritten() && failure.status() != ToolException.DAMAGED) {
+        } else if (report.isTargetTouched() && failure.status() != ToolException.DAMAGED) {
             // The other statuses promise that nothing was changed.
             failure = ToolException.failed(String.valueOf(failure.getMessage()));
         }
-        throw withReport(failure, report, transfer.retry());
+        // The partial copy may be the only one left, so the added flag never deletes it without a backup.
+        boolean replace = mode == WriteMode.FILL && report.isTargetTouched();
+        throw withReport(failure, report, replace ? invocation.with("--replace").without("--no-backup") : invocation);
     }
 
     private ToolException withReport(ToolException failure, ClosingReport report, Invocation retry) {
         if (failure.status() != ToolException.USAGE) {
             report.command("try again", retry.toString());
         }
-        out.flush();
         return failure.withMessage(failure.getMessage() + "\n" + report);
     }
 
@@ -129,9 +127,8 @@ public final class Pipeline {
         }
     }
 
-    private void step(String title, Action action) throws ToolException {
+    private void step(String title, Findings.Check action) throws ToolException {
         out.println(title);
-        out.flush();
         signals.requireNone();
         action.run();
     }

@@ -3,7 +3,6 @@ package dev.vedette.tools.transfer;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.tools.transfer.report.Invocation;
 
 /** The work of each step for one kind of source and target. {@link Pipeline} calls the methods in this order. */
 interface Transfer {
@@ -24,10 +23,4 @@ interface Transfer {
 
     /** Reverts temporary changes and describes both sides. Runs after any outcome, and no signal interrupts it. */
     void finish(boolean succeeded, ClosingReport report);
-
-    /** Returns whether the target may have been changed. */
-    boolean hasWritten();
-
-    /** Returns the command that starts over after a failure. */
-    Invocation retry();
 }

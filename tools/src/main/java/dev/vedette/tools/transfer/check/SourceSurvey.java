@@ -53,10 +53,9 @@ public record SourceSurvey(
             String key = CommandProbe.unusedKey(master);
             List<byte[][]> probes =
                     List.of(NodeConnections.utf8("UNLINK", key), NodeConnections.utf8("RESTORE", key, "0", ""));
-            CommandProbe.refusals(target.side().nodes(), master.address(), probes).values().stream()
-                    .filter(CommandProbe::isUnavailable)
-                    .forEach(error -> findings.warning(
-                            master + " may refuse the source's later writes, which fails the transfer: " + error));
+            for (String error : CommandProbe.unavailable(target.side().nodes(), master.address(), probes)) {
+                findings.warning(master + " may refuse the source's later writes, which fails the transfer: " + error);
+            }
         }
     }
 

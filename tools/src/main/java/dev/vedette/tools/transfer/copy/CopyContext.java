@@ -37,7 +37,6 @@ record CopyContext(
 
     void report(String line) {
         out.println(line);
-        out.flush();
     }
 
     /** Deletes the copied keys of these slots and databases. A flush would also drop the target's own search indexes. */

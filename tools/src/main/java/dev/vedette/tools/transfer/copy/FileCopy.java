@@ -43,7 +43,7 @@ public final class FileCopy {
             boolean libraries,
             List<byte[][]> preparation)
             throws ToolException {
-        try (ClusterWriter writer = target.writer()) {
+        try (ClusterWriter writer = new ClusterWriter(target)) {
             SnapshotLoad.LibrarySink librarySink = libraries ? writer::loadLibrary : _ -> {};
             Background.Task<Boolean> load = () -> {
                 prepare(writer, preparation);

@@ -9,16 +9,14 @@ import java.util.List;
 public record HeldFeeds(List<ReplicationFeed> feeds, NodeConnections nodes) {
 
     public void hold() {
-        feeds.forEach(feed -> feed.gate().limit(0));
+        feeds.forEach(feed -> feed.limit(0));
     }
 
     /** Returns once the target has the writes of this slot's master up to exactly this offset. */
     public void advance(int slot, long offset) throws ToolException {
-        ReplicationFeed feed = feeds.stream()
-                .filter(one -> one.slots().contains(slot))
-                .findAny()
-                .orElseThrow();
-        feed.gate().limit(offset);
+        ReplicationFeed feed =
+                feeds.stream().filter(one -> one.slots.contains(slot)).findAny().orElseThrow();
+        feed.limit(offset);
         Patience patience = nodes.patience();
         for (long applied = feed.appliedOffset(); applied != offset; applied = feed.appliedOffset()) {
             patience.observe(Long.toString(applied));
@@ -31,6 +29,6 @@ public record HeldFeeds(List<ReplicationFeed> feeds, NodeConnections nodes) {
     }
 
     public void resume() {
-        feeds.forEach(feed -> feed.gate().limit(Long.MAX_VALUE));
+        feeds.forEach(feed -> feed.limit(Long.MAX_VALUE));
     }
 }

@@ -11,7 +11,6 @@ import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the source's search indexes and aliases on the target's masters. The target keeps its own index or alias of the same
@@ -34,7 +32,6 @@ public final class IndexCopy {
     static final Pattern ALREADY_REMOVED = Pattern.compile("(?i)unknown index|no such index|does not exist|not.found");
 
     private final TransferTarget target;
-    private final PrintWriter out;
 
     // The indexes and aliases that this transfer has created, and may therefore replace.
     private final Map<String, List<String>> ownIndexes = new HashMap<>();
@@ -42,9 +39,8 @@ public final class IndexCopy {
 
     private List<String> warnings = List.of();
 
-    public IndexCopy(TransferTarget target, PrintWriter out) {
+    public IndexCopy(TransferTarget target) {
         this.target = target;
-        this.out = out;
     }
 
     /**
@@ -59,13 +55,11 @@ public final class IndexCopy {
                 NodeConnections.utf8("FT.CREATE", "probe", "SCHEMA", "field", "TEXT"),
                 NodeConnections.utf8("FT._LIST"));
         for (Member master : source.creates().isEmpty() ? List.<Member>of() : target.masters()) {
-            String refusal = CommandProbe.refusals(nodes(), master.address(), probes).values().stream()
-                    .findFirst()
-                    .orElse(null);
-            if (refusal != null && demandsPermission && refusal.startsWith("NOPERM")) {
-                findings.problem(master.address() + " would refuse the search indexes: " + refusal);
-            } else if (refusal != null && CommandProbe.isUnavailable(refusal)) {
-                source.creates().keySet().forEach(name -> omitted.putIfAbsent(name, reason(master, refusal)));
+            List<String> errors = CommandProbe.unavailable(target.side().nodes(), master.address(), probes);
+            if (!errors.isEmpty() && demandsPermission && errors.getFirst().startsWith("NOPERM")) {
+                findings.problem(master.address() + " would refuse the search indexes: " + errors.getFirst());
+            } else if (!errors.isEmpty()) {
+                source.creates().keySet().forEach(name -> omitted.putIfAbsent(name, reason(master, errors.getFirst())));
             }
         }
         describe(source, omitted, Map.of()).forEach(findings::warning);
@@ -74,7 +68,7 @@ public final class IndexCopy {
     /** Makes the target's indexes match the source's. A later call also removes those that the source has dropped or changed. */
     public void apply(SearchIndexes source) throws ToolException {
         source.definitions().forEach(target.unusable()::addCommand);
-        Retries retries = new Retries(target.side(), out);
+        Retries retries = target.newRetries();
         while (true) {
             try {
                 tryToApply(source);
@@ -98,7 +92,7 @@ public final class IndexCopy {
             removeOutdated(source, omitted, omittedAliases);
         }
         if (!source.creates().isEmpty()) {
-            SearchIndexes present = target.side().indexes(target.masters());
+            SearchIndexes present = target.side().addIndexes(target.masters(), new SearchIndexes());
             createIndexes(source, present, omitted);
             createAliases(source, present, omittedAliases);
         }
@@ -166,23 +160,14 @@ public final class IndexCopy {
             throws ToolException {
         target.changes().record(ByteText.bytes(command));
         for (Member master : target.masters()) {
-            String error = errorOf(master, command);
-            if (error != null && Retries.isTransient(error)) {
-                throw NodeConnections.refusal(master.address(), command.getFirst(), error);
-            } else if (error != null && !harmless.matcher(error).find()) {
+            Reply reply = target.side().query(master.address(), command);
+            if (reply instanceof Reply.Error(String error)
+                    && !harmless.matcher(error).find()) {
                 omitted.put(command.get(1), reason(master, error));
                 return false;
             }
         }
         return true;
-    }
-
-    private @Nullable String errorOf(Member master, List<String> command) throws ToolException {
-        return nodes().pipeline(master.address(), List.<byte[][]>of(ByteText.bytes(command)))
-                                .getFirst()
-                        instanceof Reply.Error(String error)
-                ? error
-                : null;
     }
 
     private static String reason(Member master, String error) {
@@ -214,9 +199,5 @@ public final class IndexCopy {
                 .map(entry -> Quoting.quote(entry.getKey()) + " ("
                         + entry.getValue().replaceFirst("(?s), with args beginning with.*", "") + ")")
                 .collect(Collectors.joining(", "));
-    }
-
-    private NodeConnections nodes() {
-        return target.side().nodes();
     }
 }

@@ -271,7 +271,6 @@ public final class LiveCopy implements AutoCloseable {
                 break;
             } else if (behind > 0 && reports.shouldReport()) {
                 out.println(NodeConnections.WAITING + "the target is " + behind + " bytes behind the source");
-                out.flush();
             }
         }
         showProgress();
@@ -353,7 +352,7 @@ public final class LiveCopy implements AutoCloseable {
     /** The streams of two shards have no common order, so the shards that have exchanged slots are copied again. */
     private void followResharding(MasterWatch.View view) throws ToolException {
         List<SourceFeed> outdated = feeds.keySet().stream()
-                .filter(feed -> view.ownerOf(feed.slots()) == null)
+                .filter(feed -> view.ownerOf(feed.slots) == null)
                 .toList();
         if (outdated.isEmpty()) {
             resharding = null;
@@ -376,7 +375,7 @@ public final class LiveCopy implements AutoCloseable {
             keepCopy.run();
         }
         for (MasterWatch.Master master : view.masters()) {
-            if (feeds.keySet().stream().noneMatch(feed -> feed.slots().equals(master.slots()))) {
+            if (feeds.keySet().stream().noneMatch(feed -> feed.slots.equals(master.slots()))) {
                 startFeed(master, true);
             }
         }
@@ -431,7 +430,7 @@ public final class LiveCopy implements AutoCloseable {
         // A master deletes the keys that it hands over, and those deletions have been copied.
         MasterWatch.View last = watch.refresh();
         for (SourceFeed feed : feeds.keySet()) {
-            MasterWatch.Master owner = last.ownerOf(feed.slots());
+            MasterWatch.Master owner = last.ownerOf(feed.slots);
             if (owner == null || !owner.member().openSlots().isEmpty()) {
                 throw ToolException.failed("the source was resharded just as the copy ended");
             }

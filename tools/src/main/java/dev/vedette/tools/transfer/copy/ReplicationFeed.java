@@ -26,7 +26,7 @@ public final class ReplicationFeed extends SourceFeed {
 
     private record FullSync(SourceLink.Session session, Buffer firstBytes, int database) {}
 
-    private final StreamGate gate = new StreamGate();
+    private volatile long lastOffset = Long.MAX_VALUE;
     private volatile @Nullable Download download;
 
     ReplicationFeed(CopyContext context, MasterWatch.Master master, boolean replaces, Path file) {
@@ -86,15 +86,12 @@ public final class ReplicationFeed extends SourceFeed {
             throws ToolException, IOException, FullSyncNeeded {
         long startOffset = sync.session().start().offset();
         StreamRouter router = new StreamRouter(context, slots, writer, stale, indexes, startOffset, sync.database());
-        gate.startAt(startOffset);
         while (true) {
             boolean ended = receiver.isDone();
-            if (gate.isEmpty()) {
-                gate.fill(spool.take(IDLE_MILLIS));
-            } else {
+            byte[] bytes = spool.take(IDLE_MILLIS, () -> lastOffset - startOffset);
+            if (bytes.length == 0 && !spool.isEmpty()) {
                 context.source().nodes().pause(HELD_MILLIS);
             }
-            byte[] bytes = gate.drain();
             SourceLink.Session session = link.session();
             stale.follow(session.master(), session.start().replicationId());
             try {
@@ -114,14 +111,15 @@ public final class ReplicationFeed extends SourceFeed {
                     return null;
                 }
             }
-            if (ended && bytes.length == 0 && gate.isEmpty()) {
+            if (ended && bytes.length == 0 && spool.isEmpty()) {
                 return receiver.result();
             }
         }
     }
 
-    StreamGate gate() {
-        return gate;
+    /** Applies the stream only up to this offset: 0 stops it at once, and {@link Long#MAX_VALUE} removes the limit. */
+    void limit(long offset) {
+        lastOffset = offset;
     }
 
     /** Returns the source's offset up to which the target has all writes, or -1 during a full sync. */

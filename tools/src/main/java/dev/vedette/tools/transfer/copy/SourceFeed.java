@@ -76,7 +76,7 @@ abstract class SourceFeed {
         this.context = context;
         this.slots = master.slots();
         this.file = file;
-        writer = context.target().writer();
+        writer = new ClusterWriter(context.target());
         copied = new Copied(master.address(), History.of(master.info()));
         hasCopy = replaces;
     }
@@ -226,10 +226,6 @@ abstract class SourceFeed {
                         onKey)
                 .copy(file);
         Files.delete(file);
-    }
-
-    SlotSet slots() {
-        return slots;
     }
 
     /** Returns the number of keys in the snapshot, or -1 until it has been received and verified. */

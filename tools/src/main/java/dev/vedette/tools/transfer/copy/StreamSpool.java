@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * A queue of bytes on disk, from one writing thread to one reading thread. It holds the replication stream while the target
@@ -59,10 +60,18 @@ final class StreamSpool implements AutoCloseable {
         notifyAll();
     }
 
-    /** Removes and returns the next bytes, or none if none arrive in time. */
-    synchronized byte[] take(long waitMillis) throws IOException {
+    synchronized boolean isEmpty() {
+        return read == written;
+    }
+
+    /**
+     * Removes and returns the next bytes, or none if none arrive in time.
+     *
+     * @param totalBytesMax limits the sum of all results. It is evaluated after the wait.
+     */
+    synchronized byte[] take(long waitMillis, LongSupplier totalBytesMax) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
-        while (read == written) {
+        while (isEmpty()) {
             long leftNanos = deadline - System.nanoTime();
             if (leftNanos <= 0) {
                 return new byte[0];
@@ -75,14 +84,15 @@ final class StreamSpool implements AutoCloseable {
             }
         }
         int position = (int) (read % segmentBytes);
-        byte[] bytes = new byte[(int) Math.min(written - read, Math.min(READ_BYTES, segmentBytes - position))];
+        long allowed = Math.min(written, totalBytesMax.getAsLong()) - read;
+        byte[] bytes = new byte[Math.clamp(allowed, 0, Math.min(READ_BYTES, segmentBytes - position))];
         for (ByteBuffer into = ByteBuffer.wrap(bytes); into.hasRemaining(); ) {
             if (segments.getFirst().read(into, (long) position + into.position()) < 0) {
                 throw new EOFException("the spool file was truncated");
             }
         }
         read += bytes.length;
-        if (read % segmentBytes == 0) {
+        if (position + bytes.length == segmentBytes) {
             segments.remove().close();
         }
         return bytes;

@@ -57,6 +57,14 @@ public final class CommandProbe {
         }
     }
 
+    /** Returns only the {@link #refusals} of commands that the ACL forbids or the node lacks. */
+    public static List<String> unavailable(NodeConnections nodes, NodeAddress node, List<byte[][]> commands)
+            throws ToolException {
+        return refusals(nodes, node, commands).values().stream()
+                .filter(CommandProbe::isUnavailable)
+                .toList();
+    }
+
     /** Returns the error for selecting the database, or null. */
     public static @Nullable String selectRefusal(NodeConnections nodes, NodeAddress node, int database)
             throws ToolException {
@@ -72,8 +80,7 @@ public final class CommandProbe {
                 NodeConnections.utf8("SCAN", "0"),
                 NodeConnections.utf8("DUMP", key),
                 NodeConnections.utf8("PTTL", key));
-        return refusals(nodes, master.address(), commands).values().stream()
-                .noneMatch(error -> isUnavailable(error) && error.contains("command"));
+        return unavailable(nodes, master.address(), commands).stream().noneMatch(error -> error.contains("command"));
     }
 
     /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */

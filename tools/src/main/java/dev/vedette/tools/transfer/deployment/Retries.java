@@ -45,7 +45,6 @@ public final class Retries {
             throw gaveUp(side, reason);
         } else if (patience.shouldReport()) {
             out.println(NodeConnections.WAITING + reason);
-            out.flush();
         }
     }
 

@@ -14,23 +14,20 @@ import java.util.List;
 /** A deployment, given by a master or by any node of a cluster. */
 public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions access) {
 
-    /** Returns the search indexes of these nodes. Throws for a transient error. */
-    public SearchIndexes indexes(List<Member> masters) throws ToolException {
-        return addIndexes(masters, new SearchIndexes());
-    }
-
+    /** Adds the search indexes of these nodes. Throws for a transient error. */
     public SearchIndexes addIndexes(List<Member> masters, SearchIndexes indexes) throws ToolException {
         for (Member master : masters) {
-            indexes.add(command -> query(master.address(), command));
+            indexes.add(command -> query(master.address(), List.of(command)));
         }
         return indexes;
     }
 
-    private Reply query(NodeAddress node, String... command) throws ToolException {
-        Reply reply = nodes.pipeline(node, List.<byte[][]>of(ByteText.bytes(List.of(command))))
-                .getFirst();
+    /** Sends a command with one byte per char. Throws for a transient error, and returns any other. */
+    public Reply query(NodeAddress node, List<String> command) throws ToolException {
+        Reply reply =
+                nodes.pipeline(node, List.<byte[][]>of(ByteText.bytes(command))).getFirst();
         if (reply instanceof Reply.Error(String error) && Retries.isTransient(error)) {
-            throw NodeConnections.refusal(node, command[0], error);
+            throw NodeConnections.refusal(node, command.getFirst(), error);
         }
         return reply;
     }

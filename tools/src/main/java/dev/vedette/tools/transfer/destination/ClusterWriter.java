@@ -3,7 +3,6 @@ package dev.vedette.tools.transfer.destination;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -15,11 +14,9 @@ import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +29,7 @@ public final class ClusterWriter implements AutoCloseable {
     private static final int BATCH_BYTES = 512 * 1024;
 
     private final TargetLinks links;
-    private final RdbVersion format;
-    private final Changes changes;
-    private final Supplier<Retries> newRetries;
-    private final Map<String, Long> keyedWrites;
-    private final UnusableData unusable;
+    private final TransferTarget target;
 
     // One batch is filled while the previous one is in flight.
     private List<Write> unsent = new ArrayList<>();
@@ -44,27 +37,18 @@ public final class ClusterWriter implements AutoCloseable {
     private long unsentBytes;
     private int database;
 
-    ClusterWriter(
-            TargetLinks links,
-            RdbVersion format,
-            Changes changes,
-            Supplier<Retries> newRetries,
-            Map<String, Long> keyedWrites,
-            UnusableData unusable) {
-        this.links = links;
-        this.format = format;
-        this.changes = changes;
-        this.newRetries = newRetries;
-        this.keyedWrites = keyedWrites;
-        this.unusable = unusable;
+    /** Connects on first use. */
+    public ClusterWriter(TransferTarget target) {
+        this.target = target;
+        links = new TargetLinks(target);
     }
 
     /** Queues an idempotent command. A later call throws if the target refuses it. */
     public void send(Write write) throws ToolException {
-        for (byte[] argument : write.command) {
+        for (byte[] argument : write.command()) {
             unsentBytes += argument.length;
         }
-        unusable.addCommand(write.command);
+        target.unusable().addCommand(write.command());
         unsent.add(write);
         if (unsent.size() >= BATCH_COMMANDS || unsentBytes >= BATCH_BYTES) {
             sendQueued();
@@ -81,8 +65,8 @@ public final class ClusterWriter implements AutoCloseable {
     /** Sends commands at most once, after the queued ones. Returns their replies, which may be errors. */
     public List<Reply> once(List<Write> batch) throws ToolException {
         flush();
-        batch.forEach(write -> unusable.addCommand(write.command));
-        changes.recordDatabase(database);
+        batch.forEach(write -> target.unusable().addCommand(write.command()));
+        target.changes().recordDatabase(database);
         links.send(batch);
         return links.receive(batch);
     }
@@ -94,11 +78,11 @@ public final class ClusterWriter implements AutoCloseable {
 
     /** Like {@link #sendToAll(byte[][])}, but ignores the errors that match. */
     public void sendToAll(byte[][] command, Predicate<String> harmless) throws ToolException {
-        changes.record(command);
+        target.changes().record(command);
         if (ByteText.of(command[0]).equals("FLUSHDB")) {
-            changes.recordDatabase(database);
+            target.changes().recordDatabase(database);
         }
-        Retries retries = newRetries.get();
+        Retries retries = target.newRetries();
         while (true) {
             List<Write> batch = flush().masters().stream()
                     .map(master -> new Write(master.slots().first(), command))
@@ -139,11 +123,11 @@ public final class ClusterWriter implements AutoCloseable {
      */
     public boolean sendPieces(int slot, LargeValue value) throws ToolException {
         long bytesMax = payloadBytesMax();
-        Retries retries = newRetries.get();
+        Retries retries = target.newRetries();
         while (value.bytes() > bytesMax) {
             AtomicReference<String> failure = new AtomicReference<>();
             AtomicBoolean forbidden = new AtomicBoolean();
-            boolean divided = value.writeTo(format, bytesMax, commands -> {
+            boolean divided = value.writeTo(RdbVersion.of(target.version()), bytesMax, commands -> {
                 if (failure.get() == null && !forbidden.get()) {
                     List<Write> batch = commands.stream()
                             .map(command -> new Write(slot, command))
@@ -172,7 +156,7 @@ public final class ClusterWriter implements AutoCloseable {
 
     /** Deletes the keys of these slots. */
     public void clear(SlotSet slots) throws ToolException {
-        Retries retries = newRetries.get();
+        Retries retries = target.newRetries();
         for (String failure = tryToClear(slots); failure != null; failure = tryToClear(slots)) {
             retries.failed(failure);
         }
@@ -225,7 +209,7 @@ public final class ClusterWriter implements AutoCloseable {
     }
 
     public ToolException refusal(Write write, String error) {
-        return NodeConnections.refusal(links.ownerOf(write.slot), Write.describe(write.command), error);
+        return NodeConnections.refusal(links.ownerOf(write.slot()), Write.describe(write.command()), error);
     }
 
     private MasterWatch.View connect() throws ToolException {
@@ -238,7 +222,8 @@ public final class ClusterWriter implements AutoCloseable {
     }
 
     private void count(List<Write> writes) {
-        writes.forEach(write -> keyedWrites.merge(ByteText.lower(ByteText.of(write.command[0])), 1L, Long::sum));
+        writes.forEach(
+                write -> target.keyedWrites.merge(ByteText.lower(ByteText.of(write.command()[0])), 1L, Long::sum));
     }
 
     private void sendQueued() throws ToolException {
@@ -246,7 +231,7 @@ public final class ClusterWriter implements AutoCloseable {
             awaitInFlight();
             connect();
             count(unsent);
-            changes.recordDatabase(database);
+            target.changes().recordDatabase(database);
             links.send(unsent);
             inFlight = unsent;
             unsent = new ArrayList<>();
@@ -258,7 +243,7 @@ public final class ClusterWriter implements AutoCloseable {
     private void awaitInFlight() throws ToolException {
         List<Write> batch = inFlight;
         inFlight = List.of();
-        Retries retries = newRetries.get();
+        Retries retries = target.newRetries();
         while (true) {
             List<Reply> replies = links.receive(batch);
             String failure = transientFailure(batch, replies, _ -> false);
@@ -269,8 +254,8 @@ public final class ClusterWriter implements AutoCloseable {
             List<Write> again = new ArrayList<>();
             for (int i = 0; i < batch.size(); i++) {
                 Write write = batch.get(i);
-                if (replies.get(i).isError() || failedSlots.get(write.slot)) {
-                    failedSlots.set(write.slot);
+                if (replies.get(i).isError() || failedSlots.get(write.slot())) {
+                    failedSlots.set(write.slot());
                     again.add(write);
                 }
             }
@@ -291,7 +276,7 @@ public final class ClusterWriter implements AutoCloseable {
                 if (!Retries.isTransient(error)) {
                     throw refusal(write, error);
                 }
-                return links.ownerOf(write.slot) + " has not confirmed " + Write.describe(write.command) + ": "
+                return links.ownerOf(write.slot()) + " has not confirmed " + Write.describe(write.command()) + ": "
                         + error.replace(Retries.IN_DOUBT + " ", "");
             }
         }

@@ -7,7 +7,6 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
-import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -25,6 +24,7 @@ public final class ImportMode {
 
     private static final String TURN_OFF = "turn import mode off";
 
+    private final TransferTarget target;
     private final Set<NodeAddress> enabled = ConcurrentHashMap.newKeySet();
 
     /** The statistics of CONFIG REWRITE before the mode was turned on. A later call, as in a failover, saves the mode. */
@@ -35,8 +35,12 @@ public final class ImportMode {
 
     private volatile boolean wanted;
 
+    ImportMode(TransferTarget target) {
+        this.target = target;
+    }
+
     /** Decides whether the transfer uses import mode. */
-    public void check(TransferTarget target, Findings findings) throws ToolException {
+    public void check(Findings findings) throws ToolException {
         NodeConnections nodes = target.side().nodes();
         List<byte[][]> commands = List.of(
                 NodeConnections.utf8("CONFIG", "SET", "import-mode", "yes"),
@@ -63,7 +67,7 @@ public final class ImportMode {
      *
      * @param adopt whether this transfer replaces the imported data, and so ends the mode too
      */
-    public void checkLeftOn(TransferTarget target, boolean adopt, Findings findings) throws ToolException {
+    public void checkLeftOn(boolean adopt, Findings findings) throws ToolException {
         for (Member master : target.masters()) {
             if (!target.side().nodes().setting(master.address(), "import-mode").equals("yes")) {
                 continue;
@@ -72,19 +76,18 @@ public final class ImportMode {
                 enabled.add(master.address());
             } else {
                 findings.warning(master + " is in import mode and expires no keys. Unless an import is running, run: "
-                        + command(target.side(), List.of(master.address())));
+                        + command(List.of(master.address())));
             }
         }
     }
 
     /** Prints the way out in advance, because SIGKILL allows no cleanup. */
-    public void announce(TransferTarget target, PrintWriter out) {
+    public void announce(PrintWriter out) {
         if (wanted) {
             List<NodeAddress> masters =
                     target.masters().stream().map(Member::address).toList();
             out.println("The target is in import mode until this command ends, or for longer if it is killed.");
-            out.println(ClosingReport.line(TURN_OFF, command(target.side(), masters)));
-            out.flush();
+            out.println(ClosingReport.line(TURN_OFF, command(masters)));
         }
     }
 
@@ -100,28 +103,28 @@ public final class ImportMode {
     }
 
     /** Turns import mode off on the current masters, or throws. The writers must be closed. */
-    public void requireOff(TransferTarget target) throws ToolException {
+    public void requireOff() throws ToolException {
         for (Member master : target.masters()) {
-            if (enabled.contains(master.address()) && !turnOff(target.side(), master.address())) {
+            if (enabled.contains(master.address()) && !turnOff(master.address())) {
                 throw ToolException.failed("cannot turn import mode off on " + master);
             }
         }
     }
 
     /** Turns import mode off everywhere, including former masters, and reports the command for those that failed. */
-    public void finish(Side side, ClosingReport report) {
+    public void finish(ClosingReport report) {
         wanted = false;
         for (NodeAddress node : List.copyOf(enabled)) {
-            if (!turnOff(side, node)) {
-                report.command(TURN_OFF, command(side, List.of(node)));
+            if (!turnOff(node)) {
+                report.command(TURN_OFF, command(List.of(node)));
             }
         }
-        saved.forEach(
-                node -> report.command("keep import mode off after a restart", side.cli(node, "CONFIG", "REWRITE")));
+        saved.forEach(node -> report.command(
+                "keep import mode off after a restart", target.side().cli(node, "CONFIG", "REWRITE")));
     }
 
-    private boolean turnOff(Side side, NodeAddress node) {
-        try (BlockingConnection server = side.nodes().open(node)) {
+    private boolean turnOff(NodeAddress node) {
+        try (BlockingConnection server = target.side().nodes().open(node)) {
             NodeConnections.checked(node, "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
             String rewrites = rewrites(server);
             if (!rewrites.equals(rewritesBefore.getOrDefault(node, rewrites))
@@ -141,9 +144,9 @@ public final class ImportMode {
         return InfoFields.parse(String.valueOf(statistics.text())).text("cmdstat_config|rewrite");
     }
 
-    private static String command(Side side, List<NodeAddress> nodes) {
+    private String command(List<NodeAddress> nodes) {
         return nodes.stream()
-                .map(node -> side.cli(node, "CONFIG", "SET", "import-mode", "no"))
+                .map(node -> target.side().cli(node, "CONFIG", "SET", "import-mode", "no"))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -87,13 +87,9 @@ public record SizeCheck(TransferTarget target, Member master, Findings findings)
     }
 
     private String forbidden(Requests pieces) throws ToolException {
-        return CommandProbe.refusals(target.side().nodes(), master.address(), List.copyOf(pieces.probes.values()))
-                .values()
-                .stream()
-                .filter(CommandProbe::isUnavailable)
-                .map(error -> " (its pieces are refused: " + error + ")")
-                .findFirst()
-                .orElse("");
+        List<byte[][]> probes = List.copyOf(pieces.probes.values());
+        List<String> errors = CommandProbe.unavailable(target.side().nodes(), master.address(), probes);
+        return errors.isEmpty() ? "" : " (its pieces are refused: " + errors.getFirst() + ")";
     }
 
     private void check(String subject, long argumentBytes, long requestBytes, RequestLimits limits, long freeBytes) {

@@ -8,11 +8,9 @@ import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
-import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,10 +27,8 @@ final class TargetLinks implements AutoCloseable {
 
     private static final byte[][] INFO = NodeConnections.utf8("INFO", "replication");
 
-    private final Side side;
+    private final TransferTarget target;
     private final MasterWatch watch;
-    private final ImportMode importMode;
-    private final PrintWriter out;
     private final Link[] bySlot = new Link[SlotSet.SLOTS];
     private volatile List<Link> links = List.of();
     private MasterWatch.View routes;
@@ -41,11 +37,9 @@ final class TargetLinks implements AutoCloseable {
     private int database;
     private long payloadBytesMax = Long.MAX_VALUE;
 
-    TargetLinks(Side side, MasterWatch watch, ImportMode importMode, PrintWriter out) {
-        this.side = side;
-        this.watch = watch;
-        this.importMode = importMode;
-        this.out = out;
+    TargetLinks(TransferTarget target) {
+        this.target = target;
+        watch = target.watch();
         routes = watch.view();
     }
 
@@ -54,7 +48,7 @@ final class TargetLinks implements AutoCloseable {
         if (outdated
                 || routes.generation() != watch.view().generation()
                 || !links.stream().allMatch(link -> link.connection.isOpen())) {
-            Retries retries = new Retries(side, out);
+            Retries retries = target.newRetries();
             outdated = true;
             while (outdated) {
                 try {
@@ -144,7 +138,7 @@ final class TargetLinks implements AutoCloseable {
 
     /** Sends a batch after {@link #connect}. {@link #receive} must be the next call. */
     void send(List<Write> batch) {
-        batch.forEach(write -> bySlot[write.slot].commands.add(write.command));
+        batch.forEach(write -> bySlot[write.slot()].commands.add(write.command()));
         for (Link link : links) {
             if (!link.commands.isEmpty()) {
                 link.commands.add(INFO);
@@ -158,7 +152,7 @@ final class TargetLinks implements AutoCloseable {
         links.stream().filter(link -> !link.commands.isEmpty()).forEach(Link::receive);
         List<Reply> replies = new ArrayList<>(batch.size());
         for (Write write : batch) {
-            Reply reply = bySlot[write.slot].replies.remove();
+            Reply reply = bySlot[write.slot()].replies.remove();
             outdated |= reply instanceof Reply.Error(String error) && Retries.isTransient(error);
             replies.add(reply);
         }
@@ -195,7 +189,7 @@ final class TargetLinks implements AutoCloseable {
         Link(NodeAddress address) throws IOException {
             this.address = address;
             try {
-                connection = side.nodes().open(address);
+                connection = target.side().nodes().open(address);
             } catch (ToolException unreachable) {
                 throw new IOException(unreachable.getMessage(), unreachable);
             }
@@ -214,7 +208,7 @@ final class TargetLinks implements AutoCloseable {
             }
             acknowledged = History.of(atConnect);
             clientId = connection.call("CLIENT", "ID") instanceof Reply.Int(long id) ? Long.toString(id) : "unknown";
-            importMode.enter(address, connection);
+            target.importMode().enter(address, connection);
             if (database != 0) {
                 require("SELECT", Integer.toString(database));
             }

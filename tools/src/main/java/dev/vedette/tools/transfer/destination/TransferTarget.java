@@ -7,7 +7,6 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -23,16 +22,16 @@ public final class TransferTarget {
     private final PrintWriter out;
     private final MasterWatch watch;
     private final Changes changes = new Changes();
-    private final Map<String, Long> keyedWrites = new ConcurrentHashMap<>();
+    final Map<String, Long> keyedWrites = new ConcurrentHashMap<>();
     private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
     private volatile boolean allDatabases;
 
-    public TransferTarget(Side side, ImportMode importMode, PrintWriter out) {
+    public TransferTarget(Side side, PrintWriter out) {
         this.side = side;
-        this.importMode = importMode;
         this.out = out;
         watch = new MasterWatch(side, "the target");
+        importMode = new ImportMode(this);
     }
 
     /** Finds the current masters. The first call refuses a replica and an unstable cluster; later ones wait out a failover. */
@@ -110,15 +109,12 @@ public final class TransferTarget {
         return unusable;
     }
 
-    /** Returns a new writer, which connects on first use. Thread-safe. */
-    public ClusterWriter writer() {
-        return new ClusterWriter(
-                new TargetLinks(side, watch, importMode, out),
-                RdbVersion.of(version),
-                changes,
-                () -> new Retries(side, out),
-                keyedWrites,
-                unusable);
+    public ImportMode importMode() {
+        return importMode;
+    }
+
+    public Retries newRetries() {
+        return new Retries(side, out);
     }
 
     /** Rewrites a snapshot in the target's format. Throws with the names of any keys that the target cannot hold. */

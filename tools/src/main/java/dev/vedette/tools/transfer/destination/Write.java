@@ -8,17 +8,10 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** A command for the master that owns a slot. */
-public final class Write {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Write(int slot, byte[][] command) {
 
     private static final int SHOWN_KEY_BYTES = 100;
-
-    final int slot;
-    final byte[][] command;
-
-    public Write(int slot, byte[][] command) {
-        this.slot = slot;
-        this.command = command;
-    }
 
     /** Creates a command whose first argument is its key. */
     public static Write of(String name, byte[]... arguments) {

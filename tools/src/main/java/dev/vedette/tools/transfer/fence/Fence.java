@@ -245,7 +245,6 @@ public final class Fence {
 
     private void printUndo(List<NodeFence> fences) {
         out.println(ClosingReport.line(UNDO, undoCommand(fences)));
-        out.flush();
     }
 
     /** A node that is down must not keep the others fenced. */

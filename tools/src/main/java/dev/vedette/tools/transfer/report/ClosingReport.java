@@ -11,13 +11,20 @@ public final class ClosingReport {
     private final List<String> commands = new ArrayList<>();
     private String source = "unchanged.";
     private String target = "unchanged.";
+    private boolean targetTouched;
 
     public void source(String state) {
         source = state;
     }
 
+    /** Describes a target that has received writes. */
     public void target(String state) {
         target = state;
+        targetTouched = true;
+    }
+
+    public boolean isTargetTouched() {
+        return targetTouched;
     }
 
     /** Adds the line "To PURPOSE, run: COMMAND". */

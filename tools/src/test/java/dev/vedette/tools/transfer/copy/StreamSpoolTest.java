@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.copy;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,11 +25,14 @@ class StreamSpoolTest {
                     spool.append(bytes);
                     written.write(bytes);
                     for (int reads = random.nextInt(4); reads > 0; reads--) {
-                        read.write(spool.take(0));
+                        long limit = read.size() + random.nextLong(-2, 12);
+                        byte[] taken = spool.take(0, () -> limit);
+                        read.write(taken);
+                        assertTrue(taken.length == 0 || read.size() <= limit, "seed " + seed);
                     }
                 }
-                for (byte[] rest = spool.take(0); rest.length > 0; rest = spool.take(0)) {
-                    read.write(rest);
+                while (!spool.isEmpty()) {
+                    read.write(spool.take(0, () -> Long.MAX_VALUE));
                 }
             }
             assertArrayEquals(written.toByteArray(), read.toByteArray(), "seed " + seed);
