@@ -81,11 +81,16 @@ class LiveCopyIT {
         List<Node> target = create(deployment.startClusterNodes(2));
         Node source = redis();
         try (RunningProgram tool = follow("import", "--from", source, target.getFirst())) {
-            run(source, "CONFIG RESETSTAT;" + randomCommands(random, 300));
+            String commands = randomCommands(random, 300);
+            run(source, "CONFIG RESETSTAT;" + commands);
             awaitEqual("seed " + seed, tool, List.of(source), target);
-            assertFalse(
-                    cluster.text(source, "INFO", "commandstats").contains("cmdstat_dump"),
-                    "no key is read from the source");
+            // The running comparison also reads keys, but only a repair does so in a transaction.
+            long ownTransactions =
+                    Pattern.compile("MULTI").matcher(commands).results().count();
+            assertTrue(
+                    cluster.text(source, "INFO", "commandstats")
+                            .contains("cmdstat_multi:calls=" + ownTransactions + ","),
+                    "no key is repaired from the source");
             assertEquals("0", run(source, "INCR n1;WAIT 1 500").getLast().text());
 
             run(source, "RPUSH jobs 1 2 3;" + "RPOPLPUSH jobs active;RPOPLPUSH active jobs;INCR done;".repeat(20_000));
