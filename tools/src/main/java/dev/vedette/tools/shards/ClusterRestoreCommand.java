@@ -47,10 +47,9 @@ final class ClusterRestoreCommand extends ClusterTool {
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
         Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
-        try (RestoreFiles files = new RestoreFiles(RestoreSource.of(source), out)) {
-            RestoreRequest request = new RestoreRequest(files, WriteMode.of(merge, replace), true, allowPartial);
-            new Pipeline(this, options, out).requiringClusterMode(cluster).restore(request, cluster);
-        }
+        RestoreRequest request =
+                new RestoreRequest(RestoreSource.of(source), WriteMode.of(merge, replace), true, allowPartial);
+        new Pipeline(this, options, out).requiringClusterMode(cluster).restore(request, cluster);
         return 0;
     }
 }

@@ -65,13 +65,7 @@ final class ExportCommand extends ClusterTool {
         CredentialOptions otherAccess = access.with(toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
         try (NodeConnections others = new NodeConnections(otherAccess, out)) {
             Side other = new Side(others, NodeAddress.parse(to), otherAccess);
-            new Pipeline(this, options, out)
-                    .requiringClusterMode(cluster)
-                    .move(
-                            cluster,
-                            other,
-                            live,
-                            (masters, keys) -> "Exported from " + masters + ". The target has " + keys + ".");
+            new Pipeline(this, options, out).requiringClusterMode(cluster).move(cluster, other, live, "Exported");
             return 0;
         }
     }

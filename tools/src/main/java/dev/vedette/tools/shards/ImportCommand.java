@@ -97,11 +97,7 @@ public final class ImportCommand extends Tool {
             Side source = new Side(others, NodeAddress.parse(from), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
             NodeAddress master = seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(nodes::selected);
-            pipeline.move(
-                    source,
-                    new Side(nodes, master, access),
-                    live,
-                    (masters, keys) -> "Imported from " + masters + ". The target has " + keys + ".");
+            pipeline.move(source, new Side(nodes, master, access), live, "Imported");
             return 0;
         }
     }

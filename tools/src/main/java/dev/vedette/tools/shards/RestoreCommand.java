@@ -82,10 +82,9 @@ public final class RestoreCommand extends Tool {
         }
         CredentialOptions.require(directory == null, "specify either --dir or a running deployment");
         Connector connector = new Connector(target, true);
-        try (NodeConnections nodes = new NodeConnections(connector, out);
-                RestoreFiles files = new RestoreFiles(source, out)) {
+        try (NodeConnections nodes = new NodeConnections(connector, out)) {
             WriteMode mode = undo ? WriteMode.UNDO : WriteMode.REPLACE_ALL;
-            RestoreRequest request = new RestoreRequest(files, mode, confirmed, allowPartial);
+            RestoreRequest request = new RestoreRequest(source, mode, confirmed, allowPartial);
             Pipeline pipeline = new Pipeline(this, options, out);
             pipeline.restore(request, new Side(nodes, pipeline.lookUp(nodes::selected), connector.access()));
             return 0;

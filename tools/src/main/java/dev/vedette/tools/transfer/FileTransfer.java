@@ -1,6 +1,5 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.DurableFiles;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.BackupManifest;
@@ -9,6 +8,7 @@ import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.PartialBackup;
 import dev.vedette.tools.transfer.copy.FileCopy;
 import dev.vedette.tools.transfer.copy.IndexCopy;
+import dev.vedette.tools.transfer.destination.Changes;
 import dev.vedette.tools.transfer.destination.Conversion;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -42,9 +42,8 @@ final class FileTransfer implements Transfer {
     private final FileVerification verification;
     private final IndexCopy indexes;
     private final PrintWriter out;
-    private final Conversion conversion = new Conversion();
+    private final RestoreFiles files;
     private Demands demands = new Demands();
-    private @Nullable Undo undo;
 
     /** Null if the keys are written in place. */
     private @Nullable StagedDatabases staged;
@@ -55,6 +54,7 @@ final class FileTransfer implements Transfer {
         this.target = destination.target();
         this.verification = new FileVerification(target, destination.continuity(), out);
         this.indexes = new IndexCopy(target);
+        this.files = new RestoreFiles(request.source(), out);
         this.out = out;
         destination.allowUnreadable();
     }
@@ -65,7 +65,9 @@ final class FileTransfer implements Transfer {
         destination.inspect();
         findings.attempt(() ->
                 PartialBackup.check(request.mode(), request.allowPartial(), demands, destination.contents(), findings));
-        findings.attempt(() -> demands = conversion.adapt(demands, target.version()));
+        if (!demands.isReadableBy(target.version())) {
+            findings.attempt(() -> demands = Conversion.adapt(demands, target.version(), files.staging()));
+        }
         if (readable && request.mode() == WriteMode.REPLACE_ALL && destination.hadData()) {
             out.println("The restore replaces all keys and function libraries with the source's "
                     + Table.count(demands.keys(), "key") + ".");
@@ -79,11 +81,11 @@ final class FileTransfer implements Transfer {
     }
 
     private void readSource() throws ToolException {
-        List<BackupManifest.Part> parts = request.loader().load();
+        List<BackupManifest.Part> parts = files.load();
         if (request.mode() == WriteMode.UNDO) {
-            undo = new Undo(DurableFiles.parent(parts.getFirst().file()));
+            Undo undo = new Undo(Changes.read(request.source().path()));
             destination.limitTo(undo);
-            parts = undo.select(parts);
+            parts = undo.select(parts, files.staging());
         }
         demands = Demands.of(parts);
         out.println("Verified " + Table.count(demands.keys(), "key") + " in "
@@ -173,7 +175,7 @@ final class FileTransfer implements Transfer {
         int replicas =
                 ConnectedReplicas.of(target.side().nodes(), target.masters()).count();
         out.println("Restored " + Table.count(demands.keys(), "key") + " to "
-                + (request.mode() == WriteMode.REPLACE_ALL || undo != null
+                + (request.mode() == WriteMode.REPLACE_ALL || request.mode() == WriteMode.UNDO
                         ? Table.count(masters, "master") + " and " + Table.count(replicas, "replica")
                         : Table.count(masters, "shard"))
                 + ".");
@@ -182,10 +184,7 @@ final class FileTransfer implements Transfer {
 
     @Override
     public void finish(boolean succeeded, ClosingReport report) {
-        conversion.close();
-        if (undo != null) {
-            undo.close();
-        }
+        files.close();
         destination.finish(succeeded, verification.caveat() + indexes.caveat(), report);
         StagedDatabases spare = staged;
         if (spare != null && !spare.isSwapped() && report.isTargetTouched()) {

@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a running deployment into another one, for import and export. */
@@ -36,7 +35,7 @@ final class LiveTransfer implements Transfer {
     private final LiveOptions options;
     private final boolean dryRun;
     private final StopSignals signals;
-    private final BinaryOperator<String> summary;
+    private final String verb;
     private final PrintWriter out;
     private final LiveCopy copy;
     private final IndexCopy indexes;
@@ -52,7 +51,7 @@ final class LiveTransfer implements Transfer {
             LiveOptions options,
             boolean dryRun,
             StopSignals signals,
-            BinaryOperator<String> summary,
+            String verb,
             PrintWriter out)
             throws ToolException {
         this.source = source;
@@ -61,7 +60,7 @@ final class LiveTransfer implements Transfer {
         this.options = options;
         this.dryRun = dryRun;
         this.signals = signals;
-        this.summary = summary;
+        this.verb = verb;
         this.out = out;
         lateFindings = new Findings(out);
         boolean merge = options.mode() == WriteMode.MERGE;
@@ -257,7 +256,8 @@ final class LiveTransfer implements Transfer {
         destination.continuity().require();
         requireUsable();
         signals.commit();
-        out.println(summary.apply(Table.count(copy.shards().size(), "master"), Table.count(keys, "key")));
+        out.println(verb + " from " + Table.count(copy.shards().size(), "master") + ". The target has "
+                + Table.count(keys, "key") + ".");
     }
 
     private void finishCopy(long reloadsBeforeComparison) throws ToolException {

@@ -11,7 +11,6 @@ import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the five steps of a transfer, and ends every outcome with a {@link ClosingReport}. */
@@ -66,15 +65,11 @@ public final class Pipeline {
         run(new DirectoryTransfer(restore, invocation, signals, out), WriteMode.REPLACE_ALL);
     }
 
-    /**
-     * Copies one running deployment into another.
-     *
-     * @param summary formats the line that reports success, from the counts of source masters and of target keys
-     */
-    public void move(Side source, Side target, LiveOptions live, BinaryOperator<String> summary) throws ToolException {
+    /** Copies one running deployment into another. The line that reports success starts with the verb. */
+    public void move(Side source, Side target, LiveOptions live, String verb) throws ToolException {
         live.validate();
         Destination destination = new Destination(target, live.mode(), options, invocation, out);
-        run(new LiveTransfer(source, destination, live, options.dryRun, signals, summary, out), live.mode());
+        run(new LiveTransfer(source, destination, live, options.dryRun, signals, verb, out), live.mode());
     }
 
     private void run(Transfer transfer, WriteMode mode) throws ToolException {

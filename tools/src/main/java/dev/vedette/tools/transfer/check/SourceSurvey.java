@@ -13,7 +13,6 @@ import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.Conversion;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
@@ -30,13 +29,12 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds out which demands a running source makes on the target. */
-public record SourceSurvey(
-        Side source, List<SourceShard> shards, boolean scans, TransferTarget target, PrintWriter out) {
+public record SourceSurvey(Side source, List<Member> shards, boolean scans, TransferTarget target, PrintWriter out) {
 
     public void requireDistinct() throws ToolException {
         Set<String> ids = new HashSet<>();
-        for (SourceShard shard : shards) {
-            InfoFields info = source.nodes().info(shard.master());
+        for (Member shard : shards) {
+            InfoFields info = source.nodes().info(shard.address());
             ids.add(info.text(MasterWatch.isMaster(info) ? "run_id" : "master_replid"));
         }
         for (Member master : target.masters()) {
@@ -64,9 +62,9 @@ public record SourceSurvey(
         List<BackupManifest.Part> parts = new ArrayList<>();
         if (dryRun || isInDoubt(spool)) {
             out.println("Reading a snapshot of the source, to check it against the target.");
-            for (SourceShard shard : shards) {
+            for (Member shard : shards) {
                 Path file = spool.file("survey-" + shard.slots().first() + ".rdb");
-                if (findings.attempt(() -> download(shard.master(), file))) {
+                if (findings.attempt(() -> download(shard.address(), file))) {
                     parts.add(new BackupManifest.Part(file, shard.slots(), -1));
                 }
             }
@@ -76,7 +74,7 @@ public record SourceSurvey(
                     part -> findings.attempt(() -> Conversion.rewrite(part.file(), part.file(), target.version())));
         }
         Demands demands = Demands.of(parts);
-        List<NodeAddress> masters = shards.stream().map(SourceShard::master).toList();
+        List<NodeAddress> masters = shards.stream().map(Member::address).toList();
         demands.libraries()
                 .addAll(FunctionLibraries.ofNewcomers(source.nodes(), masters)
                         .code()
@@ -84,7 +82,7 @@ public record SourceSurvey(
         demands.databases()
                 .addAll(
                         target.takesAllDatabases()
-                                ? MasterContents.of(source.nodes(), Member.standalone(masters.getFirst()))
+                                ? MasterContents.of(source.nodes(), shards.getFirst())
                                         .databases()
                                 : List.of(0));
         return demands;
@@ -92,8 +90,8 @@ public record SourceSurvey(
 
     private boolean isInDoubt(Staging spool) throws ToolException {
         long bytes = 0;
-        for (SourceShard shard : shards) {
-            bytes += source.nodes().info(shard.master()).number("used_memory", 0);
+        for (Member shard : shards) {
+            bytes += source.nodes().info(shard.address()).number("used_memory", 0);
         }
         boolean doubt = !target.version().equals(ServerVersion.VEDETTE)
                 || spool.file(".").toFile().getUsableSpace() < bytes;

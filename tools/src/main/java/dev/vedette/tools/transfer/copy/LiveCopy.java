@@ -4,6 +4,7 @@ import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
+import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Patience;
@@ -12,7 +13,6 @@ import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.deployment.WriteCount;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
@@ -160,8 +160,7 @@ public final class LiveCopy implements AutoCloseable {
         if (masters.getFirst().info().text("vedette_version").isEmpty()) {
             feeds(ReplicationFeed.class).forEach(feed -> replicated.add(feed.indexes.definitions()));
         }
-        return source.addIndexes(
-                masters.stream().map(MasterWatch.Master::member).toList(), replicated);
+        return source.addIndexes(shards(), replicated);
     }
 
     /** Returns the sentences for the closing report about data that is not copied, or an empty string. */
@@ -174,10 +173,8 @@ public final class LiveCopy implements AutoCloseable {
         return feeds.keySet().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    public List<SourceShard> shards() {
-        return watch.view().masters().stream()
-                .map(master -> new SourceShard(master.address(), master.slots()))
-                .toList();
+    public List<Member> shards() {
+        return watch.members();
     }
 
     /** Returns how often a snapshot has started to replace a shard's copy, which outdates any earlier comparison. */

@@ -129,6 +129,11 @@ public final class MasterWatch {
         return view;
     }
 
+    /** Returns the masters as last seen. */
+    public List<Member> members() {
+        return view.masters().stream().map(Master::member).toList();
+    }
+
     public synchronized boolean hasSeenReplicas() {
         return known.size() > view.masters().size();
     }

@@ -19,29 +19,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** Rewrites RDB files in the format of an older or different server. Closing deletes the temporary files. */
-public final class Conversion implements AutoCloseable {
+/** Rewrites RDB files in the format of an older or different server.  */
+public final class Conversion {
 
     private static final int NAMED_MAX = 20;
 
-    private @Nullable Staging staging;
+    private Conversion() {}
 
-    /** Returns the same demands if the server reads the files' values, or else those of converted copies. */
-    public Demands adapt(Demands demands, ServerVersion server) throws ToolException {
-        if (demands.payloadVersions().stream().allMatch(version -> reads(server, version))) {
-            return demands;
-        }
-        try {
-            staging = Staging.temporary("restore");
-        } catch (IOException failure) {
-            throw ToolException.failed(
-                    "cannot create a directory in TMPDIR to convert the data for " + server, failure);
-        }
+    /** Returns the demands of converted copies in the staging directory. */
+    public static Demands adapt(Demands demands, ServerVersion server, Staging staging) throws ToolException {
         List<BackupManifest.Part> converted = new ArrayList<>();
         for (BackupManifest.Part part : demands.parts()) {
-            Path file = staging.file(converted.size() + ".rdb");
+            Path file = staging.file("converted-" + converted.size() + ".rdb");
             rewrite(part.file(), file, server);
             converted.add(new BackupManifest.Part(file, part.slots(), -1));
         }
@@ -83,13 +73,6 @@ public final class Conversion implements AutoCloseable {
             Files.move(partial, to, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failure) {
             throw ToolException.failed("cannot convert the data for " + server, failure);
-        }
-    }
-
-    @Override
-    public void close() {
-        if (staging != null) {
-            staging.close();
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.ServerVersion;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -126,9 +127,9 @@ public final class Demands implements RdbKeys.Receiver {
         return databases;
     }
 
-    /** Returns the RDB versions of the values that need RESTORE. */
-    Set<Integer> payloadVersions() {
-        return payloadVersions;
+    /** Returns whether the server accepts the values that need RESTORE without a conversion. */
+    public boolean isReadableBy(ServerVersion server) {
+        return payloadVersions.stream().allMatch(version -> Conversion.reads(server, version));
     }
 
     /** Also includes the type array. */

@@ -91,7 +91,7 @@ public final class TransferTarget {
 
     /** Returns the masters as last seen. Thread-safe. */
     public List<Member> masters() {
-        return watch.view().masters().stream().map(MasterWatch.Master::member).toList();
+        return watch.members();
     }
 
     /** Returns the oldest version among the masters. */

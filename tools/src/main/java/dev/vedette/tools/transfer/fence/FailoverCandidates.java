@@ -10,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +17,6 @@ import java.util.Set;
 
 /** Finds the nodes that could replace a deployment's masters: replicas, chained replicas and former masters. */
 final class FailoverCandidates {
-
-    /** The candidates that have replied, and the reason for each of the others. */
-    record Found(List<NodeAddress> reachable, Map<NodeAddress, String> unreachable) {}
 
     /** A hung replica must not hold up the cut-over for the whole timeout. */
     private static final long REPLY_MILLIS_MAX = 10_000;
@@ -39,8 +35,8 @@ final class FailoverCandidates {
         this.probes = nodes.fork(REPLY_MILLIS_MAX);
     }
 
-    /** Throws only if a master fails. The nodes in {@code skipped} are not contacted. */
-    Found find(List<NodeAddress> masters, Set<NodeAddress> skipped) throws ToolException {
+    /** Returns the candidates that reply. Skips the nodes in {@code gaps}, and adds others with their errors. Throws if a master fails. */
+    List<NodeAddress> find(List<NodeAddress> masters, Map<NodeAddress, String> gaps) throws ToolException {
         Deque<NodeAddress> queue = new ArrayDeque<>(known);
         Set<String> runIds = new HashSet<>();
         for (NodeAddress master : masters) {
@@ -50,9 +46,9 @@ final class FailoverCandidates {
             queue.addAll(peersOf(master, info));
         }
         known.addAll(masters);
-        Found found = new Found(new ArrayList<>(), new LinkedHashMap<>());
+        List<NodeAddress> found = new ArrayList<>();
         Set<NodeAddress> visited = new HashSet<>(masters);
-        visited.addAll(skipped);
+        visited.addAll(gaps.keySet());
         for (NodeAddress node = queue.poll(); node != null; node = queue.poll()) {
             if (!visited.add(node)) {
                 continue;
@@ -62,11 +58,11 @@ final class FailoverCandidates {
                 // One node can have several addresses.
                 if (runIds.add(info.text("run_id"))) {
                     known.add(node);
-                    found.reachable().add(node);
+                    found.add(node);
                     queue.addAll(ConnectedReplicas.offsets(info).keySet());
                 }
             } catch (ToolException failure) {
-                found.unreachable().put(node, String.valueOf(failure.getMessage()));
+                gaps.put(node, String.valueOf(failure.getMessage()));
             }
         }
         return found;

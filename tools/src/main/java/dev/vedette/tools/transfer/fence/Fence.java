@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,11 +53,8 @@ public final class Fence {
         List<NodeAddress> addresses = masters.stream().map(Member::address).toList();
         List<NodeFence> fences = existingFences(target, addresses);
         if (!fences.isEmpty()) {
-            fences.addAll(existingFences(
-                    target,
-                    new FailoverCandidates(target.nodes())
-                            .find(addresses, Set.of())
-                            .reachable()));
+            List<NodeAddress> replicas = new FailoverCandidates(target.nodes()).find(addresses, new LinkedHashMap<>());
+            fences.addAll(existingFences(target, replicas));
             throw ToolException.refused("an earlier transfer has fenced the target with " + WriteMinimum.REPLICAS
                     + ", so it refuses writes. Make sure that no client still writes to it.\n"
                     + ClosingReport.line(UNDO, undoCommand(fences)));
@@ -163,10 +159,8 @@ public final class Fence {
 
     /** Adds to {@link #gaps}. Those nodes are not tried again, because their timeouts would prolong the outage. */
     private List<NodeFence> planReplicas() throws ToolException {
-        FailoverCandidates.Found found = candidates.find(copy.writableMasters(), gaps.keySet());
-        gaps.putAll(found.unreachable());
         List<NodeFence> planned = new ArrayList<>();
-        for (NodeAddress replica : found.reachable()) {
+        for (NodeAddress replica : candidates.find(copy.writableMasters(), gaps)) {
             try {
                 NodeFence fence = NodeFence.plan(source, replica);
                 if (fence.isPause()) {

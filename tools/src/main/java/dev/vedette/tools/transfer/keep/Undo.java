@@ -14,17 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Limits the restore of a {@link SafetyBackup} to the {@link Changes} of its transfer. */
-public final class Undo implements AutoCloseable {
-
-    private final Changes changes;
-    private @Nullable Staging excerpts;
-
-    public Undo(Path backup) throws ToolException {
-        changes = Changes.read(backup);
-    }
+public record Undo(Changes changes) {
 
     /** Returns the commands with which the Copy step removes the transfer's data. */
     public List<byte[][]> deletions(byte[][] flush, boolean hasSearchIndexes) {
@@ -47,11 +39,10 @@ public final class Undo implements AutoCloseable {
         return commands;
     }
 
-    /** Returns the changed databases and libraries of the files. The result is valid until {@link #close}. */
-    public List<BackupManifest.Part> select(List<BackupManifest.Part> parts) throws ToolException {
+    /** Returns the changed databases and libraries of the files.  */
+    public List<BackupManifest.Part> select(List<BackupManifest.Part> parts, Staging excerpts) throws ToolException {
         List<BackupManifest.Part> selected = new ArrayList<>();
         try {
-            excerpts = Staging.temporary("restore");
             for (BackupManifest.Part part : parts) {
                 part.requireRecordedSize();
                 Path file = excerpts.file(selected.size() + ".rdb");
@@ -64,13 +55,6 @@ public final class Undo implements AutoCloseable {
             return selected;
         } catch (IOException failure) {
             throw ToolException.failed("cannot copy the changed part of the backup to TMPDIR", failure);
-        }
-    }
-
-    @Override
-    public void close() {
-        if (excerpts != null) {
-            excerpts.close();
         }
     }
 }

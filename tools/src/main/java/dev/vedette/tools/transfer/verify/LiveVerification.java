@@ -15,7 +15,6 @@ import dev.vedette.tools.transfer.copy.HeldFeeds;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.copy.ReplicationFeed;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
@@ -78,8 +77,8 @@ public final class LiveVerification implements AutoCloseable {
                 .send(target.masters().getFirst().address(), "DBSIZE")
                 .isError();
         bothReadable = targetAccess.check(!compareValues && countable, findings);
-        for (SourceShard shard : copy.shards()) {
-            String refusal = ReadAccess.refusal(source.nodes(), shard.master(), true);
+        for (Member shard : copy.shards()) {
+            String refusal = ReadAccess.refusal(source.nodes(), shard.address(), true);
             if (copy.scans() && (refusal != null || !bothReadable)) {
                 findings.problem("a copy with SCAN must read both sides, but "
                         + Objects.requireNonNullElse(refusal, "the target refuses that") + ". " + ReadAccess.REMEDY);
@@ -259,11 +258,11 @@ public final class LiveVerification implements AutoCloseable {
         feeds.hold();
         try {
             List<FileKeys.Part> files = new ArrayList<>();
-            for (SourceShard shard : copy.shards()) {
+            for (Member shard : copy.shards()) {
                 Path file = spool.file("compared-" + files.size() + ".rdb");
-                long offset = source.nodes().download(shard.master(), file).offset();
+                long offset = source.nodes().download(shard.address(), file).offset();
                 feeds.advance(shard.slots().first(), offset);
-                files.add(new FileKeys.Part(file, shard.slots(), shard.master().toString()));
+                files.add(new FileKeys.Part(file, shard.slots(), shard.address().toString()));
             }
             return targetAccess.compare(new FileKeys(files, IntUnaryOperator.identity()), scope);
         } finally {

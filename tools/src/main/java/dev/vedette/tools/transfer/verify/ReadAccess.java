@@ -15,7 +15,6 @@ import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.tools.transfer.deployment.SourceShard;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;
@@ -138,17 +137,14 @@ final class ReadAccess {
     }
 
     static ServerKeys keysOf(TransferTarget target) throws ToolException {
-        return keysOf(
-                target.side(),
-                target.masters().stream()
-                        .map(master -> new SourceShard(master.address(), master.slots()))
-                        .toList());
+        return keysOf(target.side(), target.masters());
     }
 
-    static ServerKeys keysOf(Side side, List<SourceShard> shards) throws ToolException {
+    static ServerKeys keysOf(Side side, List<Member> shards) throws ToolException {
         return new ServerKeys(
                 side.nodes().connector(),
-                shards.stream().collect(Collectors.toMap(shard -> shard.master().endpoint(), SourceShard::slots)));
+                shards.stream()
+                        .collect(Collectors.toMap(shard -> shard.address().endpoint(), Member::slots)));
     }
 
     /** Describes a comparison that has found no difference. */

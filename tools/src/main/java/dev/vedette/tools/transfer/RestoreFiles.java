@@ -1,10 +1,9 @@
-package dev.vedette.tools.shards;
+package dev.vedette.tools.transfer;
 
 import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.transfer.RestoreRequest;
 import dev.vedette.tools.transfer.keep.SafetyBackup;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the source of {@code restore} and {@code cluster restore}, and provides it as RDB files until it is closed. */
-final class RestoreFiles implements RestoreRequest.Loader, AutoCloseable {
+final class RestoreFiles implements AutoCloseable {
 
     private final RestoreSource source;
     private final PrintWriter out;
@@ -25,12 +24,11 @@ final class RestoreFiles implements RestoreRequest.Loader, AutoCloseable {
         this.out = out;
     }
 
-    @Override
-    public List<BackupManifest.Part> load() throws ToolException {
+    List<BackupManifest.Part> load() throws ToolException {
         Path path = source.path();
         try {
             if (!Files.exists(path.resolve(BackupManifest.FILE_NAME))) {
-                return BackupManifest.read(source.verifiedRdb(path, this::createStaging, out))
+                return BackupManifest.read(source.verifiedRdb(path, this::staging, out))
                         .parts();
             }
             BackupManifest manifest = BackupManifest.read(path);
@@ -54,12 +52,15 @@ final class RestoreFiles implements RestoreRequest.Loader, AutoCloseable {
         source.verifiedRdb(file, none, out);
     }
 
-    private Staging createStaging() throws ToolException {
+    /** Returns the directory for files that are derived from the source. It is created on first use. */
+    Staging staging() throws ToolException {
         try {
-            staging = Staging.in(Path.of(System.getProperty("java.io.tmpdir")), "restore");
+            if (staging == null) {
+                staging = Staging.temporary("restore");
+            }
             return staging;
         } catch (IOException failure) {
-            throw ToolException.failed("cannot create a temporary directory", failure);
+            throw ToolException.failed("cannot create a temporary directory in TMPDIR", failure);
         }
     }
 
