@@ -95,6 +95,7 @@ class BusyTargetIT {
             int port = server.port();
             // The restore itself sends UNLINK and RENAME for this value, which take several keys.
             TestClient.text(port, "SETRANGE", "large", "2000000", "x");
+            TestClient.text(port, "CONFIG", "SET", "client-query-buffer-limit", "1mb");
             TestClient.text(port, "FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() end)");
             List<Object> restore = restoreOfOwnDump(server, directory);
             sending("[5/5]", port, "INCR n").expect(0, restore, "--no-backup");
