@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 public final class ConnectionOptions {
 
     public static final int DEFAULT_PORT = 6379;
-    private static final int DEFAULT_SENTINEL_PORT = 26379;
+    static final int DEFAULT_SENTINEL_PORT = 26379;
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
 
     @Option(
@@ -45,7 +45,7 @@ public final class ConnectionOptions {
             paramLabel = "HOST:PORT",
             split = ",",
             description = "Find the master through these sentinels, tried in order. Needs --master-name.")
-    private List<String> sentinels = List.of();
+    List<String> sentinels = List.of();
 
     @Option(
             names = "--master-name",

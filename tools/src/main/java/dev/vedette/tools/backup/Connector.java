@@ -154,7 +154,8 @@ public final class Connector implements AutoCloseable {
     private <T> T querySentinels(String name, SentinelQuery<T> query) throws ToolException {
         Login sentinelLogin = options.sentinelLogin();
         List<String> failures = new ArrayList<>();
-        for (Endpoint sentinel : options.sentinels()) {
+        for (String address : options.sentinels) {
+            Endpoint sentinel = ConnectionOptions.parse(address, ConnectionOptions.DEFAULT_SENTINEL_PORT);
             try (BlockingConnection connection = BlockingConnection.open(
                     client(), sentinel, sentinelLogin, Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX))) {
                 return query.run(connection);
