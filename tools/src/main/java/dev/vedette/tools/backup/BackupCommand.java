@@ -35,9 +35,6 @@ public final class BackupCommand extends Tool {
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
 
-    /** Instantiated by picocli. */
-    public BackupCommand() {}
-
     @Override
     protected int run(PrintWriter out) throws ToolException {
         connection.validate();

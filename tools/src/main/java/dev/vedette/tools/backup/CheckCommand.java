@@ -71,9 +71,6 @@ public final class CheckCommand extends Tool {
     @Mixin
     private final SecondAccessOptions secondAccess = new SecondAccessOptions();
 
-    /** Instantiated by picocli. */
-    public CheckCommand() {}
-
     @Override
     protected int run(PrintWriter out) throws ToolException {
         int subjects = (paths.isEmpty() ? 0 : 1) + (source == null ? 0 : 1) + (compared.isEmpty() ? 0 : 1);

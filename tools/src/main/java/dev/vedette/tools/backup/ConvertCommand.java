@@ -51,9 +51,6 @@ public final class ConvertCommand extends Tool {
 
     private long omitted;
 
-    /** Instantiated by picocli. */
-    public ConvertCommand() {}
-
     @Override
     protected int run(PrintWriter out) throws ToolException {
         ServerVersion target = ServerVersion.parse(server);

@@ -59,9 +59,6 @@ public final class CredentialOptions {
     private boolean inheritsPassword = true;
     private @Nullable Encryption loadedEncryption;
 
-    /** Creates the options for a plaintext connection without a password. */
-    public CredentialOptions() {}
-
     /** Returns options for a program that has loaded its credentials and TLS files. An empty string means none. */
     public static CredentialOptions of(String user, String password, @Nullable Encryption encryption) {
         CredentialOptions options = new CredentialOptions();

@@ -42,9 +42,6 @@ public final class RestoreSource {
     @Mixin
     final ServerSettings settings = new ServerSettings();
 
-    /** Creates the options for picocli to fill. */
-    public RestoreSource() {}
-
     /** Selects all data at this path, with the default settings. */
     public static RestoreSource of(Path path) {
         RestoreSource whole = new RestoreSource();

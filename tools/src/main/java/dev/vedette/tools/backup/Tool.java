@@ -32,8 +32,6 @@ public abstract class Tool implements Callable<Integer> {
 
     private @Nullable Consumer<Consumer<String>> signalSource;
 
-    protected Tool() {}
-
     /** Runs the command and returns its exit status. */
     protected abstract int run(PrintWriter out) throws ToolException;
 

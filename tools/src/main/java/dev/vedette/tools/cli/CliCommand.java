@@ -82,9 +82,6 @@ public final class CliCommand implements Callable<Integer> {
     /** The whole command line, one byte per char. It ends with {@link #command}. */
     private List<String> exactArguments = List.of();
 
-    /** Instantiated by picocli. */
-    public CliCommand() {}
-
     /**
      * Runs the command and returns its exit status. Unlike in other subcommands, everything after the first positional
      * argument is data, which may start with a dash or {@code @} and need not be valid UTF-8.

@@ -168,10 +168,6 @@ public final class NodeConnections implements AutoCloseable {
         return String.valueOf(call(node, command).text());
     }
 
-    public long number(NodeAddress node, String... command) throws ToolException {
-        return InfoFields.whole(text(node, command), 0);
-    }
-
     public InfoFields info(NodeAddress node) throws ToolException {
         return InfoFields.parse(text(node, "INFO"));
     }

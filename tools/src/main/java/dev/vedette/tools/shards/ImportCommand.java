@@ -75,9 +75,6 @@ public final class ImportCommand extends Tool {
     @ParentCommand
     private @Nullable Object parent;
 
-    /** Instantiated by picocli. */
-    public ImportCommand() {}
-
     @Override
     public String commandName() {
         return parent instanceof ClusterCommand ? "cluster import" : "import";

@@ -69,9 +69,6 @@ public final class RestoreCommand extends Tool {
             description = "Print version information and exit.")
     boolean version;
 
-    /** Instantiated by picocli. */
-    public RestoreCommand() {}
-
     @Override
     protected int run(PrintWriter out) throws ToolException {
         // There is no default address, because a restore deletes data.

@@ -49,9 +49,6 @@ public final class LiveOptions {
                     "The directory that holds the source's snapshots until they are loaded. Default: the current one")
     Path spoolDirectory = Path.of(".");
 
-    /** Creates the options for picocli to fill. */
-    public LiveOptions() {}
-
     void validate() throws ToolException {
         CredentialOptions.require(pauseSeconds == null || pauseSeconds > 0, "--pause-source must be positive");
     }

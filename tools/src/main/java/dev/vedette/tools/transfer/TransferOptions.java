@@ -22,7 +22,4 @@ public final class TransferOptions {
             names = "--no-backup",
             description = "Do not back up a running target first. A failure can then lose its data.")
     boolean noBackup;
-
-    /** Creates the options for picocli to fill. */
-    public TransferOptions() {}
 }
