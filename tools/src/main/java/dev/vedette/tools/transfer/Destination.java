@@ -19,7 +19,6 @@ import dev.vedette.tools.transfer.keep.Undo;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
-import dev.vedette.tools.transfer.report.ShellCommand;
 import dev.vedette.tools.transfer.verify.Durability;
 import dev.vedette.tools.transfer.verify.TargetReplicas;
 import dev.vedette.wire.rdb.RdbVersion;
@@ -282,14 +281,13 @@ final class Destination {
                         "--backup-dir",
                         DurableFiles.parent(from).toString())
                 : List.of(from.toString(), "--yes", "--no-backup");
-        return ShellCommand.of("restore", address(), side.access(), arguments)
-                + (mode == WriteMode.REPLACE_ALL ? "" : " --undo");
+        return side.shellCommand("restore", address(), arguments) + (mode == WriteMode.REPLACE_ALL ? "" : " --undo");
     }
 
     /** Prefers the sentinels, which also find the master after a later failover. */
     private String address() {
         return invocation.has("--sentinel") && !invocation.has("--sentinel-password")
                 ? invocation.select("--sentinel", "--master-name", "--sentinel-user", "--sentinel-password-file")
-                : ShellCommand.address(target.masters().getFirst().address());
+                : Side.addressOptions(target.masters().getFirst().address());
     }
 }

@@ -3,13 +3,16 @@ package dev.vedette.tools.transfer.deployment;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.SearchIndexes;
+import dev.vedette.tools.backup.ShellWords;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.transfer.report.ShellCommand;
 import dev.vedette.wire.resp.Reply;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A deployment, given by a master or by any node of a cluster. */
 public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions access) {
@@ -32,8 +35,24 @@ public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions ac
         return reply;
     }
 
-    /** Returns a shell command that sends this command to one of the nodes. It contains no password. */
+    /** Returns a shell command that sends this command to one of the nodes. */
     public String cli(NodeAddress node, String... command) {
-        return ShellCommand.of("cli", ShellCommand.address(node), access, List.of(command));
+        return shellCommand("cli", addressOptions(node), List.of(command));
+    }
+
+    /** Returns a shell command for a tool with the connection options of {@code vedette backup}. It contains no password. */
+    public String shellCommand(String tool, String address, List<String> arguments) {
+        String environment = access.wouldInheritForeignPassword() ? "REDISCLI_AUTH= " : "";
+        String words = Stream.concat(access.arguments().stream(), arguments.stream())
+                .map(ShellWords::quote)
+                .collect(Collectors.joining(" "));
+        return environment + ShellWords.program(tool) + address + " " + words;
+    }
+
+    /** Returns the options that select the node. */
+    public static String addressOptions(NodeAddress node) {
+        return node.port() == NodeAddress.UNIX_SOCKET
+                ? "-s " + ShellWords.quote(Path.of(node.host()))
+                : "-h " + ShellWords.quote(node.host()) + " -p " + node.port();
     }
 }
