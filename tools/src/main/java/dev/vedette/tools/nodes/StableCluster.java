@@ -1,6 +1,5 @@
 package dev.vedette.tools.nodes;
 
-import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
@@ -47,19 +46,30 @@ public final class StableCluster {
         return masters;
     }
 
-    /** Returns the masters that hold a deployment's keys: those of the node's cluster, or the node itself. */
-    public static List<Member> mastersOf(NodeConnections nodes, NodeAddress node) throws ToolException {
-        if (nodes.isInClusterMode(node)) {
-            return require(nodes, nodes.layout(node));
+    /**
+     * Returns the masters that a backup or a copy reads from. A snapshot has all keys of the slots that its master owned both
+     * before and after it was taken, so a backup is complete if {@link #requireUnchanged} passes at the end.
+     */
+    public static List<Member> mastersOf(NodeConnections nodes, NodeAddress seed) throws ToolException {
+        List<Member> masters = require(nodes, nodes.layout(seed));
+        if (!BackupManifest.partition(masters.stream().map(Member::slots).toList())) {
+            throw ToolException.refused(
+                    "the masters disagree about the owners of slots; wait until resharding has ended");
         }
-        InfoFields info = nodes.info(node);
-        if (!info.text("role").equals("master")) {
-            throw ToolException.refused(node + " is not a master; it is "
-                    + (info.text("role").isEmpty()
-                            ? "a sentinel"
-                            : "a replica of " + info.text("master_host") + ":" + info.text("master_port")));
+        return masters;
+    }
+
+    public static void requireUnchanged(NodeConnections nodes, List<Member> masters) throws ToolException {
+        for (Member before : masters) {
+            Member now = nodes.layout(before.address()).self();
+            if (!now.id().equals(before.id())
+                    || !now.slots().equals(before.slots())
+                    || now.epoch() != before.epoch()
+                    || !now.openSlots().isEmpty()) {
+                throw ToolException.failed(
+                        before + " was resharded or failed over meanwhile; try again when the cluster is stable");
+            }
         }
-        return List.of(Member.standalone(node));
     }
 
     /** Returns the fields of the node's migrations in progress. Empty for a server without CLUSTER MIGRATION. */

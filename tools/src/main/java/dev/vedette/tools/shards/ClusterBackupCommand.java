@@ -13,7 +13,7 @@ import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.SourceMasters;
+import dev.vedette.tools.nodes.StableCluster;
 import dev.vedette.tools.nodes.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -49,12 +49,12 @@ final class ClusterBackupCommand extends ClusterTool {
         if (Files.exists(destination, LinkOption.NOFOLLOW_LINKS)) {
             throw ToolException.refused(destination + " exists");
         }
-        SourceMasters source = SourceMasters.of(nodes, NodeAddress.parse(seed));
+        List<Member> masters = StableCluster.mastersOf(nodes, NodeAddress.parse(seed));
         Instant created = Instant.now();
         try (Staging staging = Staging.in(DurableFiles.parent(destination), "backup")) {
             Path directory = Files.createDirectory(staging.file("partial"));
-            List<BackupManifest.Part> parts = download(nodes, source.masters(), directory, out);
-            source.requireUnchanged();
+            List<BackupManifest.Part> parts = download(nodes, masters, directory, out);
+            StableCluster.requireUnchanged(nodes, masters);
             Path manifest = directory.resolve(BackupManifest.FILE_NAME);
             Files.writeString(manifest, new BackupManifest(parts).toJson(created));
             Fsync.path(manifest);

@@ -5,7 +5,7 @@ import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.SourceMasters;
+import dev.vedette.tools.nodes.StableCluster;
 import dev.vedette.tools.nodes.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,8 +43,7 @@ public record ClusterOperation(String name, String seed, List<String> arguments,
         PrintWriter out = new PrintWriter(new LineWriter(notes));
         try (NodeConnections nodes = new NodeConnections(credentials, out)) {
             if (name.equals("backup")) {
-                for (Member master :
-                        SourceMasters.of(nodes, NodeAddress.parse(seed)).masters()) {
+                for (Member master : StableCluster.mastersOf(nodes, NodeAddress.parse(seed))) {
                     transfers.accept(new PlannedTransfer(
                             master.address().toString(),
                             "",

@@ -9,7 +9,6 @@ import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.Patience;
-import dev.vedette.tools.nodes.SourceMasters;
 import dev.vedette.tools.nodes.StableCluster;
 import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
@@ -109,13 +108,15 @@ public final class MasterWatch {
      */
     public synchronized void discover(boolean acceptsReplica) throws ToolException {
         long now = System.nanoTime();
-        clustered = side.nodes().isInClusterMode(side.seed());
+        InfoFields seed = side.nodes().info(side.seed());
+        String role = seed.text("role");
+        clustered = seed.number("cluster_enabled", 0) == 1;
         List<Member> members = List.of(Member.standalone(side.seed()));
         if (clustered) {
-            members = SourceMasters.of(side.nodes(), side.seed()).masters();
-        } else if (!acceptsReplica
-                || !side.nodes().info(side.seed()).text("role").equals("slave")) {
             members = StableCluster.mastersOf(side.nodes(), side.seed());
+        } else if (!isMaster(seed) && !(acceptsReplica && role.equals("slave"))) {
+            throw ToolException.refused(side.seed() + " is not a master; it is "
+                    + (role.isEmpty() ? "a sentinel" : "a replica of " + NodeAddress.ofMaster(seed)));
         }
         List<Master> masters = new ArrayList<>();
         for (Member member : members) {

@@ -11,7 +11,7 @@ import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.SourceMasters;
+import dev.vedette.tools.nodes.StableCluster;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
@@ -183,9 +183,8 @@ public final class SafetyBackup {
             parts.add(new BackupManifest.Part(file, master.master().slots(), Files.size(file)));
         }
         if (masters.size() > 1) {
-            new SourceMasters(
-                            nodes, masters.stream().map(MasterContents::master).toList())
-                    .requireUnchanged();
+            StableCluster.requireUnchanged(
+                    nodes, masters.stream().map(MasterContents::master).toList());
         }
         Fsync.path(Files.writeString(
                 partial.resolve(BackupManifest.FILE_NAME), new BackupManifest(parts).toJson(Instant.now())));
