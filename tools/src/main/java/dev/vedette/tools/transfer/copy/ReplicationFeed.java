@@ -6,6 +6,7 @@ import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.nodes.Patience;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.wire.resp.RespFormatException;
@@ -117,13 +118,31 @@ public final class ReplicationFeed extends SourceFeed {
         }
     }
 
-    /** Applies the stream only up to this offset: 0 stops it at once, and {@link Long#MAX_VALUE} removes the limit. */
-    void limit(long offset) {
+    /** Stops the copy for a comparison, or resumes it. The source's writes queue in the spool meanwhile. */
+    public void setHeld(boolean held) {
+        lastOffset = held ? 0 : Long.MAX_VALUE;
+    }
+
+    public boolean copies(int slot) {
+        return slots.contains(slot);
+    }
+
+    /** Returns once the target has the writes up to exactly this offset, and holds the copy there. */
+    public void advanceTo(long offset) throws ToolException {
         lastOffset = offset;
+        Patience patience = context.source().nodes().patience();
+        for (long reached = appliedOffset(); reached != offset; reached = appliedOffset()) {
+            patience.observe(Long.toString(reached));
+            if (reached > offset || patience.isExhausted()) {
+                throw ToolException.failed("cannot compare: the copy is at the source's offset " + reached
+                        + " instead of " + offset + "; try again when both sides are stable");
+            }
+            context.source().nodes().pause(1);
+        }
     }
 
     /** Returns the source's offset up to which the target has all writes, or -1 during a full sync. */
-    long appliedOffset() {
+    private long appliedOffset() {
         Applied now = applied;
         return now == null ? -1 : now.offset();
     }

@@ -11,7 +11,6 @@ import dev.vedette.tools.backup.Traffic;
 import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.Table;
-import dev.vedette.tools.transfer.copy.HeldFeeds;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.copy.ReplicationFeed;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -185,7 +184,7 @@ public final class LiveVerification implements AutoCloseable {
         Differences found = bothReadable ? compareServers(fenced, new Differences(out)) : null;
         if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
             report("Comparing the target with a second snapshot of the source.");
-            HeldFeeds feeds = new HeldFeeds(copy.feeds(ReplicationFeed.class), source.nodes());
+            List<ReplicationFeed> feeds = copy.feeds(ReplicationFeed.class);
             found = copy.whilePolling(() -> compareSnapshots(feeds, spool));
             copy.catchUp();
         }
@@ -254,19 +253,23 @@ public final class LiveVerification implements AutoCloseable {
     }
 
     /** Stops the copy at each snapshot point, so the result is exact whatever clients write. */
-    private Differences compareSnapshots(HeldFeeds feeds, Staging spool) throws ToolException, IOException {
-        feeds.hold();
+    private Differences compareSnapshots(List<ReplicationFeed> feeds, Staging spool) throws ToolException, IOException {
+        feeds.forEach(feed -> feed.setHeld(true));
         try {
             List<FileKeys.Part> files = new ArrayList<>();
             for (Member shard : copy.shards()) {
                 Path file = spool.file("compared-" + files.size() + ".rdb");
                 long offset = source.nodes().download(shard.address(), file).offset();
-                feeds.advance(shard.slots().first(), offset);
+                feeds.stream()
+                        .filter(feed -> feed.copies(shard.slots().first()))
+                        .findAny()
+                        .orElseThrow()
+                        .advanceTo(offset);
                 files.add(new FileKeys.Part(file, shard.slots(), shard.address().toString()));
             }
             return targetAccess.compare(new FileKeys(files, IntUnaryOperator.identity()), scope);
         } finally {
-            feeds.resume();
+            feeds.forEach(feed -> feed.setHeld(false));
         }
     }
 
