@@ -51,19 +51,13 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
      */
     public static SnapshotDownload to(Path file, RawConnection server, SaveWatch watch)
             throws IOException, ToolException {
-        SnapshotDownload download = toNewFile(file, server, watch, false);
+        SnapshotDownload download = unverified(file, server, watch, false);
         download.verified = verify(file, server.address());
         return download;
     }
 
-    /** Like {@link #to}, for a caller that verifies the file itself. The server sends its replication stream afterwards. */
-    public static SnapshotDownload unverified(Path file, RawConnection server, SaveWatch watch)
-            throws IOException, ToolException {
-        return toNewFile(file, server, watch, true);
-    }
-
     /** Writes the snapshot without verifying it. With {@code follow}, the replication stream comes next. */
-    static SnapshotDownload toNewFile(Path file, RawConnection server, SaveWatch watch, boolean follow)
+    public static SnapshotDownload unverified(Path file, RawConnection server, SaveWatch watch, boolean follow)
             throws IOException, ToolException {
         SnapshotDownload download = new SnapshotDownload(watch);
         try (FileChannel channel = createPrivate(file);

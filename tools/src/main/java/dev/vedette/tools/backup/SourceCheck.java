@@ -209,7 +209,7 @@ final class SourceCheck {
 
     private void download(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
         try (RawConnection stream = connector.openForSync(source.endpoint())) {
-            SnapshotDownload.toNewFile(snapshot, stream, connector.saveWatch(source.endpoint(), out), false);
+            SnapshotDownload.unverified(snapshot, stream, connector.saveWatch(source.endpoint(), out), false);
         } catch (ToolException failure) {
             if (!SnapshotDownload.isForbidden(failure)) {
                 throw failure;

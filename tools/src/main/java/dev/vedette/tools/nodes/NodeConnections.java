@@ -84,13 +84,6 @@ public final class NodeConnections implements AutoCloseable {
         return connector;
     }
 
-    /** Returns the node that the connector's options select. Throws if it is unreachable. */
-    public NodeAddress selected() throws ToolException {
-        try (BlockingConnection server = connector.open(connector.locate())) {
-            return NodeAddress.of(server.endpoint());
-        }
-    }
-
     /** Opens a connection that the caller owns. Thread-safe. */
     public BlockingConnection open(NodeAddress node) throws ToolException {
         return connector.open(node.endpoint(), replyMillisMax);

@@ -93,7 +93,7 @@ public final class ImportCommand extends Tool {
                 NodeConnections others = new NodeConnections(otherAccess, out)) {
             Side source = new Side(others, NodeAddress.parse(from), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
-            NodeAddress master = seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(nodes::selected);
+            NodeAddress master = seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(connector);
             pipeline.move(source, new Side(nodes, master, access), live, "Imported");
             return 0;
         }

@@ -83,7 +83,7 @@ public final class RestoreCommand extends Tool {
             WriteMode mode = undo ? WriteMode.UNDO : WriteMode.REPLACE_ALL;
             RestoreRequest request = new RestoreRequest(source, mode, confirmed, allowPartial);
             Pipeline pipeline = new Pipeline(this, options, out);
-            pipeline.restore(request, new Side(nodes, pipeline.lookUp(nodes::selected), connector.access()));
+            pipeline.restore(request, new Side(nodes, pipeline.lookUp(connector), connector.access()));
             return 0;
         }
     }

@@ -128,8 +128,7 @@ final class FileTransfer implements Transfer {
         if (staged == null || !stage(staged)) {
             staged = null;
             verification.begin(destination.deletions().size());
-            new FileCopy(target, out)
-                    .run(demands.parts(), demands.keys(), IntUnaryOperator.identity(), true, destination.deletions());
+            new FileCopy(target, out).run(demands, IntUnaryOperator.identity(), true, destination.deletions());
         }
     }
 
@@ -137,7 +136,7 @@ final class FileTransfer implements Transfer {
     private boolean stage(StagedDatabases spare) throws ToolException {
         out.println("Staging in " + spare + ". Clients see the previous data until the swap.");
         try {
-            new FileCopy(target, out).run(demands.parts(), demands.keys(), spare::of, false, spare.deletions());
+            new FileCopy(target, out).run(demands, spare::of, false, spare.deletions());
             return true;
         } catch (ToolException failure) {
             if (!String.valueOf(failure.getMessage()).contains(": OOM ")

@@ -1,5 +1,7 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.OfflineRestore;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
@@ -15,12 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the five steps of a transfer, and ends every outcome with a {@link ClosingReport}. */
 public final class Pipeline {
-
-    /** Finds a node's address. */
-    @FunctionalInterface
-    public interface Lookup {
-        NodeAddress run() throws ToolException;
-    }
 
     private final Tool command;
     private final Invocation invocation;
@@ -45,9 +41,9 @@ public final class Pipeline {
     }
 
     /** Finds the target's address before the first step. A failure ends with a closing report too. */
-    public NodeAddress lookUp(Lookup lookup) throws ToolException {
-        try {
-            return lookup.run();
+    public NodeAddress lookUp(Connector connector) throws ToolException {
+        try (BlockingConnection server = connector.open(connector.locate())) {
+            return NodeAddress.of(server.endpoint());
         } catch (ToolException failure) {
             signals.stopInterrupting();
             throw withReport(failure, new ClosingReport(), invocation);

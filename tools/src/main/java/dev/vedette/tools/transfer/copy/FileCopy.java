@@ -6,6 +6,7 @@ import dev.vedette.tools.nodes.Background;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.ProgressBar;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
+import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
@@ -31,23 +32,17 @@ public final class FileCopy {
     /**
      * Writes files that are in the target's format.
      *
-     * @param keys their number of keys, for the progress bar
      * @param databases maps each database of the files to one of the target
      * @param libraries whether to load the function libraries too
      * @param preparation idempotent commands that every master runs first. They may include SELECT, and SCAN, which stands for deleting all keys one by one.
      */
-    public void run(
-            List<BackupManifest.Part> parts,
-            long keys,
-            IntUnaryOperator databases,
-            boolean libraries,
-            List<byte[][]> preparation)
+    public void run(Demands files, IntUnaryOperator databases, boolean libraries, List<byte[][]> preparation)
             throws ToolException {
         try (ClusterWriter writer = new ClusterWriter(target)) {
             SnapshotLoad.LibrarySink librarySink = libraries ? writer::loadLibrary : _ -> {};
             Background.Task<Boolean> load = () -> {
                 prepare(writer, preparation);
-                for (BackupManifest.Part part : parts) {
+                for (BackupManifest.Part part : files.parts()) {
                     new SnapshotLoad(writer, part.slots(), databases, librarySink, keysSent::incrementAndGet)
                             .copy(part.file());
                 }
@@ -57,7 +52,7 @@ public final class FileCopy {
             };
             for (int attempt = 1; ; attempt++) {
                 try {
-                    supervise(load, writer, keys);
+                    supervise(load, writer, files.keys());
                     return;
                 } catch (ToolException failure) {
                     if (!writer.hasLostWrites() || attempt == ATTEMPTS_MAX) {

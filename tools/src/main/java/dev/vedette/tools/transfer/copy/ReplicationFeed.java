@@ -66,7 +66,7 @@ public final class ReplicationFeed extends SourceFeed {
                 context.report("Continuing from " + master + " with a full sync.");
             }
             SnapshotDownload snapshot = SnapshotDownload.unverified(
-                    file, connection, context.source().nodes().saveWatch(master));
+                    file, connection, context.source().nodes().saveWatch(master), true);
             if (snapshot.offset() < 0) {
                 throw ToolException.failed("it does not allow PSYNC");
             }

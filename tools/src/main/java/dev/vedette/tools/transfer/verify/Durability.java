@@ -108,7 +108,6 @@ public final class Durability {
      */
     public void persist(Findings.Check awaitReplicas) throws ToolException {
         out.println("Saving the target's data.");
-        out.flush();
         for (Member master : target.masters()) {
             requestFsync(master);
         }

@@ -132,7 +132,7 @@ public final class LiveVerification implements AutoCloseable {
     /** Returns false if the next round must start over. Each such failure doubles the pause before it. */
     private boolean round(boolean failOnDifference) throws ToolException {
         if (running == null) {
-            report("Comparing all keys while the source accepts writes.");
+            out.println("Comparing all keys while the source accepts writes.");
             running = new RunningComparison(copy, target, scope, out);
         }
         RunningComparison current = running;
@@ -151,7 +151,7 @@ public final class LiveVerification implements AutoCloseable {
             if (failOnDifference && failure.status() == ToolException.DAMAGED) {
                 throw failure;
             }
-            report("Warning: all keys must be compared again: " + failure.getMessage() + ".");
+            out.println("Warning: all keys must be compared again: " + failure.getMessage() + ".");
         }
         return failure == null;
     }
@@ -183,7 +183,7 @@ public final class LiveVerification implements AutoCloseable {
     public void run(boolean fenced, Staging spool) throws ToolException {
         Differences found = bothReadable ? compareServers(fenced, new Differences(out)) : null;
         if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
-            report("Comparing the target with a second snapshot of the source.");
+            out.println("Comparing the target with a second snapshot of the source.");
             List<ReplicationFeed> feeds = copy.feeds(ReplicationFeed.class);
             found = copy.whilePolling(() -> compareSnapshots(feeds, spool));
             copy.catchUp();
@@ -237,7 +237,7 @@ public final class LiveVerification implements AutoCloseable {
         List<String> changed = running.takeChanges();
         String gap = running.gap();
         close();
-        report(
+        out.println(
                 gap == null
                         ? "Comparing " + Table.count(changed.size(), "recently changed key") + "."
                         : "Comparing all keys again: " + gap + ".");
@@ -271,11 +271,6 @@ public final class LiveVerification implements AutoCloseable {
         } finally {
             feeds.forEach(feed -> feed.setHeld(false));
         }
-    }
-
-    private void report(String line) {
-        out.println(line);
-        out.flush();
     }
 
     /** Discards the running comparison. */

@@ -79,7 +79,6 @@ public final class ScanVerification {
                 throw ToolException.failed("the source keeps changing; stop its writers");
             }
             out.println("Repaired " + Table.count(unequal, "key") + ". Comparing again.");
-            out.flush();
         }
     }
 
