@@ -1,6 +1,7 @@
 package dev.vedette.tools.backup;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.vedette.topology.SlotSet;
@@ -8,12 +9,10 @@ import dev.vedette.wire.rdb.Crc64;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -82,10 +81,9 @@ public record VerifiedRdb(
     }
 
     static void storeChecksum(Path file, long contentBytes) throws IOException {
-        try (Source source = new Source(file);
-                FileChannel out = FileChannel.open(file, WRITE)) {
-            source.readTo(contentBytes, (array, offset, length) -> {});
-            writeChecksum(out.position(contentBytes), source.crc);
+        try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
+            long crc = readTo(channel, contentBytes, 0, (array, offset, length) -> {});
+            writeChecksum(channel, crc);
         }
     }
 
@@ -102,7 +100,7 @@ public record VerifiedRdb(
 
     /** Writes a copy that has no replication position, so a server that loads it starts a new replication history. */
     void copyWithoutReplicationId(Path target) throws IOException {
-        try (Source source = new Source(path);
+        try (FileChannel source = FileChannel.open(path);
                 FileChannel out = FileChannel.open(target, CREATE_NEW, WRITE);
                 StatusLine _ = StatusLine.ofBytes("Copying " + DurableFiles.name(path), out::position, bytes)) {
             long[] crc = {0};
@@ -110,13 +108,14 @@ public record VerifiedRdb(
                 crc[0] = Crc64.update(crc[0], array, offset, length);
                 DurableFiles.write(out, ByteBuffer.wrap(array, offset, length));
             };
+            long sourceCrc = 0;
             for (Range field : replicationFields) {
-                source.readTo(field.from(), copy);
-                source.readTo(field.to(), (array, offset, length) -> {});
+                sourceCrc = readTo(source, field.from(), sourceCrc, copy);
+                sourceCrc = readTo(source, field.to(), sourceCrc, (array, offset, length) -> {});
             }
-            source.readTo(contentBytes(), copy);
+            sourceCrc = readTo(source, contentBytes(), sourceCrc, copy);
             // The new checksum must not cover up a change since the verification.
-            if (checksum != 0 && source.crc != checksum) {
+            if (checksum != 0 && sourceCrc != checksum) {
                 throw new IOException(path + " changed while it was being read");
             }
             if (version >= CHECKSUM_SINCE_VERSION) {
@@ -135,34 +134,18 @@ public record VerifiedRdb(
                 ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(0, crc));
     }
 
-    /** Reads a file sequentially and computes its checksum. */
-    private static final class Source implements AutoCloseable {
-        private final Path path;
-        private final InputStream in;
-        private final byte[] buffer = new byte[BUFFER_BYTES];
-        private long position;
-        private long crc;
-
-        Source(Path path) throws IOException {
-            this.path = path;
-            this.in = Files.newInputStream(path);
-        }
-
-        void readTo(long end, RdbSink sink) throws IOException {
-            while (position < end) {
-                int count = in.read(buffer, 0, (int) Math.min(buffer.length, end - position));
-                if (count < 0) {
-                    throw new IOException(path + " was truncated while it was being read");
-                }
-                crc = Crc64.update(crc, buffer, 0, count);
-                sink.write(buffer, 0, count);
-                position += count;
+    /** Passes the bytes from the file's position up to {@code end} to the sink. Returns the checksum, continued over them. */
+    private static long readTo(FileChannel file, long end, long crcSoFar, RdbSink sink) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long crc = crcSoFar;
+        while (file.position() < end) {
+            int count = file.read(ByteBuffer.wrap(buffer, 0, (int) Math.min(buffer.length, end - file.position())));
+            if (count < 0) {
+                throw new IOException("the RDB file was truncated while it was being read");
             }
+            crc = Crc64.update(crc, buffer, 0, count);
+            sink.write(buffer, 0, count);
         }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
-        }
+        return crc;
     }
 }
