@@ -1,7 +1,5 @@
 package dev.vedette.tools.backup;
 
-import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
@@ -16,22 +14,18 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the keys of an RDB file one at a time, as commands that recreate them on a running server. */
+/** Reads the keys of an RDB file one at a time. */
 public final class RdbKeys extends RdbScan {
+
+    /** Reads a string's bytes, or the DUMP payload of any other type. Valid only until the receiver returns. */
+    @FunctionalInterface
+    public interface Content {
+        byte[] read() throws IOException;
+    }
 
     /** Receives the contents of the file in order. */
     public interface Receiver {
-        /**
-         * Receives a SET or RESTORE that replaces one key, which is its first argument.
-         *
-         * @param command the command with its expiry as an absolute time
-         */
-        void key(int database, byte[][] command) throws ToolException;
-
-        /** Offers a value of over 512 KiB. If this returns false, {@link #key} receives it. */
-        default boolean large(int database, LargeValue value) throws ToolException {
-            return false;
-        }
+        void key(int database, StoredValue value, Content content) throws ToolException, IOException;
 
         /** Receives the source of a function library. */
         default void library(byte[] code) throws ToolException {}
@@ -40,7 +34,6 @@ public final class RdbKeys extends RdbScan {
         default void indexes(List<byte[][]> definitions) {}
     }
 
-    private static final int LARGE_BYTES = 512 * 1024;
     private static final int VALUE_BYTES_MAX = Integer.MAX_VALUE - 1024;
 
     /** The type byte and the footer of a DUMP payload. */
@@ -68,7 +61,7 @@ public final class RdbKeys extends RdbScan {
      */
     public static void read(Path file, Receiver receiver) throws ToolException {
         try (FileChannel channel = FileChannel.open(file)) {
-            new RdbKeys(LARGE_BYTES).read(file, channel, receiver);
+            new RdbKeys(StoredValue.LARGE_BYTES).read(file, channel, receiver);
         } catch (IOException failure) {
             throw unreadable(file, failure);
         }
@@ -81,16 +74,11 @@ public final class RdbKeys extends RdbScan {
                 receiver.library(library);
             } else if (indexes != null) {
                 receiver.indexes(indexes);
-            } else if (key != null && string != null) {
-                receiver.key(database, set(key, string));
             } else if (key != null) {
-                boolean isString = type.equals(LargeValue.STRING);
+                boolean isString = type.equals(StoredValue.STRING);
                 long bytes = isString ? stringBytes : reader.position() - reader.valuePosition() + FRAME_BYTES;
-                LargeValue value = new LargeValue(file, reader.version(), from, bytes, key, type, expireAtMillis);
-                if (bytes <= LARGE_BYTES || !receiver.large(database, value)) {
-                    byte[] payload = payload(channel, reader, from);
-                    receiver.key(database, isString ? set(key, stringOf(payload)) : restore(key, payload));
-                }
+                StoredValue value = new StoredValue(file, reader.version(), from, bytes, key, type, expireAtMillis);
+                receiver.key(database, value, () -> content(value, channel, reader));
             }
             key = null;
             string = null;
@@ -99,27 +87,18 @@ public final class RdbKeys extends RdbScan {
         }
     }
 
+    private byte[] content(StoredValue value, FileChannel channel, RdbReader reader) throws IOException {
+        if (string != null) {
+            return string;
+        }
+        byte[] payload = payload(channel, reader, value.position());
+        return value.isString() ? stringOf(payload) : payload;
+    }
+
     private static byte[] stringOf(byte[] payload) throws IOException {
         RdbKeys whole = new RdbKeys(Integer.MAX_VALUE);
         DumpPayload.read(payload, false, whole);
         return Objects.requireNonNull(whole.string);
-    }
-
-    private byte[][] set(byte[] name, byte[] value) {
-        return expireAtMillis < 0
-                ? new byte[][] {ByteText.bytes("SET"), name, value}
-                : new byte[][] {ByteText.bytes("SET"), name, value, ByteText.bytes("PXAT"), expiry()};
-    }
-
-    private byte[][] restore(byte[] name, byte[] payload) {
-        return new byte[][] {
-            ByteText.bytes("RESTORE"), name, expiry(), payload, ByteText.bytes("REPLACE"), ByteText.bytes("ABSTTL")
-        };
-    }
-
-    /** RESTORE takes 0 for no expiry, so a key that expires at time 0 gets time 1. */
-    private byte[] expiry() {
-        return Decimals.bytes(expireAtMillis < 0 ? 0 : Math.max(1, expireAtMillis));
     }
 
     private static byte[] payload(FileChannel channel, RdbReader reader, long typePosition) throws IOException {
@@ -166,25 +145,26 @@ public final class RdbKeys extends RdbScan {
 
     @Override
     public void string(byte[] name, byte[] value, RdbMeta meta) {
-        found(name, meta, LargeValue.STRING);
+        found(name, meta, StoredValue.STRING);
+        stringBytes = value.length;
         string = value;
     }
 
     @Override
     public void largeString(byte[] name, RdbString value, RdbMeta meta) throws IOException {
-        found(name, meta, LargeValue.STRING);
+        found(name, meta, StoredValue.STRING);
         stringBytes = value.length();
         string = stringBytes <= heldStringBytesMax ? value.toArray() : null;
     }
 
     @Override
     void begin(byte[] name, RdbMeta meta) {
-        found(name, meta, LargeValue.COLLECTION);
+        found(name, meta, StoredValue.COLLECTION);
     }
 
     @Override
     public void beginStream(byte[] name, RdbMeta meta) {
-        found(name, meta, LargeValue.STREAM);
+        found(name, meta, StoredValue.STREAM);
     }
 
     @Override

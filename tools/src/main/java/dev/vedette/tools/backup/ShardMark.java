@@ -91,7 +91,7 @@ public final class ShardMark {
 
     static SlotSet slotsWithKeys(Path rdb) throws ToolException {
         BitSet slots = new BitSet();
-        RdbKeys.read(rdb, (_, command) -> slots.set(HashSlot.of(command[1])));
+        RdbKeys.read(rdb, (_, value, _) -> slots.set(HashSlot.of(value.key())));
         return SlotSet.of(slots);
     }
 }

@@ -29,7 +29,7 @@ final class ValuePieces extends RdbScan {
     }
 
     private final byte[] key;
-    private final LargeValue.Sink sink;
+    private final StoredValue.Sink sink;
 
     /** The command that is collecting elements. It precedes the queued ones. */
     private final List<byte[]> arguments = new ArrayList<>();
@@ -37,7 +37,7 @@ final class ValuePieces extends RdbScan {
     private final List<byte[][]> queued = new ArrayList<>();
     private long pieceBytes;
 
-    ValuePieces(byte[] key, LargeValue.Sink sink) {
+    ValuePieces(byte[] key, StoredValue.Sink sink) {
         this.key = key;
         this.sink = sink;
     }

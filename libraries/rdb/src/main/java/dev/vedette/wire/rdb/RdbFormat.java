@@ -1,5 +1,7 @@
 package dev.vedette.wire.rdb;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** The RDB constants: versions, types, opcodes and string encodings. The package documentation shows the layout. */
 public final class RdbFormat {
 
@@ -142,7 +144,8 @@ public final class RdbFormat {
     }
 
     /** Returns the version, lowered to the last one that has added an encoding that this codec reads. */
-    static int readAs(int version) {
+    @ApiStatus.Internal
+    public static int readAs(int version) {
         return isValkey(version) ? VERSION_VALKEY_9 : Math.min(version, RdbVersion.REDIS_8_8.number());
     }
 }

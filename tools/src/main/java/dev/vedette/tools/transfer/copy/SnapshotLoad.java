@@ -1,12 +1,13 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.RdbKeys;
+import dev.vedette.tools.backup.StoredValue;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.HashSlot;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.IntUnaryOperator;
 
@@ -28,26 +29,18 @@ record SnapshotLoad(
     }
 
     @Override
-    public void key(int database, byte[][] command) throws ToolException {
-        int slot = HashSlot.of(command[1]);
-        if (slots.contains(slot)) {
-            writer.select(databases.applyAsInt(database));
-            writer.send(new Write(slot, command));
-            onKey.run();
-        }
-    }
-
-    @Override
-    public boolean large(int database, LargeValue value) throws ToolException {
+    public void key(int database, StoredValue value, RdbKeys.Content content) throws ToolException, IOException {
         int slot = HashSlot.of(value.key());
         if (slots.contains(slot)) {
             writer.select(databases.applyAsInt(database));
-            if (!writer.sendPieces(slot, value)) {
-                return false;
+            if (!value.isLarge() || !writer.sendPieces(slot, value)) {
+                Write whole = value.isString()
+                        ? Write.set(value.key(), content.read(), value.expireAtMillis())
+                        : Write.restore(value.key(), content.read(), value.expireAtMillis());
+                writer.send(whole);
             }
             onKey.run();
         }
-        return true;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.LargeValue;
+import dev.vedette.tools.backup.StoredValue;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
@@ -121,7 +121,7 @@ public final class ClusterWriter implements AutoCloseable {
      * Writes a value in pieces. They are not idempotent, so any failure restarts the key. Returns false if the value must be sent
      * whole: it is small enough or indivisible, or the target forbids a command of its pieces.
      */
-    public boolean sendPieces(int slot, LargeValue value) throws ToolException {
+    public boolean sendPieces(int slot, StoredValue value) throws ToolException {
         long bytesMax = payloadBytesMax();
         Retries retries = target.newRetries();
         while (value.bytes() > bytesMax) {

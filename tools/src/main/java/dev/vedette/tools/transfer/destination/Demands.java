@@ -1,14 +1,14 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.LargeValue;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.SearchIndexes;
+import dev.vedette.tools.backup.StoredValue;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine.UnusableData;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.RdbFormat;
 import dev.vedette.wire.rdb.ServerVersion;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class Demands implements RdbKeys.Receiver {
     public static final int MEMORY_FACTOR = 3;
 
     private final List<BackupManifest.Part> parts = new ArrayList<>();
-    private final List<LargeValue> largeValues = new ArrayList<>();
+    private final List<StoredValue> largeValues = new ArrayList<>();
     private final long[] bytesBySlot = new long[SlotSet.SLOTS];
     private final Set<Integer> databases = new TreeSet<>();
     private final Set<Integer> payloadVersions = new TreeSet<>();
@@ -54,44 +54,27 @@ public final class Demands implements RdbKeys.Receiver {
     }
 
     @Override
-    public void key(int database, byte[][] command) {
-        int slot = HashSlot.of(command[1]);
+    public void key(int database, StoredValue value, RdbKeys.Content content) {
+        int slot = HashSlot.of(value.key());
         if (!parts.getLast().slots().contains(slot)) {
             return;
         }
-        boolean isString = ByteText.of(command[0]).equals("SET");
-        byte[] value = command[isString ? 2 : 3];
-        long expireAtMillis = command.length == 3 ? 0 : Long.parseLong(ByteText.of(command[isString ? 4 : 2]));
         keys++;
         databases.add(database);
-        longestArgumentBytes = Math.max(longestArgumentBytes, Math.max(command[1].length, value.length));
-        if (expireAtMillis == 0 || expireAtMillis > nowMillis) {
-            bytesBySlot[slot] += (long) KEY_OVERHEAD_BYTES_MIN + command[1].length + value.length;
-        }
-        if (!isString) {
-            payloadVersions.add(DumpPayload.version(value));
-            DumpPayload.opaqueType(value).ifPresent(type -> keyByType.putIfAbsent(type, command[1]));
-        }
-    }
-
-    @Override
-    public boolean large(int database, LargeValue value) {
-        int slot = HashSlot.of(value.key());
-        if (parts.getLast().slots().contains(slot)) {
-            keys++;
-            databases.add(database);
+        if (value.isLarge()) {
             largeValues.add(value);
-            if (value.expireAtMillis() < 0 || value.expireAtMillis() > nowMillis) {
-                bytesBySlot[slot] += value.bytes();
-            }
-            if (!value.type().equals(LargeValue.STRING)) {
-                payloadVersions.add(value.rdbVersion());
-            }
-            if (value.hasModuleType() || value.type().equals(LargeValue.ARRAY)) {
-                keyByType.putIfAbsent(value.type(), value.key());
-            }
+        } else {
+            longestArgumentBytes = Math.max(longestArgumentBytes, Math.max(value.key().length, (int) value.bytes()));
         }
-        return true;
+        if (value.expireAtMillis() < 0 || value.expireAtMillis() > nowMillis) {
+            bytesBySlot[slot] += value.bytes() + value.key().length + KEY_OVERHEAD_BYTES_MIN;
+        }
+        if (!value.isString()) {
+            payloadVersions.add(RdbFormat.readAs(value.rdbVersion()));
+        }
+        if (value.isOpaque()) {
+            keyByType.putIfAbsent(value.type(), value.key());
+        }
     }
 
     @Override
@@ -142,7 +125,7 @@ public final class Demands implements RdbKeys.Receiver {
         return libraries;
     }
 
-    public List<LargeValue> largeValuesIn(SlotSet slots) {
+    public List<StoredValue> largeValuesIn(SlotSet slots) {
         return largeValues.stream()
                 .filter(value -> slots.contains(HashSlot.of(value.key())))
                 .toList();

@@ -2,7 +2,7 @@ package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
-import dev.vedette.tools.backup.LargeValue;
+import dev.vedette.tools.backup.StoredValue;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record SizeCheck(TransferTarget target, Member master, Findings findings) {
 
     /** The largest sizes among a value's commands, and a shortened command of each name. */
-    private static final class Requests implements LargeValue.Sink {
+    private static final class Requests implements StoredValue.Sink {
         private static final int PROBED_ARGUMENTS_MAX = 8;
 
         private final Map<String, byte[][]> probes = new HashMap<>();
@@ -59,10 +59,10 @@ public record SizeCheck(TransferTarget target, Member master, Findings findings)
     /** Checks the master's share of the data, which it must hold beside {@code retainedBytes} of its own. */
     public void run(Demands demands, long retainedBytes) throws ToolException {
         RequestLimits limits = RequestLimits.of(target.side().nodes(), master.address());
-        List<LargeValue> values = demands.largeValuesIn(master.slots());
+        List<StoredValue> values = demands.largeValuesIn(master.slots());
         long dataBytes = retainedBytes + demands.bytesIn(master.slots());
         long freeBytes = limits.freeBytes(
-                dataBytes, values.stream().mapToLong(LargeValue::bytes).sum());
+                dataBytes, values.stream().mapToLong(StoredValue::bytes).sum());
         if (freeBytes < 0) {
             findings.problem(master.address() + " has too little memory (jvm_heap_max, process_memory_limit) for "
                     + dataBytes + " bytes of data; raise it first");
@@ -70,7 +70,7 @@ public record SizeCheck(TransferTarget target, Member master, Findings findings)
         }
         long longest = demands.longestArgumentBytes();
         check("a key or function library", longest, longest, limits, freeBytes);
-        for (LargeValue value : values) {
+        for (StoredValue value : values) {
             Requests pieces = new Requests();
             boolean divided = value.bytes() > limits.payloadBytesMax()
                     && value.writeTo(RdbVersion.of(target.version()), limits.payloadBytesMax(), pieces);
@@ -78,7 +78,7 @@ public record SizeCheck(TransferTarget target, Member master, Findings findings)
             String subject = "the key " + Quoting.quote(value.key()) + forbidden;
             if (divided && forbidden.isEmpty()) {
                 // APPEND applies the limit for an argument to the whole string.
-                long argumentBytes = value.type().equals(LargeValue.STRING) ? value.bytes() : pieces.argumentBytes;
+                long argumentBytes = value.isString() ? value.bytes() : pieces.argumentBytes;
                 check(subject, argumentBytes, pieces.requestBytes, limits, freeBytes);
             } else {
                 check(subject, value.bytes(), value.bytes(), limits, freeBytes);

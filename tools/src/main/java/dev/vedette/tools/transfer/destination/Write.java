@@ -25,8 +25,16 @@ public record Write(int slot, byte[][] command) {
         return command;
     }
 
+    /** Returns a SET, given the result of PEXPIRETIME. */
+    public static Write set(byte[] key, byte[] value, long expireAtMillis) {
+        return expireAtMillis < 0
+                ? of("SET", key, value)
+                : of("SET", key, value, ByteText.bytes("PXAT"), Decimals.bytes(Math.max(1, expireAtMillis)));
+    }
+
     /** Returns a RESTORE that replaces the key, given the result of PEXPIRETIME. */
     public static Write restore(byte[] key, byte[] payload, long expireAtMillis) {
+        // RESTORE takes 0 for no expiry, so a key that expires at time 0 gets time 1.
         byte[] expiry = Decimals.bytes(expireAtMillis < 0 ? 0 : Math.max(1, expireAtMillis));
         return of("RESTORE", key, expiry, payload, ByteText.bytes("REPLACE"), ByteText.bytes("ABSTTL"));
     }

@@ -12,18 +12,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A key in an RDB file that may be too large for one command.
+ * A key in an RDB file, and the location of its value.
  *
  * @param position the offset of its type byte
  * @param bytes the length of a string, or else of the DUMP payload
- * @param type {@link #STRING}, {@link #COLLECTION}, {@link #STREAM}, {@link #ARRAY} or a module type
+ * @param type {@link #STRING}, {@link #COLLECTION}, {@link #STREAM}, {@code array} or a module type
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record LargeValue(
+public record StoredValue(
         Path file, int rdbVersion, long position, long bytes, byte[] key, String type, long expireAtMillis) {
 
-    public static final String STRING = "string";
-    public static final String ARRAY = "array";
+    static final int LARGE_BYTES = 512 * 1024;
+
+    static final String STRING = "string";
     static final String STREAM = "stream";
 
     /** A list, set, hash or sorted set. */
@@ -35,8 +36,18 @@ public record LargeValue(
         void send(List<byte[][]> commands) throws ToolException;
     }
 
-    public boolean hasModuleType() {
-        return !List.of(STRING, COLLECTION, STREAM, ARRAY).contains(type);
+    /** Returns whether the value may be too large for one command. */
+    public boolean isLarge() {
+        return bytes > LARGE_BYTES;
+    }
+
+    public boolean isString() {
+        return type.equals(STRING);
+    }
+
+    /** Returns true for an array or a module type. */
+    public boolean isOpaque() {
+        return !List.of(STRING, COLLECTION, STREAM).contains(type);
     }
 
     /** Replaces the key piece by piece, and can be repeated. Returns false if the value needs a RESTORE instead. */
@@ -47,7 +58,7 @@ public record LargeValue(
         try (FileChannel input = FileChannel.open(file)) {
             RdbReader reader = RdbReader.at(input, position);
             reader.next(pieces);
-            if (type.equals(STRING) || type.equals(COLLECTION)) {
+            if (isString() || type.equals(COLLECTION)) {
                 reader.next(pieces);
             } else if (!ServerEngine.get().divide(reader, name, format, payloadBytesMax, pieces::queue)) {
                 return false;
