@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
  * {@code vedette check --source}: reads a running server's state and tries each part on a temporary Vedette server. It
  * changes nothing on the source.
  */
-final class SourceCheck {
+record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path directory, MigrationReport report) {
 
     /** These describe the source's host or role, and parsing them would access this machine's files. */
     private static final Set<String> LOCAL_DIRECTIVES = Set.of("dir", "logfile", "replicaof");
@@ -44,18 +44,6 @@ final class SourceCheck {
     private static final Set<String> UNREPORTED_MODULES = Set.of("lua", "json", "vectorset");
 
     private static final Pattern COMMAND_STAT = Pattern.compile("cmdstat_(.+):calls=([1-9]\\d*),.*");
-
-    private final BlockingConnection source;
-    private final TemporaryServer vedette;
-    private final Path directory;
-    private final MigrationReport report;
-
-    private SourceCheck(BlockingConnection source, TemporaryServer vedette, Path directory, MigrationReport report) {
-        this.source = source;
-        this.vedette = vedette;
-        this.directory = directory;
-        this.report = report;
-    }
 
     /** Prints the report and returns the exit status. */
     static int run(Endpoint server, CredentialOptions access, PrintWriter out) throws ToolException {
