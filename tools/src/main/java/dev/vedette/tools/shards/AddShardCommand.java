@@ -21,10 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add-shard",
         description = "Adds a master and its replicas, and moves an equal share of the slots to it.")
-final class AddShardCommand extends ClusterTool {
-
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
+final class AddShardCommand extends SeededTool {
 
     @Parameters(index = "1", paramLabel = "MASTER", description = "The empty server that becomes the master.")
     private String newMaster = "";
@@ -42,7 +39,7 @@ final class AddShardCommand extends ClusterTool {
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
         NodeAddress master = NodeAddress.parse(newMaster);
         List<NodeAddress> replicas = NodeAddress.parse(newReplicas);
-        Layout layout = nodes.layout(NodeAddress.parse(seed));
+        Layout layout = nodes.layout(seed());
         Resharding resharding = new Resharding(nodes, layout, options, out, reporters.apply(out));
         Formation formation = new Formation(nodes);
         Member leader = formation.inspect(master, layout);

@@ -31,12 +31,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = "Writes a verified snapshot of every shard to a new directory. Also works with Redis and Valkey.")
-final class ClusterBackupCommand extends ClusterTool {
+final class ClusterBackupCommand extends SeededTool {
 
     private static final long POLL_MILLIS = 20;
-
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
 
     @Parameters(index = "1", paramLabel = "DIR", description = "The backup directory, which must not exist.")
     private Path destination = Path.of("");
@@ -49,7 +46,7 @@ final class ClusterBackupCommand extends ClusterTool {
         if (Files.exists(destination, LinkOption.NOFOLLOW_LINKS)) {
             throw ToolException.refused(destination + " exists");
         }
-        List<Member> masters = StableCluster.mastersOf(nodes, NodeAddress.parse(seed));
+        List<Member> masters = StableCluster.mastersOf(nodes, seed());
         Instant created = Instant.now();
         try (Staging staging = Staging.in(DurableFiles.parent(destination), "backup")) {
             Path directory = Files.createDirectory(staging.file("partial"));

@@ -2,7 +2,6 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.Pipeline;
 import dev.vedette.tools.transfer.RestoreRequest;
@@ -21,10 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description =
                 "Loads a cluster backup, or one server's RDB file or AOF, into a running cluster with any number of shards.")
-final class ClusterRestoreCommand extends ClusterTool {
-
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
+final class ClusterRestoreCommand extends SeededTool {
 
     @Parameters(
             index = "1",
@@ -46,7 +42,7 @@ final class ClusterRestoreCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
+        Side cluster = new Side(nodes, seed(), access);
         RestoreRequest request =
                 new RestoreRequest(RestoreSource.of(source), WriteMode.of(merge, replace), true, allowPartial);
         new Pipeline(this, options, out).requiringClusterMode(cluster).restore(request, cluster);

@@ -24,8 +24,6 @@ import picocli.CommandLine.ParentCommand;
         })
 abstract class ClusterTool extends Tool {
 
-    static final String ANY_NODE = "Any node of the cluster.";
-
     @Mixin
     final CredentialOptions access = new CredentialOptions();
 

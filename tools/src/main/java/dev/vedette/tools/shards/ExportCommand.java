@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code vedette cluster export}. */
 @Command(
@@ -23,10 +22,7 @@ import picocli.CommandLine.Parameters;
             "Copies a running cluster into a Redis, Valkey or Vedette cluster or server.",
             "The cluster keeps serving until --fence makes it refuse writes."
         })
-final class ExportCommand extends ClusterTool {
-
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
+final class ExportCommand extends SeededTool {
 
     @Option(
             names = "--to",
@@ -61,7 +57,7 @@ final class ExportCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Side cluster = new Side(nodes, NodeAddress.parse(seed), access);
+        Side cluster = new Side(nodes, seed(), access);
         CredentialOptions otherAccess = access.with(toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
         try (NodeConnections others = new NodeConnections(otherAccess, out)) {
             Side other = new Side(others, NodeAddress.parse(to), otherAccess);

@@ -3,7 +3,6 @@ package dev.vedette.tools.shards;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Layout;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import java.io.PrintWriter;
 import java.util.HashMap;
@@ -13,18 +12,14 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code vedette cluster rebalance}. */
 @Command(
         name = "rebalance",
         description = "Moves slots until every shard has its share. Shards without slots get some.")
-final class RebalanceCommand extends ClusterTool {
+final class RebalanceCommand extends SeededTool {
 
     private static final double WEIGHT_MAX = 1e6;
-
-    @Parameters(paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
 
     @Option(
             names = "--weight",
@@ -38,7 +33,7 @@ final class RebalanceCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Layout layout = nodes.layout(NodeAddress.parse(seed));
+        Layout layout = nodes.layout(seed());
         Map<String, Double> byMaster = new HashMap<>();
         for (Map.Entry<String, Double> weight : weights.entrySet()) {
             CredentialOptions.require(

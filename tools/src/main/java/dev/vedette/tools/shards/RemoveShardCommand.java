@@ -3,7 +3,6 @@ package dev.vedette.tools.shards;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Layout;
 import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,10 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "remove-shard",
         description =
                 "Moves a shard's slots to the other shards, then removes and resets its nodes. They keep running.")
-final class RemoveShardCommand extends ClusterTool {
-
-    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
+final class RemoveShardCommand extends SeededTool {
 
     @Parameters(index = "1", paramLabel = "NODE", description = "The address or id of any node of the shard.")
     private String node = "";
@@ -32,7 +28,7 @@ final class RemoveShardCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Layout layout = nodes.layout(NodeAddress.parse(seed));
+        Layout layout = nodes.layout(seed());
         Member master = layout.masterOf(layout.find(node).id());
         Member staying = layout.owners().stream()
                 .filter(other -> !other.id().equals(master.id()))

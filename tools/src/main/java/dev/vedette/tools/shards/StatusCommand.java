@@ -4,7 +4,6 @@ import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Layout;
 import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.nodes.StableCluster;
 import dev.vedette.tools.nodes.Table;
@@ -18,16 +17,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
 /** {@code vedette cluster status}. */
 @Command(
         name = "status",
         description = "Shows shards, nodes, migrations and problems. Exits with 1 if there are problems.")
-final class StatusCommand extends ClusterTool {
-
-    @Parameters(paramLabel = "HOST:PORT", description = ANY_NODE)
-    private String seed = "";
+final class StatusCommand extends SeededTool {
 
     private final Table table = new Table("NODE", "ID", "ROLE", "STATE", "KEYS", "MEMORY", "OPS/S", "SLOTS");
     private final Map<String, String> zones = new TreeMap<>();
@@ -37,7 +32,7 @@ final class StatusCommand extends ClusterTool {
 
     @Override
     int run(NodeConnections nodes, PrintWriter out) throws ToolException {
-        Layout layout = nodes.layout(NodeAddress.parse(seed));
+        Layout layout = nodes.layout(seed());
         for (Member master : layout.masters()) {
             add(nodes, layout, master);
             for (Member replica : layout.replicasOf(master)) {
