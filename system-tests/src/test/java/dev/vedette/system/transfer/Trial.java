@@ -121,6 +121,8 @@ final class Trial {
         }
         if (route.importsAllDatabases()) {
             source.write(List.of("SELECT 3", "SET third new"));
+            // A lagging replica would stream the fill's FLUSHALL to the tool, which ends a merge.
+            source.awaitServing();
         }
         if (oldData == OldData.NONE) {
             target.clear();
