@@ -35,7 +35,7 @@ class Outcome(NamedTuple):
 
 def parse(log: str) -> Outcome:
     """Counts the results in the output of runtest or runtest-sentinel."""
-    return Outcome(len(re.findall(r"^\[ok\]: |(?:^|: )OK$", log, re.MULTILINE)),
+    return Outcome(len(re.findall(r"^\[ok\]: |(?:^|: |/\d+ )OK$", log, re.MULTILINE)),
                    len(re.findall(r"^\[err\]: |FAILED: ", log, re.MULTILINE)),
                    bool(re.search(r"The End|GOOD! No errors|test\(s\) failed", log)) and "[TIMEOUT]" not in log)
 
