@@ -156,8 +156,13 @@ public final class ScanFeed extends SourceFeed {
     private BlockingConnection connect(NodeAddress master) throws ToolException {
         NodeConnections nodes = context.source().nodes();
         if (link == null) {
-            link = new Link(
-                    master, nodes.open(master), new KeyspaceEvents(nodes, master, key -> notified |= offer(key)));
+            BlockingConnection server = nodes.open(master);
+            try {
+                link = new Link(master, server, new KeyspaceEvents(nodes, master, key -> notified |= offer(key)));
+            } catch (ToolException failure) {
+                server.close();
+                throw failure;
+            }
         }
         InfoFields info;
         try {
