@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,33 @@ class BusyTargetIT {
             sending("[5/5]", port, "INCR n").expect(0, restore, "--no-backup");
             sending("[5/5]", port, "INCR n", "DEBUG POPULATE 50 stray").expect(1, restore, "--no-backup");
             sending("[5/5]", port, "DEL other", "FUNCTION DELETE l").expect(1, restore, "--no-backup");
+        }
+    }
+
+    @Test
+    void anUndoToleratesNoFlushEither(@TempDir Path directory) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            int source =
+                    servers.start(Maker.REDIS, "repl-diskless-sync-delay 0").port();
+            int target = servers.start(Maker.VEDETTE).port();
+            for (int port : List.of(source, target)) {
+                TestClient.text(port, "SET", "k", "v");
+                TestClient.text(port, "MOVE", "k", "3");
+            }
+            Path backups = Files.createDirectory(directory.resolve("backups"));
+            ToolRun.succeed(
+                    "import",
+                    "127.0.0.1:" + target,
+                    "--from",
+                    "127.0.0.1:" + source,
+                    "--merge",
+                    "--backup-dir",
+                    backups);
+            try (Stream<Path> kept = Files.list(backups)) {
+                Object[] undo = {"restore", kept.toList().getFirst(), "--undo", "-p", target, "--yes", "--no-backup"};
+                sending("[5/5]", target, "DEL other").expect(0, undo);
+                sending("[5/5]", target, "DEL other", "FLUSHALL").expect(1, undo);
+            }
         }
     }
 

@@ -127,7 +127,7 @@ final class FileTransfer implements Transfer {
         destination.beginWrites();
         if (staged == null || !stage(staged)) {
             staged = null;
-            verification.begin(destination.deletions().size());
+            verification.begin(destination.deletions());
             new FileCopy(target, out).run(demands, IntUnaryOperator.identity(), true, destination.deletions());
         }
     }

@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -31,5 +32,10 @@ record CommandCounts(Map<String, Long> calls) {
         earlier.calls.forEach((name, count) -> added.merge(name, -count, Long::sum));
         added.values().removeIf(count -> count == 0);
         return added;
+    }
+
+    static boolean isFlush(byte[][] command) {
+        String name = ByteText.lower(ByteText.of(command[0]));
+        return FLUSHES.contains(name.equals("function") ? name + "|" + ByteText.lower(ByteText.of(command[1])) : name);
     }
 }

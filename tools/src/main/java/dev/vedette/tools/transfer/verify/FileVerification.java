@@ -49,8 +49,10 @@ public final class FileVerification {
         access.check(true, findings);
     }
 
-    /** Call this just before a copy in place, with the number of flush commands that it sends to each master. */
-    public void begin(long flushesPerMaster) throws ToolException {
+    /** Call this just before a copy in place, with the commands that it first sends to each master. */
+    public void begin(List<byte[][]> deletions) throws ToolException {
+        long flushesPerMaster =
+                deletions.stream().filter(CommandCounts::isFlush).count();
         ownFlushes = flushesPerMaster * target.masters().size();
         target.keyedWrites().clear();
         beforeCopy = commandCounts();
