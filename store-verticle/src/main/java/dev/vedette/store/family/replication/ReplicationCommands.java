@@ -185,7 +185,7 @@ public final class ReplicationCommands {
         }
         String host = call.args().text(1);
         if (state.isReplica()
-                && state.haltCause() == null
+                && state.stoppedReason() == null
                 && host.equalsIgnoreCase(state.masterHost())
                 && state.masterPort() == port) {
             log.log(Level.INFO, "Ignoring REPLICAOF: this server is already a replica of that master.");

@@ -597,8 +597,8 @@ public final class InfoReport {
             field("replica_apply_failed", true);
             field("replica_apply_failed_command", state.rejectedCommand());
         }
-        if (state.haltCause() != null) {
-            field("replica_stopped_reason", state.haltCause());
+        if (state.stoppedReason() != null) {
+            field("replica_stopped_reason", state.stoppedReason());
         }
     }
 

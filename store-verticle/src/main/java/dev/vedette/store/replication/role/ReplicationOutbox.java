@@ -119,7 +119,7 @@ public final class ReplicationOutbox {
     public void rejectMasterStream(String command) {
         sendPersistedChanges();
         replication.reject(command, changes.offset());
-        tell(new ToReplication.StreamRejected(replication.term(), replication.haltCause() == null));
+        tell(new ToReplication.StreamRejected(replication.term(), replication.stoppedReason() == null));
         sendIdentity(false, true);
         onRejected.run();
     }

@@ -141,7 +141,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
                 + ". It stops acknowledging and cannot be promoted until a full sync succeeds.");
         if (isResyncFutile(failure)) {
             resyncs = 0;
-            dataset.replication.halt(failure.cause());
+            dataset.replication.stop(failure.cause());
             log("Replication is stopped, because Vedette cannot apply " + failure.name()
                     + ". This replica's data is outdated. Stop using that command on the master, then run REPLICAOF "
                     + dataset.replication.masterHost() + " " + dataset.replication.masterPort() + " here.");

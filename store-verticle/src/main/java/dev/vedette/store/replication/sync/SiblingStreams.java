@@ -141,7 +141,7 @@ public record SiblingStreams(
                     Level.INFO,
                     "Caught up with " + node + ": applied " + (dataset.changes.offset() - fromOffset)
                             + " bytes of its backlog.");
-            if (!dataset.control.isManaged() && state.haltCause() == null) {
+            if (!dataset.control.isManaged() && state.stoppedReason() == null) {
                 outbox.tell(new ToReplication.Follow(state.term(), masterHost, state.masterPort(), false));
             }
         }

@@ -42,7 +42,7 @@ public final class ReplicationState {
     private boolean isSettled;
     private String failoverState = "no-failover";
     private @Nullable String rejectedCommand;
-    private @Nullable String haltCause;
+    private @Nullable String stoppedReason;
     private @Nullable String replacedDataFile;
     private @Nullable String replacedDataError;
     private long lostWrites;
@@ -93,13 +93,13 @@ public final class ReplicationState {
     }
 
     /** Records that this replica does not reconnect until its role is set again. */
-    public void halt(String cause) {
-        haltCause = cause;
+    public void stop(String reason) {
+        stoppedReason = reason;
     }
 
     /** Returns the reason why replication is stopped, or null. */
-    public @Nullable String haltCause() {
-        return haltCause;
+    public @Nullable String stoppedReason() {
+        return stoppedReason;
     }
 
     public void keepStream() {
@@ -185,7 +185,7 @@ public final class ReplicationState {
         masterHost = host;
         masterPort = port;
         link = NO_LINK;
-        haltCause = null;
+        stoppedReason = null;
     }
 
     /** Becomes a master and starts a new term. */
@@ -196,7 +196,7 @@ public final class ReplicationState {
         masterSocket = null;
         masterHost = null;
         masterPort = 0;
-        haltCause = null;
+        stoppedReason = null;
         replacedDataError = null;
         emptied = false;
         rejectedCommand = null;
