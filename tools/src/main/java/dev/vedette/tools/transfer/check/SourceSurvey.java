@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.check;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ScanBackup;
@@ -119,7 +120,9 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
     private void download(NodeAddress master, Path file) throws ToolException {
         try {
             if (scans) {
-                new ScanBackup(source.nodes().open(master), file).writeAll();
+                try (BlockingConnection server = source.nodes().open(master)) {
+                    new ScanBackup(server, file).writeAll();
+                }
             } else {
                 source.nodes().download(master, file);
             }

@@ -223,7 +223,7 @@ public final class ClusterWriter implements AutoCloseable {
 
     private void count(List<Write> writes) {
         writes.forEach(
-                write -> target.keyedWrites.merge(ByteText.lower(ByteText.of(write.command()[0])), 1L, Long::sum));
+                write -> target.keyedWrites().merge(ByteText.lower(ByteText.of(write.command()[0])), 1L, Long::sum));
     }
 
     private void sendQueued() throws ToolException {

@@ -22,7 +22,7 @@ public final class TransferTarget {
     private final PrintWriter out;
     private final MasterWatch watch;
     private final Changes changes = new Changes();
-    final Map<String, Long> keyedWrites = new ConcurrentHashMap<>();
+    private final Map<String, Long> keyedWrites = new ConcurrentHashMap<>();
     private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
     private volatile boolean allDatabases;

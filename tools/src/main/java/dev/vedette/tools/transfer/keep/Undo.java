@@ -39,16 +39,18 @@ public record Undo(Changes changes) {
         return commands;
     }
 
-    /** Returns the changed databases and libraries of the files.  */
+    /** Returns the changed databases and libraries of the files. */
     public List<BackupManifest.Part> select(List<BackupManifest.Part> parts, Staging excerpts) throws ToolException {
+        List<String> databases = changes.names(Kind.DATABASE);
+        List<String> libraries = changes.names(Kind.LIBRARY);
         List<BackupManifest.Part> selected = new ArrayList<>();
         try {
             for (BackupManifest.Part part : parts) {
                 part.requireRecordedSize();
                 Path file = excerpts.file(selected.size() + ".rdb");
                 RdbExcerpt changed = new RdbExcerpt(
-                        database -> changes.names(Kind.DATABASE).contains(Integer.toString(database)),
-                        code -> changes.names(Kind.LIBRARY).contains(FunctionLibraries.nameOf(code)));
+                        database -> databases.contains(Integer.toString(database)),
+                        code -> libraries.contains(FunctionLibraries.nameOf(code)));
                 boolean shorter = changed.write(part.file(), file);
                 selected.add(shorter ? new BackupManifest.Part(file, part.slots(), Files.size(file)) : part);
             }
