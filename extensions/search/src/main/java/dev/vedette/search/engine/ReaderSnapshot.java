@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.Terms;
@@ -44,6 +45,11 @@ final class ReaderSnapshot implements IndexSnapshot {
     @Override
     public Hits search(HitRequest request) {
         return read(() -> new Search(definition, reader, request).run());
+    }
+
+    @Override
+    public long scan(HitRequest request, boolean scored, List<Attribute> columns, Consumer<List<Match>> batches) {
+        return read(() -> new Search(definition, reader, request).scan(columns, batches));
     }
 
     @Override

@@ -18,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,40 @@ final class Search {
                 .sorted()
                 .forEach(i -> selected.add(matches.doc(i), matches.value(i)));
         return new Hits(best.size(), sort(selected.build(), order));
+    }
+
+    long scan(List<Attribute> columns, Consumer<List<Match>> batches) throws IOException {
+        Matches matches = evaluator.evaluate(request.query(), request.keys());
+        Ranking ranking = new Ranking(reader, matches, progress);
+        IntStream selected = IntStream.range(0, matches.size());
+        if (request.query() instanceof Node.Nearest nearest) {
+            Matches distances = Objects.requireNonNull(evaluator.distances().get(nearest.distanceName()));
+            List<Ranking.Entry> best = ranking.first(nearest.k(), ranking.distances(distances), true);
+            selected = best.stream().mapToInt(Ranking.Entry::index).sorted();
+        }
+        Ranking.Values keys = ranking.field(FieldNames.KEY);
+        List<Ranking.Values> readers = new ArrayList<>();
+        for (Attribute column : columns) {
+            readers.add(ranking.field(FieldNames.sorted(column)));
+        }
+        int[] indexes = selected.toArray();
+        List<Match> batch = new ArrayList<>();
+        for (int index : indexes) {
+            progress.step();
+            List<@Nullable Object> values = new ArrayList<>();
+            for (int i = 0; i < columns.size(); i++) {
+                BytesRef value = readers.get(i).at(index);
+                boolean numeric = columns.get(i).type() instanceof Attribute.Numeric;
+                values.add(value == null ? null : numeric ? SortableNumbers.decode(value) : value.utf8ToString());
+            }
+            byte[] key = BytesRef.deepCopyOf(Objects.requireNonNull(keys.at(index))).bytes;
+            batch.add(new Match(key, matches.value(index), distancesOf(matches.doc(index)), values));
+            if (batch.size() == 1024 || index == indexes[indexes.length - 1]) {
+                batches.accept(batch);
+                batch = new ArrayList<>();
+            }
+        }
+        return indexes.length;
     }
 
     private List<Hits.Hit> sort(Matches matches, HitRequest.@Nullable Order order) throws IOException {
