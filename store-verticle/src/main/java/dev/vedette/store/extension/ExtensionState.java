@@ -28,6 +28,11 @@ public interface ExtensionState {
     /** Returns whether writers of watched keys must wait for {@link ExtensionHost#resumeWriters}. Called before such writes. */
     boolean isBackedUp();
 
+    /** Returns whether this state is still being built from the keys. A part that has failed does not count. */
+    default boolean isBuilding() {
+        return false;
+    }
+
     /** Returns this state's share of {@code used_memory}. Called before each command, so it must be cheap. */
     long memoryBytes();
 

@@ -1,6 +1,8 @@
 package dev.vedette.search.aggregate;
 
 import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.QueryMemory;
+import dev.vedette.search.limits.SearchException;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.syntax.ByteText;
@@ -16,20 +18,20 @@ public final class Cursors {
 
     static final long IDLE_MILLIS_MAX = 300_000;
 
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
     private static final long SWEEP_MILLIS = 1000;
 
     /** JavaScript and Lua clients hold an ID in a double. */
     private static final long ID_BOUND = 1L << 53;
 
     private final ExtensionHost host;
+    private final QueryMemory memory;
     private final Map<Long, Cursor> open = new HashMap<>();
     private @Nullable SecureRandom random;
-    private long bytes;
     private boolean sweepScheduled;
 
-    public Cursors(ExtensionHost host) {
+    public Cursors(ExtensionHost host, QueryMemory memory) {
         this.host = host;
+        this.memory = memory;
     }
 
     /** Closes the cursors of an index. */
@@ -39,7 +41,7 @@ public final class Cursors {
 
     /** Returns the estimated heap size of all cursors, in constant time. */
     public long memoryBytes() {
-        return bytes;
+        return memory.takenBytes();
     }
 
     /** Returns the number of an index's open cursors. */
@@ -60,16 +62,18 @@ public final class Cursors {
         if (count(index) >= Limits.CURSORS_PER_INDEX_MAX) {
             out.error("Too many cursors allocated for index " + ByteText.encode(index) + "; the limit is "
                     + Limits.CURSORS_PER_INDEX_MAX + ". Read them to the end, or delete them with FT.CURSOR DEL");
-        } else if (bytes + cursor.bytes() > BYTES_MAX) {
-            out.error("OOM The rows of the open cursors would exceed a quarter of the heap (" + (BYTES_MAX >> 20)
-                    + " MB); delete cursors or return fewer rows");
-        } else {
-            long id = newId();
-            open.put(id, cursor);
-            bytes += cursor.bytes();
-            scheduleSweep();
-            cursor.writePage(out, id, host.nowMillis());
+            return;
         }
+        try {
+            memory.take(cursor.bytes());
+        } catch (SearchException full) {
+            out.error(full.reply());
+            return;
+        }
+        long id = newId();
+        open.put(id, cursor);
+        scheduleSweep();
+        cursor.writePage(out, id, host.nowMillis());
     }
 
     /** Returns null if the cursor does not exist, has expired, or belongs to another index. */
@@ -91,7 +95,7 @@ public final class Cursors {
     void close(long id) {
         Cursor cursor = open.remove(id);
         if (cursor != null) {
-            bytes -= cursor.bytes();
+            memory.giveBack(cursor.bytes());
         }
     }
 

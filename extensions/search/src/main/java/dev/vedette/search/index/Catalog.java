@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.vedette.commands.Args;
 import dev.vedette.search.aggregate.Cursors;
 import dev.vedette.search.cluster.ClusterDefinitions;
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner;
 import dev.vedette.search.rows.ShardQueries;
@@ -34,8 +36,9 @@ public final class Catalog implements ExtensionState {
     public Catalog(ExtensionHost host) {
         this.host = host;
         indexes = new Indexes(host, this::scanned);
-        queries = new Queries(host, indexes);
-        cursors = new Cursors(host);
+        MemoryBudget budget = new MemoryBudget();
+        queries = new Queries(host, indexes, budget);
+        cursors = new Cursors(host, new QueryMemory(budget));
         clusterDefinitions = new ClusterDefinitions(host);
     }
 
@@ -173,6 +176,11 @@ public final class Catalog implements ExtensionState {
             }
         }
         return false;
+    }
+
+    @Override
+    public boolean isBuilding() {
+        return indexes.all().stream().anyMatch(LiveIndex::isScanning);
     }
 
     @Override

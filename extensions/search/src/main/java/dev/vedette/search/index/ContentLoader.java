@@ -2,6 +2,7 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.document.Projection;
 import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.RowRequest.Load;
 import dev.vedette.search.rows.Rows.Row;
@@ -30,13 +31,12 @@ final class ContentLoader {
     private final IndexDefinition definition;
     private final KeyView view;
     private final long nowMillis;
-    private final ResultMemory memory;
+    private final QueryMemory memory;
     private final boolean onLoop;
-    private long takenBytes;
     private boolean closed;
 
     /** @param onLoop whether {@link #load} is called on the event loop too */
-    ContentLoader(ExtensionHost host, IndexDefinition definition, long nowMillis, ResultMemory memory, boolean onLoop) {
+    ContentLoader(ExtensionHost host, IndexDefinition definition, long nowMillis, QueryMemory memory, boolean onLoop) {
         this.host = host;
         this.definition = definition;
         this.nowMillis = nowMillis;
@@ -93,7 +93,7 @@ final class ContentLoader {
         if (content == null) {
             throw new IllegalStateException("the index has a key that the keyspace lacks");
         }
-        take(ROW_BYTES);
+        memory.take(ROW_BYTES);
         JsonDocument json = content.json();
         if (selection.all() && json != null) {
             put(row, "$", wholeText(json));
@@ -117,19 +117,13 @@ final class ContentLoader {
     }
 
     private void put(Row row, String name, byte[] value) {
-        take((long) FIELD_BYTES + name.length() + value.length);
+        memory.take((long) FIELD_BYTES + name.length() + value.length);
         row.fields().put(name, value);
-    }
-
-    private void take(long bytes) {
-        memory.take(bytes);
-        takenBytes += bytes;
     }
 
     /** Thread: the event loop. */
     void close() {
         closed = true;
         view.close();
-        memory.giveBack(takenBytes);
     }
 }

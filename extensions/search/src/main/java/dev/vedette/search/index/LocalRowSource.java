@@ -52,13 +52,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
     private final ContentLoader contents;
 
     /** @param onLoop whether the query's thread is the event loop */
-    LocalRowSource(
-            ExtensionHost host,
-            LiveIndex index,
-            @Nullable BitSet slots,
-            Deadline deadline,
-            ResultMemory memory,
-            boolean onLoop) {
+    LocalRowSource(ExtensionHost host, LiveIndex index, @Nullable BitSet slots, Deadline deadline, boolean onLoop) {
         this.slots = slots;
         this.deadline = deadline;
         definition = index.definition();
@@ -66,7 +60,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         nowMillis = host.nowMillis();
         scannedFraction = index.scannedFraction();
         snapshot = index.snapshot(nowMillis);
-        contents = new ContentLoader(host, definition, nowMillis, memory, onLoop);
+        contents = new ContentLoader(host, definition, nowMillis, deadline.memory(), onLoop);
     }
 
     @Override
@@ -189,6 +183,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
     @Override
     public void close() {
         contents.close();
+        memory().close();
         closeIndex();
     }
 }

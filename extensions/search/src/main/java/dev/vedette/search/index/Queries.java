@@ -2,6 +2,7 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.cluster.ClusterRowSource;
 import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner.Query;
 import dev.vedette.search.rows.RowSource;
@@ -26,7 +27,7 @@ final class Queries {
 
     private final ExtensionHost host;
     private final Indexes indexes;
-    private final ResultMemory results = new ResultMemory();
+    private final MemoryBudget budget;
     private List<Request> waiting = new ArrayList<>();
     private boolean checkScheduled;
     private volatile boolean closed;
@@ -40,7 +41,8 @@ final class Queries {
             Query query,
             DeferredReply reply) {}
 
-    Queries(ExtensionHost host, Indexes indexes) {
+    Queries(ExtensionHost host, Indexes indexes, MemoryBudget budget) {
+        this.budget = budget;
         this.host = host;
         this.indexes = indexes;
     }
@@ -90,8 +92,7 @@ final class Queries {
         }
         requireServed(slots);
         Consumer<ReplyWriter> reply;
-        try (LocalRowSource source =
-                new LocalRowSource(host, index, slots, deadline(timeoutMillis, null), results, true)) {
+        try (LocalRowSource source = new LocalRowSource(host, index, slots, deadline(timeoutMillis, null), true)) {
             reply = query.run(source);
         }
         reply.accept(call.out());
@@ -105,15 +106,16 @@ final class Queries {
             throw new SearchException("TRYAGAIN Cannot delete the documents during a slot migration");
         }
         BitSet slots = shards == null ? null : ownSlots(shards);
-        try (LocalRowSource source = new LocalRowSource(host, index, slots, deadline(0, null), results, true)) {
+        try (LocalRowSource source = new LocalRowSource(host, index, slots, deadline(0, null), true)) {
             return source.allKeys();
         }
     }
 
     private Deadline deadline(long timeoutMillis, @Nullable DeferredReply reply) {
         return Deadline.afterMillis(
-                timeoutMillis < 0 ? host.integerDirective("search-timeout") : timeoutMillis,
-                () -> !closed && (reply == null || reply.isWanted()));
+                        timeoutMillis < 0 ? host.integerDirective("search-timeout") : timeoutMillis,
+                        () -> !closed && (reply == null || reply.isWanted()))
+                .within(budget);
     }
 
     private void requireServed(@Nullable BitSet slots) {
@@ -142,8 +144,7 @@ final class Queries {
                 return;
             }
             requireServed(request.slots());
-            LocalRowSource source =
-                    new LocalRowSource(host, index, request.slots(), request.deadline(), results, false);
+            LocalRowSource source = new LocalRowSource(host, index, request.slots(), request.deadline(), false);
             start(request.query(), source, request.reply(), source::close);
         } catch (SearchException refused) {
             host.later(() -> request.reply().complete(out -> out.error(ByteText.encode(refused.reply()))));
@@ -190,6 +191,7 @@ final class Queries {
             }
             host.later(() -> {
                 finished.run();
+                source.memory().close();
                 reply.complete(result);
             });
         });

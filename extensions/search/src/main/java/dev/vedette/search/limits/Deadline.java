@@ -4,17 +4,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The time by which a query must finish. Thread-safe.
+ * The time by which a query must finish, and the memory that it holds until then. Thread-safe.
  *
  * @param nanos a value of {@link System#nanoTime}
  * @param wanted returns false once the client has gone
  */
-public record Deadline(long nanos, BooleanSupplier wanted) {
+public record Deadline(long nanos, BooleanSupplier wanted, QueryMemory memory) {
+
+    /** Creates a deadline whose memory counts towards no server's budget. */
+    public Deadline(long nanos, BooleanSupplier wanted) {
+        this(nanos, wanted, new QueryMemory(new MemoryBudget()));
+    }
 
     /** As in Redis, a timeout of 0 means none. */
     public static Deadline afterMillis(long millis, BooleanSupplier wanted) {
         long span = millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis);
         return new Deadline(System.nanoTime() + Math.min(span, Long.MAX_VALUE / 4), wanted);
+    }
+
+    public Deadline within(MemoryBudget budget) {
+        return new Deadline(nanos, wanted, new QueryMemory(budget));
     }
 
     public long nanosLeft() {

@@ -1,6 +1,7 @@
 package dev.vedette.search.rows;
 
 import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.schema.IndexDefinition;
 import java.util.List;
 
@@ -13,6 +14,10 @@ public interface RowSource {
     IndexDefinition definition();
 
     Deadline deadline();
+
+    default QueryMemory memory() {
+        return deadline().memory();
+    }
 
     Rows fetch(RowRequest request);
 

@@ -167,6 +167,11 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         }
     }
 
+    /** Returns whether some state {@linkplain ExtensionState#isBuilding is being built}. */
+    public boolean isBuilding() {
+        return Arrays.stream(hosts).anyMatch(host -> host.state().isBuilding());
+    }
+
     /** Discards all definitions. Call after database 0 was emptied. */
     public void flushed() {
         loaded(List.of());
