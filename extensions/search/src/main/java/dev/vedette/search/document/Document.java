@@ -6,12 +6,12 @@ import java.util.Map;
 /**
  * The valid, typed values of one key, ready for indexing.
  *
- * @param expireAtMillis the key's expiry time, or -1
+ * @param digest see {@link RawDocument#digest}
  * @param language the language for stemming, in lower case
  * @param values by attribute name; a missing or null attribute has no entry
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or modified
-public record Document(byte[] key, long expireAtMillis, double score, String language, Map<String, Values> values) {
+public record Document(byte[] key, byte[] digest, double score, String language, Map<String, Values> values) {
 
     /** The values of one attribute. Only a JSON document can have several texts, numbers, points or vectors. */
     public sealed interface Values {}

@@ -9,11 +9,11 @@ import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An unparsed copy of the parts of a key that an index reads. It does not change after {@link #copy} has returned. */
@@ -27,20 +27,20 @@ public final class RawDocument {
 
     private final IndexDefinition definition;
     private final byte[] key;
-    private final long expireAtMillis;
     private final @Nullable Expression filter;
 
-    /** The value of each hash field, or the matches of each JSON path. */
-    private final Map<String, List<byte[]>> copies = new HashMap<>();
+    /** The value of each hash field, or the matches of each JSON path. Sorted, so that the digest is stable. */
+    private final Map<String, List<byte[]>> copies = new TreeMap<>();
 
     private long bytes;
-    private long nextFieldExpiryMillis = -1;
+    private long nextFieldExpiryMillis;
+    private byte @Nullable [] digest;
     private @Nullable String failure;
 
     private RawDocument(IndexDefinition definition, byte[] key, long expireAtMillis) {
         this.definition = definition;
         this.key = key;
-        this.expireAtMillis = expireAtMillis;
+        this.nextFieldExpiryMillis = expireAtMillis;
         String source = definition.filter();
         this.filter = source == null ? null : Filters.parsed(source);
         this.bytes = (long) DOCUMENT_OVERHEAD_BYTES + key.length;
@@ -50,11 +50,12 @@ public final class RawDocument {
      * Copies the attributes and the inputs of FILTER, SCORE_FIELD and LANGUAGE_FIELD. Does not check the key's prefix, and
      * retains the key's array. Thread: the event loop.
      *
-     * @return null if the key's type is not that of the index
+     * @return null if the key has expired, or its type is not that of the index
      */
     public static @Nullable RawDocument copy(
             IndexDefinition definition, byte[] key, KeyContent content, long nowMillis) {
-        if ((content.json() != null) != (definition.keyType() == IndexDefinition.KeyType.JSON)) {
+        boolean expired = content.expireAtMillis() >= 0 && content.expireAtMillis() <= nowMillis;
+        if (expired || (content.json() != null) != (definition.keyType() == IndexDefinition.KeyType.JSON)) {
             return null;
         }
         RawDocument raw = new RawDocument(definition, key, content.expireAtMillis());
@@ -118,9 +119,17 @@ public final class RawDocument {
         return bytes;
     }
 
-    /** Returns the earliest expiry time of a copied hash field in Unix milliseconds, or -1 if none has a TTL. */
+    /** Returns the earliest expiry time of the key or a copied hash field in Unix milliseconds, or -1 if none has a TTL. */
     public long nextFieldExpiryMillis() {
         return nextFieldExpiryMillis;
+    }
+
+    /** Returns the digest of the copied values. With the same key and definition, equal digests mean equal results of {@link #parse}. */
+    public byte[] digest() {
+        if (digest == null) {
+            digest = Digest.of(failure == null ? copies.values() : List.of());
+        }
+        return digest;
     }
 
     /**
@@ -143,7 +152,7 @@ public final class RawDocument {
                 values.put(attribute.name(), parsed);
             }
         }
-        return new Document(key, expireAtMillis, score(), language(), values);
+        return new Document(key, digest(), score(), language(), values);
     }
 
     private Document.@Nullable Values values(Attribute attribute) {

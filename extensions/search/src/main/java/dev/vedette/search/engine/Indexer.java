@@ -101,6 +101,9 @@ final class Indexer {
     }
 
     private void put(RawDocument raw, LuceneIndex index) throws IOException {
+        if (index.isCurrent(raw)) {
+            return;
+        }
         try {
             Document document = raw.parse();
             if (document != null) {

@@ -1,6 +1,7 @@
 package dev.vedette.search.engine;
 
 import dev.vedette.search.document.Document;
+import dev.vedette.search.document.RawDocument;
 import dev.vedette.search.engine.fields.DocumentFields;
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.TermBytes;
@@ -16,6 +17,7 @@ import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOUtils;
 
 /** Lucene's writer and its latest reader. Thread: the indexing thread. */
@@ -25,6 +27,7 @@ final class LuceneIndex implements Closeable {
     private final CompactingMergePolicy mergePolicy;
     private final IndexWriter writer;
     private DirectoryReader reader;
+    private IndexedDigests digests;
     private IndexSizes.Bytes readerBytes = new IndexSizes.Bytes(0, 0, 0, 0, 0);
 
     /** The callbacks run on a merge thread. The merged segments are freed only after a {@link #refresh}. */
@@ -34,15 +37,27 @@ final class LuceneIndex implements Closeable {
         this.mergePolicy = new CompactingMergePolicy();
         this.writer = Writers.open(definition, mergePolicy, merged, mergeFailed);
         this.reader = DirectoryReader.open(writer);
+        this.digests = new IndexedDigests(reader);
+    }
+
+    /** Returns whether the key's document already has these values. */
+    boolean isCurrent(RawDocument document) throws IOException {
+        return new BytesRef(document.digest()).equals(digests.get(term(document.key())));
     }
 
     void put(Document document) throws IOException {
-        writer.updateDocument(term(document.key()), DocumentFields.of(definition, document));
+        Term key = term(document.key());
+        digests.set(key, new BytesRef(document.digest()));
+        writer.updateDocument(key, DocumentFields.of(definition, document));
         mergePolicy.countWrite();
     }
 
     void remove(byte[] key) throws IOException {
-        writer.deleteDocuments(term(key));
+        Term term = term(key);
+        if (digests.get(term) != null) {
+            digests.set(term, null);
+            writer.deleteDocuments(term);
+        }
     }
 
     /** Returns a snapshot of all changes so far, which the caller closes. */
@@ -51,6 +66,7 @@ final class LuceneIndex implements Closeable {
         if (newer != null) {
             DirectoryReader older = reader;
             reader = newer;
+            digests = new IndexedDigests(newer);
             older.decRef();
             readerBytes = fileBytes();
         }
@@ -86,7 +102,7 @@ final class LuceneIndex implements Closeable {
     }
 
     long bufferBytes() {
-        return writer.ramBytesUsed();
+        return writer.ramBytesUsed() + digests.memoryBytes();
     }
 
     /** Returns the live documents' share of the segments, as of the last refresh. */

@@ -8,7 +8,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The times at which indexed hash fields expire. Their keys must be indexed again then, even if nothing has deleted the field yet. */
+/** The times at which indexed keys or hash fields expire. The index must be updated then, even if the store has not deleted them yet. */
 final class FieldExpiries {
 
     private static final int ENTRY_BYTES = 160;
@@ -19,7 +19,7 @@ final class FieldExpiries {
     private final NavigableSet<Entry> byTime =
             new TreeSet<>(Comparator.comparingLong(Entry::atMillis).thenComparing(Entry::key));
 
-    /** @param atMillis the key's earliest field expiry time, or -1 */
+    /** @param atMillis the earliest expiry time of the key and its fields, or -1 */
     void set(byte[] key, long atMillis) {
         if (atMillis < 0 && byKey.isEmpty()) {
             return;
@@ -36,7 +36,7 @@ final class FieldExpiries {
         }
     }
 
-    /** Removes and returns a key with an expired field, or returns null. */
+    /** Removes and returns a key that has expired or has an expired field, or returns null. */
     byte @Nullable [] takeDue(long nowMillis) {
         if (byTime.isEmpty() || byTime.first().atMillis() > nowMillis) {
             return null;

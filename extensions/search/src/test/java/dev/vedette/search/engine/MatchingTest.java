@@ -152,10 +152,9 @@ class MatchingTest {
     }
 
     @Test
-    void expiredAndForeignKeysNeitherMatchNorCount() {
+    void foreignKeysNeitherMatchNorCount() {
         try (TestIndex index = new TestIndex("g TAG")) {
-            index.putExpiring("a", NOW, "g", "expired");
-            index.putExpiring("b", NOW + 1, "g", "own");
+            index.put("b", "g", "own");
             index.put("c", "g", "foreign");
             BitSet slots = new BitSet();
             slots.set(0, HashSlot.COUNT);
@@ -164,7 +163,7 @@ class MatchingTest {
             try (IndexSnapshot snapshot = index.snapshot()) {
                 assertEquals(List.of("b"), keys(snapshot.search(request(new Node.All(), null, slots))));
                 assertEquals(1, snapshot.liveDocuments(slots, NOW));
-                assertEquals(3, snapshot.liveDocuments(null, NOW - 1));
+                assertEquals(2, snapshot.liveDocuments(null, NOW));
                 assertEquals(List.of("own"), snapshot.tagValues(index.field("g"), slots, NOW));
             }
         }

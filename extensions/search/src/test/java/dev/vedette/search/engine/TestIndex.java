@@ -57,10 +57,6 @@ final class TestIndex implements AutoCloseable {
 
     /** @param pairs names and values; a list stands for several matches of the path */
     void put(String key, Object... pairs) {
-        putExpiring(key, -1, pairs);
-    }
-
-    void putExpiring(String key, long expireAtMillis, Object... pairs) {
         Map<String, List<byte[]>> matches = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             List<?> values = pairs[i + 1] instanceof List<?> list ? list : List.of(pairs[i + 1]);
@@ -68,8 +64,7 @@ final class TestIndex implements AutoCloseable {
                     "$." + pairs[i],
                     values.stream().map(value -> json(value).getBytes(UTF_8)).toList());
         }
-        KeyContent content =
-                new TestContent(expireAtMillis, path -> matches.getOrDefault(path, List.of()), Map.of(), Map.of());
+        KeyContent content = new TestContent(-1, path -> matches.getOrDefault(path, List.of()), Map.of(), Map.of());
         engine.put(Objects.requireNonNull(RawDocument.copy(definition, key.getBytes(UTF_8), content, 0)));
     }
 

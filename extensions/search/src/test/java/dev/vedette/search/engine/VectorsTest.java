@@ -81,7 +81,7 @@ class VectorsTest {
     }
 
     @Test
-    void flatIsExactAndHnswIsCloseWithFiltersDeletionsAndExpiry() {
+    void flatIsExactAndHnswIsCloseWithFiltersAndDeletions() {
         Random random = new Random(7);
         float[][] vectors = new float[4000][];
         try (TestIndex flat = index("FLAT", "L2", 20);
@@ -89,8 +89,8 @@ class VectorsTest {
             for (int i = 0; i < vectors.length; i++) {
                 vectors[i] = vector(random);
                 for (TestIndex index : List.of(flat, graph)) {
-                    index.putExpiring("" + i, i % 7 == 0 ? TestIndex.NOW : -1, "v", vectors[i], "n", i);
-                    if (i % 11 == 0) {
+                    index.put("" + i, "v", vectors[i], "n", i);
+                    if (i % 7 == 0 || i % 11 == 0) {
                         index.remove("" + i);
                     }
                 }

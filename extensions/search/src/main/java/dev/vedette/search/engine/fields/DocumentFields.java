@@ -73,9 +73,7 @@ public final class DocumentFields {
         addTerm(FieldNames.KEY, TermBytes.of(document.key()));
         fields.add(new BinaryDocValuesField(FieldNames.KEY, new BytesRef(document.key())));
         fields.add(new LongPoint(FieldNames.SLOT, HashSlot.of(document.key())));
-        if (document.expireAtMillis() >= 0) {
-            fields.add(new LongPoint(FieldNames.EXPIRY, document.expireAtMillis()));
-        }
+        fields.add(new BinaryDocValuesField(FieldNames.DIGEST, new BytesRef(document.digest())));
         if (document.score() != 1) {
             fields.add(new DoubleDocValuesField(FieldNames.SCORE, document.score()));
         }

@@ -11,8 +11,8 @@ public final class FieldNames {
     /** A long point: the hash slot. */
     public static final String SLOT = "slot";
 
-    /** A long point in milliseconds, only in documents that expire. */
-    public static final String EXPIRY = "expiry";
+    /** A binary value: the digest of the values from which the document was built. */
+    public static final String DIGEST = "digest";
 
     /** A numeric value with the bits of a double, only in documents whose score is not 1. */
     public static final String SCORE = "score";

@@ -2,8 +2,7 @@ package dev.vedette.search.engine.fields;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.vedette.search.document.Digest;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.util.BytesRef;
 
@@ -29,11 +28,7 @@ public final class TermBytes {
         if (bytes.length < IndexWriter.MAX_TERM_LENGTH && !isDigest(term)) {
             return term;
         }
-        try {
-            return marked(DIGEST, MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JVM must provide SHA-256", e);
-        }
+        return marked(DIGEST, Digest.sha256().digest(bytes));
     }
 
     public static BytesRef stem(String stem) {

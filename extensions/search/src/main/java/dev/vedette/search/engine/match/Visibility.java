@@ -9,19 +9,18 @@ import org.apache.lucene.index.MultiBits;
 import org.apache.lucene.util.Bits;
 import org.jspecify.annotations.Nullable;
 
-/** The documents that one query may return: not deleted, not expired, and in one of its hash slots. */
+/** The documents that one query may return: not deleted, and in one of its hash slots. */
 public final class Visibility {
 
     private final IndexReader reader;
     private final @Nullable Bits live;
     private final BitSet hidden = new BitSet();
 
-    /** The cost grows with the number of expired and foreign documents, not with the size of the index. */
+    /** The cost grows with the number of foreign documents, not with the size of the index. */
     public Visibility(IndexReader reader, @Nullable BitSet slots, long nowMillis, Progress progress)
             throws IOException {
         this.reader = reader;
         this.live = MultiBits.getLiveDocs(reader);
-        Points.find(reader, FieldNames.EXPIRY, Points.between(Long.MIN_VALUE, nowMillis), progress, hidden::set);
         if (slots != null) {
             Points.find(reader, FieldNames.SLOT, Points.outside(slots), progress, hidden::set);
         }
