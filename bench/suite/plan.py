@@ -30,6 +30,7 @@ class Plan:
     value_sizes: Sequence[int] = (3,)
     io_threads: int = 0
     dimensions: int = 384
+    search_module: str = "/usr/lib/redis/modules/redisearch.so"
     command_size: int = 10_000
     command_filter: Sequence[str] = ("",)
     all_rows: bool = False

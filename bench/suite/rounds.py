@@ -4,15 +4,17 @@ import time
 from collections.abc import Callable, Sequence
 
 from fixture.node import SLOW_LIMIT_S, Node
+from fixture.resp import Command
 from fixture.waiting import require
 
 from . import jit, probes, traffic
 from .plan import Plan, turns
-from .results import CPU, RATE, Metrics, Results
+from .results import CPU, OPERATIONS, RATE, Metrics, Results
 from .usage import cpu_seconds
 
 CLIENTS = 50
 KEYS = 1_000_000
+IDLE_SECONDS, IDLE_CPU_SECONDS = 1.5, 0.15
 
 
 def compare(case: str, title: str, servers: Sequence[Node], run: Callable[[Node, float], Metrics], plan: Plan, results: Results,
@@ -48,3 +50,24 @@ def counted(server: Node, requests: int, command: Sequence[str], depth: int, key
     cpu = cpu_seconds(server)
     seconds = probes.timed(lambda: subprocess.check_output(["redis-benchmark", *options, *command], timeout=SLOW_LIMIT_S))
     return {RATE: requests / seconds, CPU: (cpu_seconds(server) - cpu) / requests * 1e6}
+
+
+def one_by_one(server: Node, seconds: float, operation: Callable[[], Sequence[Command]]) -> Metrics:
+    """One client repeats an operation, and waits for the reply to each of its commands. An error reply fails the run."""
+    done = 0
+    with server.connect() as connection:
+        cpu, began = cpu_seconds(server), time.monotonic()
+        while time.monotonic() - began < seconds:
+            for command in operation():
+                connection.call(*command)
+            done += 1
+        return {OPERATIONS: done / (time.monotonic() - began), "CPU ms per operation": (cpu_seconds(server) - cpu) * 1000 / done}
+
+
+def await_background_work(server: Node) -> None:
+    """Waits until the server has been idle for so long that its indexes have no merge pending."""
+    while True:
+        cpu = cpu_seconds(server)
+        time.sleep(IDLE_SECONDS)
+        if cpu_seconds(server) - cpu < IDLE_CPU_SECONDS:
+            return

@@ -17,7 +17,7 @@ from fixture.waiting import require
 
 from . import (checkout, churn, clusters, cold, commands, console, cores, cutovers, documents, embedded, eviction, failovers, first_calls,
                footprint, histories, hosts, large, limits, lua, partitions, persistence, proportion, quorums, replication, single_client,
-               startup, sweep, tails, tls, usage, vectors, workloads)
+               startup, sweep, tails, texts, tls, usage, vectors, workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -62,6 +62,7 @@ SECTIONS |= {
     "cores": Section(cores.method, cores.measure, cores.CASES),
     "churn": Section(churn.method, churn.measure, churn.CASES),
     "documents": Section(documents.method, documents.measure, documents.CASES),
+    "search": Section(texts.method, texts.measure, texts.CASES, independent_cases=True),
     "vectors": Section(vectors.method, vectors.measure, vectors.CASES, without_verdicts),
     "limits": Section(limits.method, limits.measure, limits.CASES, without_verdicts),
     "proportion": Section(proportion.method, proportion.measure, proportion.CASES, without_verdicts, problems=proportion.problems),

@@ -13,7 +13,7 @@ from multiprocessing.connection import Connection
 
 from fixture.deployment import Deployment
 from fixture.node import Node
-from fixture.resp import encode
+from fixture.resp import Command, encode
 from fixture.waiting import require
 
 from . import probes, rounds
@@ -33,8 +33,9 @@ NOISE = 0.5  # the standard deviation within a cluster, relative to that of the 
 QUERIES = 200
 CLIENTS = 8
 LOAD_BATCH = 100
+REPLACEMENTS = 5000
+TTL_SECONDS = 86_400
 PROBE_INTERVAL_SECONDS = 0.002
-IDLE_SECONDS, IDLE_CPU_SECONDS = 1.5, 0.15
 
 
 def method(plan: Plan) -> str:
@@ -46,22 +47,25 @@ def method(plan: Plan) -> str:
 @dataclass(frozen=True)
 class Commands:
     """One server's commands. The name of a vector is its number."""
-    create: Sequence[bytes]
-    add: Callable[[int, bytes], bytes]
-    search: Callable[[bytes, int], bytes]  # takes the query vector and EF
+    create: Sequence[Command]
+    add: Callable[[int, bytes], Command]
+    expire: Callable[[int], Command]
+    search: Callable[[bytes, int], Command]  # takes the query vector and EF
     reply_lines: int
 
 
 def vector_set_commands() -> Commands:
-    return Commands([], lambda number, vector: encode("VADD", "v", "FP32", vector, number, "NOQUANT", "M", 16, "EF", 200),
-                    lambda vector, ef: encode("VSIM", "v", "FP32", vector, "COUNT", K, "EF", ef), 1 + 2 * K)
+    return Commands([], lambda number, vector: ["VADD", "v", "FP32", vector, number, "NOQUANT", "M", 16, "EF", 200],
+                    lambda number: ["EXPIRE", "v", TTL_SECONDS],
+                    lambda vector, ef: ["VSIM", "v", "FP32", vector, "COUNT", K, "EF", ef], 1 + 2 * K)
 
 
 def search_commands(dimensions: int) -> Commands:
     create = f"FT.CREATE v SCHEMA v VECTOR HNSW 10 TYPE FLOAT32 DIM {dimensions} DISTANCE_METRIC COSINE M 16 EF_CONSTRUCTION 200"
-    return Commands([encode(*create.split())], lambda number, vector: encode("HSET", number, "v", vector),
-                    lambda vector, ef: encode("FT.SEARCH", "v", f"*=>[KNN {K} @v $q EF_RUNTIME {ef}]", "PARAMS", 2, "q", vector,
-                                              "NOCONTENT", "TIMEOUT", 0, "DIALECT", 2), 2 + 2 * K)
+    return Commands([create.split()], lambda number, vector: ["HSET", number, "v", vector],
+                    lambda number: ["EXPIRE", number, TTL_SECONDS],
+                    lambda vector, ef: ["FT.SEARCH", "v", f"*=>[KNN {K} @v $q EF_RUNTIME {ef}]", "PARAMS", 2, "q", vector,
+                                        "NOCONTENT", "TIMEOUT", 0, "DIALECT", 2], 2 + 2 * K)
 
 
 def clustered(count: int, dimensions: int, clusters: int) -> list[bytes]:
@@ -129,24 +133,21 @@ def build(server: Node, commands: Commands, vectors: Sequence[bytes]) -> tuple[f
     with probing(server.port, p99_millis), connect(server.port) as connection:
         start = time.monotonic()
         for command in commands.create:
-            call(connection, command, 1)
+            server.call(*command)
         for first in range(0, len(vectors), LOAD_BATCH):
-            batch = [commands.add(first + i, vector) for i, vector in enumerate(vectors[first:first + LOAD_BATCH])]
+            batch = [encode(*commands.add(first + i, vector)) for i, vector in enumerate(vectors[first:first + LOAD_BATCH])]
             if not all(line == b":1" for line in call(connection, b"".join(batch), len(batch))):
                 raise SystemExit(f"{server.name} did not add a vector")
-        call(connection, commands.search(vectors[0], K), commands.reply_lines)
+        server.call(*commands.search(vectors[0], K))
         seconds = time.monotonic() - start
-    while True:
-        cpu = cpu_seconds(server)
-        time.sleep(IDLE_SECONDS)
-        if cpu_seconds(server) - cpu < IDLE_CPU_SECONDS:
-            return seconds, p99_millis[0]
+    rounds.await_background_work(server)
+    return seconds, p99_millis[0]
 
 
 def smallest_ef(port: int, commands: Commands, queries: Sequence[bytes], truth: Sequence[set[bytes]]) -> tuple[int, float]:
     """Returns the first EF that reaches the recall, or else the last, and its recall."""
     for ef in EF_STEPS:
-        found = neighbours(port, [commands.search(query, ef) for query in queries], commands.reply_lines)
+        found = neighbours(port, [encode(*commands.search(query, ef)) for query in queries], commands.reply_lines)
         recall = sum(len(one & true) for one, true in zip(found, truth)) / (K * len(truth))
         if recall >= RECALL:
             break
@@ -178,22 +179,45 @@ def query_round(server: Node, requests: Sequence[bytes], lines: int, seconds: fl
     return {RATE: done / (time.monotonic() - start), CPU: (cpu_seconds(server) - cpu) * 1e6 / done}
 
 
+def restart_seconds(server: Node, search: Command) -> float:
+    """Returns the time from the new process's start to its first search result."""
+    server.stop()
+    server.start().ready().call(*search)
+    return time.monotonic() - server.started_at
+
+
+def measure_changes(server: Node, commands: Commands, searches: Sequence[Command], updates: Sequence[bytes], plan: Plan,
+                    results: Results) -> None:
+    def compare(name: str, title: str, before: Callable[[], Sequence[Command]]) -> None:
+        rounds.compare(f"{CASE}/{name}", title, [server],
+                       lambda node, seconds: rounds.one_by_one(node, seconds, lambda: [*before(), rng.choice(searches)]), plan, results)
+
+    rng, count = random.Random(2), plan.key_count(VECTORS)
+    compare("alone", "One client: a search", lambda: [])
+    compare("expire", "One client: an EXPIRE, then a search", lambda: [commands.expire(rng.randrange(count))])
+    compare("update", "One client: an update, then a search", lambda: [commands.add(rng.randrange(count), rng.choice(updates))])
+
+
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     count, programs = plan.key_count(VECTORS), sorted(pool.programs, key=lambda program: program.is_vedette)
     require(count >= 10 * K and not programs[0].is_vedette, f"this needs at least {10 * K} vectors, and a peer with VSIM")
-    generated = clustered(QUERIES + count, plan.dimensions, max(1, count // CLUSTER_SIZE))
-    queries, vectors, title = generated[:QUERIES], generated[QUERIES:], f"{count:,} vectors of {plan.dimensions} dimensions"
+    generated = clustered(QUERIES + count + REPLACEMENTS, plan.dimensions, max(1, count // CLUSTER_SIZE))
+    queries, vectors, updates = generated[:QUERIES], generated[QUERIES:-REPLACEMENTS], generated[-REPLACEMENTS:]
+    title = f"{count:,} vectors of {plan.dimensions} dimensions"
     truth: list[set[bytes]] = []
     for program in programs:
         commands = search_commands(plan.dimensions) if program.is_vedette else vector_set_commands()
         with Deployment() as deployment:
-            server = deployment.server(program, warm_up=plan.warm_up).warmed_up()
+            server = deployment.server(program, f"save {TTL_SECONDS} 1", warm_up=plan.warm_up).warmed_up()
             build_seconds, p99_millis = build(server, commands, vectors)
             truth = truth or neighbours(server.port, [encode("VSIM", "v", "FP32", query, "COUNT", K, "TRUTH") for query in queries],
                                         commands.reply_lines)
             ef, recall = smallest_ef(server.port, commands, queries, truth)
-            requests = [commands.search(query, ef) for query in queries]
+            requests = [encode(*commands.search(query, ef)) for query in queries]
             rounds.compare(CASE, title, [server], lambda node, seconds: query_round(node, requests, commands.reply_lines, seconds),
                            plan, results)
             results.add(CASE, title, server.name, {"build, s": build_seconds, "p99 of PING during the build, ms": p99_millis,
                                                    "EF": ef, f"recall@{K}": recall, RESIDENT: resident_mib(server)})
+            searches = [commands.search(query, ef) for query in queries]
+            measure_changes(server, commands, searches, updates, plan, results)
+            results.add(f"{CASE}/restart", "A restart", server.name, {"until the first result, s": restart_seconds(server, searches[0])})
