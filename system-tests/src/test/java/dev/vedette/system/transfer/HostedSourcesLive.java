@@ -138,6 +138,18 @@ class HostedSourcesLive extends ImportFixture {
         assertEquals(List.of("index"), TestClient.list(target.port(), "FT._LIST"));
     }
 
+    @Test
+    void hiddenLibrariesAreReportedAsNotCompared() throws IOException {
+        Node source = sources.startServer(RENAMED + "\nrename-command FUNCTION \"\"");
+        Node target = targets.startServer();
+        send(source, "SET a 1");
+        try (MaskingProxy proxy = new MaskingProxy(source.port(), "number_of_libraries")) {
+            assertPrinted(
+                    runImport(0, target.address(), "--from", proxy.address()), "NOT COMPARED: function libraries");
+        }
+        assertEquals("1", TestClient.text(target.port(), "GET", "a"));
+    }
+
     private static ToolRun process(int status, Object... arguments) {
         return new ToolRun(true, ToolRun.FINISH).expect(status, arguments);
     }

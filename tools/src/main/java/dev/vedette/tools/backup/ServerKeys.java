@@ -219,6 +219,16 @@ public final class ServerKeys implements KeySource {
         return all;
     }
 
+    /** Returns whether a server neither lists nor counts its libraries, as behind the proxy of a hosted service. */
+    public boolean hidesLibraries() throws ToolException {
+        for (ServerReader server : servers()) {
+            if (server.info("memory").text("number_of_libraries").isEmpty() && server.libraries() == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @Override
     public String locationOf(String key) {
         return ownerOf(key).address();

@@ -218,7 +218,11 @@ public final class LiveVerification implements AutoCloseable {
                 } else {
                     found.countKeys(originals.keyCount(_ -> true));
                 }
-                comparison.libraries();
+                if (originals.hidesLibraries()) {
+                    out.println("NOT COMPARED: function libraries, because the source refuses FUNCTION LIST.");
+                } else {
+                    comparison.libraries();
+                }
             };
             // The stopped writers wait for the result.
             ToolException failure = supervise(task, () -> writersStopped && found.isSaturated());
