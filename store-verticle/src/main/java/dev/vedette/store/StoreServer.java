@@ -336,6 +336,8 @@ public final class StoreServer {
                 environment::afterIo,
                 scripts::afterwards,
                 Documents::contentOf,
+                eviction::freeMemory,
+                eviction::evictForExtension,
                 memory.headroom::temporaryLeftBytes,
                 () -> shards));
         InstalledExtensions.all().forEach(dataset.extensions::install);

@@ -1,10 +1,12 @@
 package dev.vedette.search;
 
+import dev.vedette.search.index.Catalog;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,16 @@ public final class SearchServer implements AutoCloseable {
     /** Sends a command whose arguments are separated by spaces, and returns the {@link #text} of its reply. */
     public String run(String command) {
         return text(call((Object[]) command.split(" ", -1)));
+    }
+
+    /** Returns one field of FT.INFO. */
+    public String info(String index, String field) {
+        List<Reply> pairs = call("FT.INFO", index).elements();
+        return text(pairs.get(pairs.indexOf(Reply.Bulk.of(field)) + 1));
+    }
+
+    public Catalog catalog() {
+        return (Catalog) server.store.dataset.extensions.state(Catalog.EXTENSION);
     }
 
     /** Returns a reply's scalars, separated by spaces. */

@@ -58,7 +58,7 @@ public enum EvictionPolicy {
     }
 
     /** Returns whether only keys with a TTL can be evicted. */
-    boolean isOnlyWithTtl() {
+    public boolean isOnlyWithTtl() {
         return onlyWithTtl;
     }
 

@@ -601,6 +601,19 @@ public final class Call extends Request {
         return defer(DeferredCall.Work.READ);
     }
 
+    @Override
+    public void repeatLater(Object progress) {
+        propagation.keepOnlyAdditions();
+        session.setProgress(progress);
+        session.postpone();
+        dataset.extensions.resumeClientsLater();
+    }
+
+    @Override
+    public @Nullable Object progress() {
+        return session.progress();
+    }
+
     /** Blocks the client until the returned call is completed. */
     public DeferredCall defer(DeferredCall.Work work) {
         DeferredCall deferred = new DeferredCall(this, work);

@@ -126,7 +126,7 @@ public final class Dispatcher {
      * Runs a command from a client.
      *
      * @param encoded the command's RESP bytes if they are a canonical array of bulk strings, otherwise null
-     * @return false if the command was postponed with no effect; dispatch it again after {@link
+     * @return false if the command was postponed, or has run only one slice; dispatch it again after {@link
      *     dev.vedette.store.state.session.SessionTransport#resume}
      */
     public boolean dispatch(Session session, Args args, byte @Nullable [] encoded, int from, int length) {
@@ -146,6 +146,9 @@ public final class Dispatcher {
                 && found != null
                 && session.replies().errors() != errors) {
             watch.failed(session, found, replyStart);
+        }
+        if (done && session.progress() != null) {
+            session.setProgress(null);
         }
         if (session.options.isAsking() && done && !session.inTransaction()) {
             session.options.consumeAsking();
@@ -242,7 +245,7 @@ public final class Dispatcher {
         dataset.changes.setDeferringLocal(fromMaster);
         blocked.afterCommand();
         dataset.changes.setDeferringLocal(false);
-        return true;
+        return session.progress() == null || !session.isPostponed();
     }
 
     /** Discards the client's queued transaction and its watched keys. */

@@ -150,6 +150,11 @@ public final class Propagation {
         }
     }
 
+    /** Lets the {@linkplain #additionalDeletion additional deletions} replace the original command. */
+    void keepOnlyAdditions() {
+        mode = Mode.REPLACED;
+    }
+
     /** Suppresses propagation of the original command. */
     public void suppress() {
         mode = Mode.NOTHING;

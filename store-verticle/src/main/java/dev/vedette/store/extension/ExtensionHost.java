@@ -1,6 +1,5 @@
 package dev.vedette.store.extension;
 
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +21,18 @@ public interface ExtensionHost {
     /** Returns the current value of an integer directive. */
     long integerDirective(String name);
 
-    /** Replaces the prefixes of the keys whose changes are reported. With an empty list, commands have no additional cost. */
-    void watchKeys(List<byte[]> prefixes);
+    FreeMemory freeMemory();
+
+    /** Evicts keys if maxmemory is exceeded. Returns whether eviction is on and has enough keys. Call between commands. */
+    boolean evict();
+
+    /** Reports a change of {@link ExtensionState#watches}. Unless {@code any} key is watched, commands have no additional cost. */
+    void watchKeys(boolean any);
 
     /** Calls {@link ExtensionState#keyChanged} now for all changes that have not been reported yet. */
     void reportChanges();
 
-    /** Lets the writers continue that {@link ExtensionState#isBackedUp} has paused. */
+    /** Lets the writers continue that {@link ExtensionState#holdsWriters} has paused. */
     void resumeWriters();
 
     /**

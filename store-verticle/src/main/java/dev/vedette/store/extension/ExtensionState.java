@@ -19,14 +19,20 @@ public interface ExtensionState {
      */
     void reset(List<byte[][]> definitions);
 
+    /** Returns whether changes of this key are reported. Called during a change, so it must not read keys. */
+    boolean watches(byte[] key);
+
     /**
-     * Reports that a {@linkplain ExtensionHost#watchKeys watched} key may have been created, changed or removed. Called between
+     * Reports that a watched key may have been created, changed or removed. Called between
      * commands or from {@link ExtensionHost#reportChanges}, so the key can be read. The array may be retained.
      */
     void keyChanged(byte[] key);
 
-    /** Returns whether writers of watched keys must wait for {@link ExtensionHost#resumeWriters}. Called before such writes. */
+    /** Returns whether any writers may have to wait. Called before each command, so it must be cheap. */
     boolean isBackedUp();
+
+    /** Returns whether writers of this key must wait for {@link ExtensionHost#resumeWriters}. */
+    boolean holdsWriters(byte[] key);
 
     /** Returns whether this state is still being built from the keys. A part that has failed does not count. */
     default boolean isBuilding() {
@@ -35,6 +41,15 @@ public interface ExtensionState {
 
     /** Returns this state's share of {@code used_memory}. Called before each command, so it must be cheap. */
     long memoryBytes();
+
+    /** Returns all heap memory of this state. Temporary memory counts here, and causes no eviction. */
+    long heapBytes();
+
+    /** Like {@link #heapBytes}, outside the heap. */
+    long offHeapBytes();
+
+    /** Returns the number of parts, such as indexes, that have failed or do not fit in memory. */
+    int failedParts();
 
     /** Stops all threads and frees all memory, because the server is stopping. */
     void close();

@@ -106,6 +106,16 @@ public interface ModuleCall {
     /** Blocks the client until the result is completed. The handler must not write a reply. */
     DeferredReply defer();
 
+    /**
+     * Ends one slice of a long write. The command is admitted and run again after other clients had their turn. The handler must not
+     * write a reply, and the command itself is not propagated. Requires {@link #mayBlock}.
+     */
+    void repeatLater(Object progress);
+
+    /** Returns the argument of this command's last {@link #repeatLater}, or null in its first run. */
+    @Nullable
+    Object progress();
+
     /** Returns whether the client may read, or modify, every key of database 0 that starts with the prefix. */
     boolean mayAccessPrefix(byte[] prefix, boolean write);
 

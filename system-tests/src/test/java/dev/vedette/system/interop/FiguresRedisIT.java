@@ -91,6 +91,8 @@ class FiguresRedisIT {
             "mem_replication_retained",
             "mem_large_values",
             "mem_search_indexes",
+            "mem_search_total",
+            "search_failed_indexes",
             "jvm_gc_pause_seconds",
             "jvm_gc_pauses",
             "jvm_heap_committed",

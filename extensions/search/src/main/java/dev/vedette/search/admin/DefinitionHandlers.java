@@ -11,7 +11,6 @@ import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.ModuleCall;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,11 +118,12 @@ public final class DefinitionHandlers {
                 || (deletesDocuments && !Catalog.permits(call, definition, true))) {
             return;
         }
-        List<byte[]> keys = deletesDocuments ? catalog.keys(definition.name()) : List.of();
+        if (deletesDocuments && !catalog.deleteDocuments(call, definition.name())) {
+            return;
+        }
         catalog.drop(definition.name());
         // A replica's index may still be building, so it gets one DEL per key instead of DD.
         call.propagate("FT.DROPINDEX".getBytes(UTF_8), definition.name().getBytes(UTF_8));
-        keys.forEach(call::deleteKey);
         changed(call);
     }
 

@@ -30,8 +30,7 @@ public final class ReportHandlers {
                 .map(Map.Entry::getKey)
                 .toList();
         long indexCursors = catalog.cursors().count(name);
-        long allCursors =
-                catalog.names().stream().mapToLong(catalog.cursors()::count).sum();
+        long allCursors = catalog.cursors().count();
         catalog.reports().run(call, name, DEFAULT_TIMEOUT, source -> {
             InfoReport report = new InfoReport(source.definition(), source.status(), aliases, indexCursors, allCursors);
             return report::writeTo;

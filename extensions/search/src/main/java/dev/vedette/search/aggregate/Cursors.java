@@ -44,6 +44,10 @@ public final class Cursors {
         return memory.takenBytes();
     }
 
+    public int count() {
+        return open.size();
+    }
+
     /** Returns the number of an index's open cursors. */
     public int count(String index) {
         return (int) open.values().stream()

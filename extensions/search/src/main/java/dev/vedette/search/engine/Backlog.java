@@ -1,13 +1,14 @@
 package dev.vedette.search.engine;
 
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.MemoryBudget.Use;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
 
-/** Estimates the time and memory of the queued tasks, for backpressure. Not thread-safe, except {@link #isBackedUp}. */
+/** Estimates the time and memory of queued tasks, for backpressure. Guarded by the queue's lock. */
 final class Backlog {
 
     private static final long MICROS_MAX = 200_000;
-    private static final long BYTES_MAX = 32 << 20;
 
     private static final int TASK_MICROS = 5;
     private static final int TASK_BYTES = 48;
@@ -19,11 +20,12 @@ final class Backlog {
     private static final int GRAPH_ELEMENTS_PER_MICRO = 100;
 
     private final long graphMicros;
+    private final MemoryBudget.Share memory;
     private long micros;
-    private long bytes;
-    private volatile boolean backedUp;
+    private boolean backedUp;
 
-    Backlog(IndexDefinition definition) {
+    Backlog(IndexDefinition definition, MemoryBudget budget) {
+        memory = budget.share(Use.QUEUES);
         long sum = 0;
         for (Attribute attribute : definition.attributes()) {
             if (attribute.type() instanceof Attribute.Vector vector && vector.algorithm() == Attribute.Algorithm.HNSW) {
@@ -35,19 +37,20 @@ final class Backlog {
 
     void add(Task task) {
         count(task, 1);
-        if (micros > MICROS_MAX || bytes > BYTES_MAX) {
-            backedUp = true;
-        }
+        backedUp |= micros > MICROS_MAX;
     }
 
-    /** Returns true if this ends a backed-up period: the backlog has fallen to half of both limits. */
-    boolean remove(Task task) {
+    void remove(Task task) {
         count(task, -1);
-        if (backedUp && micros <= MICROS_MAX / 2 && bytes <= BYTES_MAX / 2) {
-            backedUp = false;
-            return true;
-        }
-        return false;
+        backedUp &= micros > MICROS_MAX / 2;
+    }
+
+    long micros() {
+        return micros;
+    }
+
+    long bytes() {
+        return memory.bytes();
     }
 
     boolean isBackedUp() {
@@ -58,9 +61,9 @@ final class Backlog {
         long size = switch (task) {
             case Task.Put put -> put.document().bytes();
             case Task.Remove remove -> (long) TASK_BYTES + remove.key().length;
-            case Task.Barrier _, Task.Merged _ -> TASK_BYTES;
+            case Task.Barrier _, Task.Merged _, Task.IdleCheck _ -> TASK_BYTES;
         };
-        bytes += sign * size;
+        memory.add(sign * size);
         micros += sign * (TASK_MICROS + size / BYTES_PER_MICRO + (task instanceof Task.Put ? graphMicros : 0));
     }
 }

@@ -1,41 +1,59 @@
 package dev.vedette.search.engine;
 
 import dev.vedette.search.document.RawDocument;
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.Scheduler;
 import dev.vedette.search.schema.IndexDefinition;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One index. Changes take effect in the order of the calls, on a thread that exists only while there is work. Thread-safe, and no
- * method waits for indexing. An unexpected failure is logged, and fails all later snapshots.
+ * One index. Changes take effect in the order of the calls, on the scheduler's threads. Thread-safe, and no
+ * method waits for indexing. An unexpected failure fails all later snapshots.
  */
 public final class IndexEngine implements AutoCloseable {
 
+    /**
+     * The queued work. Each kind is backed up from when it exceeds about 0.2 s, until it has fallen to half.
+     *
+     * @param micros a rough estimate
+     */
+    public record Load(long bytes, long micros, boolean buildBackedUp, boolean writesBackedUp) {}
+
     private final String name;
-    private final System.Logger log;
-    private final Runnable drained;
-    private final MemoryEstimate memory = new MemoryEstimate();
+    private final Runnable progressed;
+    private final Consumer<Throwable> failed;
+    private final MemoryEstimate memory;
     private final Failures failures = new Failures();
-    private final Backlog backlog;
     private final TaskQueue queue;
     private final Indexer indexer;
 
-    /** @param drained called on any thread when {@link #isBackedUp} becomes false, except by {@link #close} */
-    public IndexEngine(IndexDefinition definition, System.Logger log, Runnable drained) {
+    /** @param progressed called after each slice of indexing. Both callbacks run on the scheduler's threads. */
+    public IndexEngine(
+            IndexDefinition definition,
+            Scheduler scheduler,
+            MemoryBudget budget,
+            Runnable progressed,
+            Consumer<Throwable> failed) {
         this.name = definition.name();
-        this.log = log;
-        this.drained = drained;
-        this.backlog = new Backlog(definition);
-        this.queue = new TaskQueue(backlog, this::index, drained);
-        this.indexer = new Indexer(definition, queue, memory, failures, this::fail);
+        this.progressed = progressed;
+        this.failed = failed;
+        this.memory = new MemoryEstimate(budget);
+        this.queue = new TaskQueue(definition, budget, () -> scheduler.index(0, this::index));
+        this.indexer = new Indexer(definition, scheduler, budget, queue, memory, failures, this::fail);
     }
 
     /** Replaces the key's document. If the new one is invalid or FILTER excludes it, this only removes the old one. */
     public void put(RawDocument document) {
-        memory.putQueued(document.bytes());
-        queue.add(new Task.Put(document));
+        queue.add(new Task.Put(document, false));
+    }
+
+    /** Like {@link #put}, for a build. */
+    public void putScanned(RawDocument document) {
+        queue.add(new Task.Put(document, true));
     }
 
     /** Retains the array. */
@@ -53,12 +71,39 @@ public final class IndexEngine implements AutoCloseable {
         return queue.snapshot();
     }
 
-    /** Returns true from when the queue exceeds about 0.2 s of work or 32 MB, until it has fallen to half. */
-    public boolean isBackedUp() {
-        return backlog.isBackedUp();
+    /** Runs the task, on any thread, once all earlier changes are searchable. Does not open Lucene for an empty index. */
+    public void whenApplied(Runnable task) {
+        if (unpublishedKeys().isEmpty()) {
+            task.run();
+        } else {
+            var _ = snapshot().thenAccept(IndexSnapshot::close).thenRun(task);
+        }
     }
 
-    /** Returns the estimated memory of the live documents. Deleted documents and the copies of a running merge do not count. */
+    /** Returns the snapshot of the last refresh, which the caller closes. Returns null before the first one. */
+    public @Nullable IndexSnapshot latest() {
+        return queue.latest();
+    }
+
+    /** Returns the keys that have changed since the last refresh. */
+    public List<byte[]> unpublishedKeys() {
+        return queue.unpublishedKeys();
+    }
+
+    public Load load() {
+        return queue.load();
+    }
+
+    public boolean isMerging() {
+        return indexer.isMerging();
+    }
+
+    /** As of the last refresh. */
+    public long documents() {
+        return memory.documents();
+    }
+
+    /** Returns the live documents' share of the segments. */
     public long memoryBytes() {
         return memory.bytes();
     }
@@ -73,7 +118,7 @@ public final class IndexEngine implements AutoCloseable {
         return failures.recent();
     }
 
-    /** Discards the queue and fails the pending snapshots. Open snapshots stay usable. The threads end in the background. */
+    /** Discards the queue and fails the pending snapshots. Open snapshots stay usable. Lucene closes in the background. */
     @Override
     public void close() {
         queue.stop("Index " + name + " was dropped or rebuilt during the query");
@@ -81,14 +126,15 @@ public final class IndexEngine implements AutoCloseable {
     }
 
     private void index() {
-        indexer.run();
+        indexer.runSlice();
+        progressed.run();
     }
 
     private void fail(Throwable cause) {
-        queue.stop("Index " + name + " has failed with " + cause.getClass().getSimpleName()
-                + "; see the log, then drop and recreate the index");
-        memory.release();
-        log.log(Level.ERROR, "Search index " + name + " has failed; drop and recreate it", cause);
-        drained.run();
+        if (!queue.isStopped()) {
+            failed.accept(cause);
+            queue.stop("Index " + name + " has failed with " + cause.getClass().getSimpleName());
+            memory.release();
+        }
     }
 }

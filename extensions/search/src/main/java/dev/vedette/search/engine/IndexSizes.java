@@ -9,6 +9,8 @@ package dev.vedette.search.engine;
  */
 public record IndexSizes(long documentIds, long terms, long records, long positions, Bytes bytes) {
 
+    public static final IndexSizes EMPTY = new IndexSizes(0, 0, 0, 0, new Bytes(0, 0, 0, 0, 0));
+
     /**
      * The memory of each kind of file.
      *

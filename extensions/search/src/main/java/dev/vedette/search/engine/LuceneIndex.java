@@ -6,11 +6,12 @@ import dev.vedette.search.engine.fields.DocumentFields;
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.TermBytes;
 import dev.vedette.search.engine.storage.CompactingMergePolicy;
+import dev.vedette.search.engine.storage.Merges;
 import dev.vedette.search.engine.storage.Writers;
+import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.schema.IndexDefinition;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.function.Consumer;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexFileNames;
 import org.apache.lucene.index.IndexWriter;
@@ -30,12 +31,12 @@ final class LuceneIndex implements Closeable {
     private IndexedDigests digests;
     private IndexSizes.Bytes readerBytes = new IndexSizes.Bytes(0, 0, 0, 0, 0);
 
-    /** The callbacks run on a merge thread. The merged segments are freed only after a {@link #refresh}. */
-    LuceneIndex(IndexDefinition definition, Runnable merged, Consumer<Throwable> mergeFailed) throws IOException {
+    /** Merged segments are freed only after a {@link #refresh}. */
+    LuceneIndex(IndexDefinition definition, Merges merges, MemoryBudget budget) throws IOException {
         Writers.silenceLucene();
         this.definition = definition;
-        this.mergePolicy = new CompactingMergePolicy();
-        this.writer = Writers.open(definition, mergePolicy, merged, mergeFailed);
+        this.mergePolicy = new CompactingMergePolicy(budget);
+        this.writer = Writers.open(definition, mergePolicy, merges, budget);
         this.reader = DirectoryReader.open(writer);
         this.digests = new IndexedDigests(reader);
     }
@@ -118,6 +119,10 @@ final class LuceneIndex implements Closeable {
     /** As of the last refresh. */
     int documents() {
         return reader.numDocs();
+    }
+
+    int segments() {
+        return reader.leaves().size();
     }
 
     /** Aborts the merges and waits for their threads. Open snapshots stay usable. */

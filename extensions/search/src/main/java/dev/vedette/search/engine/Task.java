@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 /** One entry of an index's queue. */
 sealed interface Task {
 
-    record Put(RawDocument document) implements Task {}
+    /** @param scanned whether a build has queued the document, rather than a write */
+    record Put(RawDocument document, boolean scanned) implements Task {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared or modified
     record Remove(byte[] key) implements Task {}
@@ -14,6 +15,9 @@ sealed interface Task {
     /** Requests a snapshot of exactly the tasks before it. */
     record Barrier(CompletableFuture<IndexSnapshot> snapshot) implements Task {}
 
-    /** Requests a refresh, which frees the segments that a merge has replaced. */
-    record Merged() implements Task {}
+    /** After a completed merge, a refresh frees the old segments. A cancelled one is retried when the index is idle. */
+    record Merged(boolean completed) implements Task {}
+
+    /** Requests a refresh and a compaction, if there was no recent task. */
+    record IdleCheck() implements Task {}
 }

@@ -1,39 +1,60 @@
 package dev.vedette.search.engine;
 
+import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.schema.IndexDefinition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index's FIFO queue and its latest snapshot. It starts the indexing thread on demand, and at most one runs at a time.
+ * An index's FIFO queue and its latest snapshot. It schedules a slice of indexing on demand, and at most one at a time.
  * Thread-safe. No Lucene I/O and no callback runs under its lock, so callers never wait for indexing.
  */
 final class TaskQueue {
 
     private final Deque<Task> tasks = new ArrayDeque<>();
-    private final Backlog backlog;
-    private final Runnable indexing;
-    private final Runnable drained;
+    private final Runnable scheduleSlice;
+
+    // Separate, so that a build and the writers each get half of the indexing time.
+    private final Backlog scanned;
+    private final Backlog written;
+
     private boolean running;
-
-    /** The number of puts and removals ever added. */
-    private long changes;
-
     private @Nullable ReaderSnapshot latest;
-    private long changesInLatest;
+
+    /** The key of each put and removal that {@link #latest} lacks, in order. */
+    private final Deque<byte[]> unpublished = new ArrayDeque<>();
 
     /** Once set, the queue accepts nothing. */
     private @Nullable String stopReason;
 
-    /** @param indexing the body of the indexing thread */
-    TaskQueue(Backlog backlog, Runnable indexing, Runnable drained) {
-        this.backlog = backlog;
-        this.indexing = indexing;
-        this.drained = drained;
+    TaskQueue(IndexDefinition definition, MemoryBudget budget, Runnable scheduleSlice) {
+        this.scheduleSlice = scheduleSlice;
+        scanned = new Backlog(definition, budget);
+        written = new Backlog(definition, budget);
+    }
+
+    private Backlog backlog(Task task) {
+        return task instanceof Task.Put put && put.scanned() ? scanned : written;
+    }
+
+    synchronized IndexEngine.Load load() {
+        return new IndexEngine.Load(
+                scanned.bytes() + written.bytes(),
+                scanned.micros() + written.micros(),
+                scanned.isBackedUp(),
+                written.isBackedUp());
+    }
+
+    synchronized List<byte[]> unpublishedKeys() {
+        return List.copyOf(unpublished);
+    }
+
+    synchronized @Nullable IndexSnapshot latest() {
+        return latest == null ? null : latest.share();
     }
 
     synchronized void add(Task task) {
@@ -41,9 +62,11 @@ final class TaskQueue {
             return;
         }
         tasks.addLast(task);
-        backlog.add(task);
-        if (task instanceof Task.Put || task instanceof Task.Remove) {
-            changes++;
+        backlog(task).add(task);
+        if (task instanceof Task.Put put) {
+            unpublished.add(put.document().key());
+        } else if (task instanceof Task.Remove(byte[] key)) {
+            unpublished.add(key);
         }
         wake();
     }
@@ -51,7 +74,7 @@ final class TaskQueue {
     synchronized CompletableFuture<IndexSnapshot> snapshot() {
         if (stopReason != null) {
             return CompletableFuture.failedFuture(new SearchException(stopReason));
-        } else if (latest != null && changesInLatest == changes) {
+        } else if (latest != null && unpublished.isEmpty()) {
             return CompletableFuture.completedFuture(latest.share());
         }
         CompletableFuture<IndexSnapshot> snapshot = new CompletableFuture<>();
@@ -59,51 +82,47 @@ final class TaskQueue {
         return snapshot;
     }
 
-    /** Takes over a snapshot of the first {@code appliedChanges} changes, and closes the previous one. */
+    /** Takes over a snapshot with {@code appliedChanges} further changes, and closes the previous one. */
     void publish(@Nullable ReaderSnapshot snapshot, long appliedChanges) {
         ReaderSnapshot previous;
         synchronized (this) {
             previous = latest;
             latest = snapshot;
-            changesInLatest = appliedChanges;
+            for (long i = 0; i < appliedChanges; i++) {
+                unpublished.poll();
+            }
         }
         if (previous != null) {
             previous.close();
         }
     }
 
-    /** Returns the next task, which stays queued until {@link #done}. Returns null after the wait, or once stopped. */
-    synchronized @Nullable Task peek(long waitMillis) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
-        while (tasks.isEmpty() && stopReason == null && end - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-        }
+    /** Returns the next task, which stays queued until {@link #done}. */
+    synchronized @Nullable Task peek() {
         return tasks.peekFirst();
     }
 
     /** Removes the task that {@link #peek} has returned. */
-    void done() {
-        boolean hasDrained;
-        synchronized (this) {
-            Task task = tasks.pollFirst();
-            hasDrained = task != null && backlog.remove(task);
-        }
-        if (hasDrained) {
-            drained.run();
+    synchronized void done() {
+        Task task = tasks.pollFirst();
+        if (task != null) {
+            backlog(task).remove(task);
         }
     }
 
-    /** Returns true if the indexing thread must end now. The next task then starts another. */
-    synchronized boolean retire() {
-        running = !tasks.isEmpty() || stopReason != null;
-        return !running;
+    /** Schedules the next slice if there is more to do. */
+    synchronized void endSlice() {
+        running = false;
+        if (!tasks.isEmpty() || stopReason != null) {
+            wake();
+        }
     }
 
     synchronized boolean isStopped() {
         return stopReason != null;
     }
 
-    /** Discards all tasks, and fails the pending and future snapshots. The indexing thread then closes Lucene. */
+    /** Discards all tasks, and fails the pending and future snapshots. A last slice then closes Lucene. */
     void stop(String reason) {
         List<Task> discarded;
         synchronized (this) {
@@ -113,10 +132,9 @@ final class TaskQueue {
             stopReason = reason;
             discarded = List.copyOf(tasks);
             tasks.clear();
-            discarded.forEach(backlog::remove);
-            if (running || latest != null) {
-                wake();
-            }
+            unpublished.clear();
+            discarded.forEach(task -> backlog(task).remove(task));
+            wake();
         }
         for (Task task : discarded) {
             if (task instanceof Task.Barrier barrier) {
@@ -126,17 +144,9 @@ final class TaskQueue {
     }
 
     private void wake() {
-        if (running) {
-            notifyAll();
-            return;
+        if (!running) {
+            running = true;
+            scheduleSlice.run();
         }
-        Thread thread = Thread.ofPlatform()
-                .daemon()
-                .name("vedette-search-index")
-                .inheritInheritableThreadLocals(false)
-                .unstarted(indexing);
-        thread.setContextClassLoader(TaskQueue.class.getClassLoader());
-        thread.start();
-        running = true;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * One Lucene index with its queue and indexing thread. Input: changed keys, and requests for hits. Output: snapshots and their
- * hits. Thread: any; Lucene is written only on the indexing thread.
+ * One Lucene index with its queue. Input: changed keys, and requests for hits. Output: snapshots and their
+ * hits. Thread: any; Lucene is written on one indexing thread at a time.
  */
 @ApiStatus.Internal
 @NullMarked

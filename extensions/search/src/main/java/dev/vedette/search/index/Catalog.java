@@ -6,7 +6,9 @@ import dev.vedette.commands.Args;
 import dev.vedette.search.aggregate.Cursors;
 import dev.vedette.search.cluster.ClusterDefinitions;
 import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.MemoryBudget.Use;
 import dev.vedette.search.limits.QueryMemory;
+import dev.vedette.search.limits.Scheduler;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner;
 import dev.vedette.search.rows.ShardQueries;
@@ -28,6 +30,8 @@ public final class Catalog implements ExtensionState {
     public static final String EXTENSION = "search";
 
     private final ExtensionHost host;
+    private final Scheduler scheduler = new Scheduler();
+    private final MemoryBudget budget = new MemoryBudget();
     private final Indexes indexes;
     private final Queries queries;
     private final Cursors cursors;
@@ -35,9 +39,8 @@ public final class Catalog implements ExtensionState {
 
     public Catalog(ExtensionHost host) {
         this.host = host;
-        indexes = new Indexes(host, this::scanned);
-        MemoryBudget budget = new MemoryBudget();
-        queries = new Queries(host, indexes, budget);
+        indexes = new Indexes(host, scheduler, budget, this::advanced);
+        queries = new Queries(host, indexes, scheduler, budget);
         cursors = new Cursors(host, new QueryMemory(budget));
         clusterDefinitions = new ClusterDefinitions(host);
     }
@@ -51,12 +54,20 @@ public final class Catalog implements ExtensionState {
         return IndexAccess.permits(call, definition, write);
     }
 
-    private void scanned() {
-        queries.retryWaiting();
+    private void advanced(LiveIndex index) {
+        queries.advance(index.definition().name(), false);
     }
 
     public ExtensionHost host() {
         return host;
+    }
+
+    MemoryBudget budget() {
+        return budget;
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
     }
 
     public List<String> names() {
@@ -70,19 +81,25 @@ public final class Catalog implements ExtensionState {
 
     /** Creates an index, or replaces and rebuilds the one of the same name. */
     public void put(IndexDefinition definition) {
-        boolean replaces = names().contains(definition.name());
+        IndexDefinition old = find(definition.name());
+        boolean replaces = old != null && old.name().equals(definition.name());
         indexes.put(definition, replaces || !definition.options().contains(IndexDefinition.Option.SKIPINITIALSCAN));
     }
 
     /** Removes an index with its aliases and cursors. */
     public void drop(String name) {
+        // Queries that arrived earlier, perhaps through an alias that has moved since, still get their results.
+        queries.advance(name, true);
         indexes.drop(name);
         cursors.dropIndex(name);
     }
 
-    /** Returns the keys of an index's documents in this server. Blocks the event loop. */
-    public List<byte[]> keys(String name) {
-        return queries.keys(indexes.require(name));
+    /**
+     * Deletes an index's documents in this server, and propagates one DEL for each. Returns false if it has not finished: the
+     * handler must then return without a reply, and the command runs again.
+     */
+    public boolean deleteDocuments(ModuleCall call, String name) {
+        return DocumentDeletion.run(call, host, indexes, indexes.require(name));
     }
 
     /** Returns the index name of each alias. */
@@ -134,7 +151,7 @@ public final class Catalog implements ExtensionState {
     /** Recreates every valid definition before it throws for an invalid one. */
     @Override
     public void reset(List<byte[][]> definitions) {
-        names().forEach(this::drop);
+        dropAll();
         List<String> invalid = new ArrayList<>();
         for (byte[][] definition : definitions) {
             Args command = Args.of(definition);
@@ -146,6 +163,14 @@ public final class Catalog implements ExtensionState {
         }
         if (!invalid.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", invalid));
+        }
+    }
+
+    private void dropAll() {
+        List.copyOf(aliases().keySet()).forEach(this::removeAlias);
+        for (String name : names()) {
+            indexes.drop(name);
+            cursors.dropIndex(name);
         }
     }
 
@@ -162,39 +187,56 @@ public final class Catalog implements ExtensionState {
     }
 
     @Override
+    public boolean watches(byte[] key) {
+        return !indexes.covering(key).isEmpty();
+    }
+
+    @Override
     public void keyChanged(byte[] key) {
-        for (LiveIndex index : indexes.all()) {
-            index.keyChanged(key);
+        for (LiveIndex index : indexes.covering(key)) {
+            indexes.feeder().keyChanged(index, key);
         }
     }
 
     @Override
     public boolean isBackedUp() {
-        for (LiveIndex index : indexes.all()) {
-            if (index.isBackedUp()) {
-                return true;
-            }
-        }
-        return false;
+        return indexes.feeder().hasLagging();
+    }
+
+    @Override
+    public boolean holdsWriters(byte[] key) {
+        return indexes.covering(key).stream().anyMatch(indexes.feeder()::holdsWriters);
     }
 
     @Override
     public boolean isBuilding() {
-        return indexes.all().stream().anyMatch(LiveIndex::isScanning);
+        return !indexes.feeder().builds().isEmpty();
+    }
+
+    @Override
+    public int failedParts() {
+        return indexes.supervisor().failedCount();
     }
 
     @Override
     public long memoryBytes() {
-        long bytes = cursors.memoryBytes();
-        for (LiveIndex index : indexes.all()) {
-            bytes += index.memoryBytes();
-        }
-        return bytes;
+        return budget.bytes(Use.DOCUMENTS);
+    }
+
+    @Override
+    public long heapBytes() {
+        return budget.heapBytes();
+    }
+
+    @Override
+    public long offHeapBytes() {
+        return budget.bytes(Use.OFF_HEAP);
     }
 
     @Override
     public void close() {
         queries.close();
-        indexes.all().forEach(LiveIndex::close);
+        indexes.all().forEach(index -> index.close("ERR The server is stopping"));
+        scheduler.close();
     }
 }

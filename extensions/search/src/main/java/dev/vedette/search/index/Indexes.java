@@ -1,33 +1,54 @@
 package dev.vedette.search.index;
 
+import dev.vedette.search.engine.IndexEngine;
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.Scheduler;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.ExtensionHost;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A server's indexes and aliases, by name. Thread: the event loop. */
 final class Indexes {
 
     private final ExtensionHost host;
-    private final Runnable onScanned;
+    private final Scheduler scheduler;
+    private final MemoryBudget budget;
+    private final Prefixes prefixes = new Prefixes();
+    private final Feeder feeder;
+    private final Supervisor supervisor;
     private final Map<String, LiveIndex> byName = new TreeMap<>();
     private final Map<String, String> aliases = new TreeMap<>();
 
-    /** The values of {@link #byName}, for the checks before each command. */
-    private List<LiveIndex> all = List.of();
-
-    Indexes(ExtensionHost host, Runnable onScanned) {
+    Indexes(ExtensionHost host, Scheduler scheduler, MemoryBudget budget, Consumer<LiveIndex> onAdvanced) {
         this.host = host;
-        this.onScanned = onScanned;
+        this.scheduler = scheduler;
+        this.budget = budget;
+        feeder = new Feeder(
+                host, budget, prefixes, onAdvanced, index -> supervisor().checkBuild(index));
+        supervisor = new Supervisor(host, budget, this, feeder);
     }
 
-    List<LiveIndex> all() {
-        return all;
+    Feeder feeder() {
+        return feeder;
+    }
+
+    Supervisor supervisor() {
+        return supervisor;
+    }
+
+    Collection<LiveIndex> all() {
+        return Collections.unmodifiableCollection(byName.values());
+    }
+
+    Set<LiveIndex> covering(byte[] key) {
+        return prefixes.covering(key);
     }
 
     @Nullable
@@ -46,36 +67,47 @@ final class Indexes {
     }
 
     /** Creates or replaces an index. */
-    void put(IndexDefinition definition, boolean scans) {
+    LiveIndex put(IndexDefinition definition, boolean scans) {
         // Earlier writes must not reach an index that skips the existing keys.
         host.reportChanges();
-        LiveIndex index = new LiveIndex(definition, host, onScanned);
+        LiveIndex index = new LiveIndex(definition, scans, host, budget, this::newEngine);
         LiveIndex old = byName.put(definition.name(), index);
         if (old != null) {
-            old.close();
+            close(old);
         }
-        changed();
+        prefixes.add(index);
+        host.watchKeys(true);
+        supervisor.start();
         if (scans) {
-            index.startScan();
+            feeder.build(index);
         }
+        return index;
+    }
+
+    private IndexEngine newEngine(LiveIndex index) {
+        return new IndexEngine(
+                index.definition(),
+                scheduler,
+                budget,
+                feeder::engineProgressed,
+                cause -> host.later(() -> supervisor.writerFailed(index, cause)));
     }
 
     /** Removes an index and its aliases. */
     void drop(String name) {
         LiveIndex old = byName.remove(name);
         if (old != null) {
-            old.close();
+            close(old);
             aliases.values().removeIf(name::equals);
-            changed();
+            host.watchKeys(!byName.isEmpty());
         }
     }
 
-    private void changed() {
-        all = List.copyOf(byName.values());
-        List<byte[]> prefixes = new ArrayList<>();
-        all.forEach(index -> prefixes.addAll(index.definition().prefixes()));
-        host.watchKeys(prefixes);
-        host.later(host::resumeWriters);
+    private void close(LiveIndex index) {
+        index.close("No such index " + index.definition().name());
+        prefixes.remove(index);
+        feeder.remove(index);
+        supervisor.remove(index);
     }
 
     Map<String, String> aliases() {

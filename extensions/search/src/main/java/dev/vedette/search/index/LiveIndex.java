@@ -2,61 +2,72 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.document.RawDocument;
 import dev.vedette.search.engine.IndexEngine;
+import dev.vedette.search.engine.IndexSizes;
 import dev.vedette.search.engine.IndexSnapshot;
-import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.MemoryBudget.Use;
 import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.rows.IndexStatus;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.syntax.ByteText;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.SequencedSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one index equal to the keyspace: feeds it the changed keys, and the existing ones in short slices. Thread: the event loop. */
+/** One index, and the keys that its engine has yet to receive. Thread: the event loop. */
 final class LiveIndex {
 
-    private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
-    private static final int KEYS_PER_STEP = 16;
+    // The heap size of a key's name, without its bytes.
+    private static final int SCANNED_KEY_BYTES = 28;
+    private static final int OVERFLOW_KEY_BYTES = 100;
 
-    /** A longer scan inside a transaction could cause a failover. */
-    private static final long BLOCKING_SCAN_MILLIS_MAX = 500;
+    /** A shorter queue may grow even while other indexes have filled the budget for queues. */
+    private static final long SHORT_QUEUE_BYTES = 256 << 10;
 
-    /** The scan keeps the queue full, so writers wait only once they have added this many changes to a full queue. */
-    private static final int CHANGES_BESIDE_SCAN_MAX = 1000;
-
-    /** A master's stream and the AOF cannot wait. Once they have added this much to a full queue, only their keys' names are kept. */
-    private static final long EXCESS_BYTES_MAX = 32 << 20;
-
-    private static final int KEY_OVERHEAD_BYTES = 120;
+    // FT.INFO waits for at most this much work.
+    private static final int NEARLY_CURRENT_KEYS = 200;
+    private static final long NEARLY_CURRENT_MICROS = 500_000;
 
     private final IndexDefinition definition;
     private final ExtensionHost host;
-    private final Runnable onScanned;
+    private final MemoryBudget budget;
     private final IndexEngine engine;
-    private final FieldExpiries fieldExpiries = new FieldExpiries();
+    private final FieldExpiries fieldExpiries;
+    private final MemoryBudget.Share names;
 
-    /** The changed keys that did not fit in the queue. The scan indexes them. */
+    /** The keys that the build's scan has found. */
+    private Queue<byte[]> unbuilt = new ArrayDeque<>();
+
+    /** The changed keys that did not fit in the queue, because a transaction, a master's stream or the AOF cannot be paused. */
     private final SequencedSet<String> overflow = new LinkedHashSet<>();
 
-    private long excessBytes;
-    private boolean scanning;
-    private boolean sliceScheduled;
-    private long cursor;
-    private long scannedKeys;
-    private int changesBesideScan;
+    private final KeyCount count = new KeyCount();
+    private final boolean skipsOldKeys;
+    private boolean awaitsScan;
+    private long builtKeys;
+    private @Nullable String failure;
 
-    /** Creates an index without documents. */
-    LiveIndex(IndexDefinition definition, ExtensionHost host, Runnable onScanned) {
+    LiveIndex(
+            IndexDefinition definition,
+            boolean scans,
+            ExtensionHost host,
+            MemoryBudget budget,
+            Function<LiveIndex, IndexEngine> engines) {
         this.definition = definition;
         this.host = host;
-        this.onScanned = onScanned;
-        engine = new IndexEngine(definition, host.log(), () -> host.later(this::drained));
+        this.budget = budget;
+        awaitsScan = scans;
+        skipsOldKeys = !scans;
+        fieldExpiries = new FieldExpiries(budget);
+        names = budget.share(Use.KEY_NAMES);
+        engine = engines.apply(this);
     }
 
     IndexDefinition definition() {
@@ -68,32 +79,78 @@ final class LiveIndex {
         return engine;
     }
 
+    KeyCount count() {
+        return count;
+    }
+
+    boolean skipsOldKeys() {
+        return skipsOldKeys;
+    }
+
+    /** Returns the error for queries once the index is closed, and null before. */
+    @Nullable
+    String failure() {
+        return failure;
+    }
+
+    void close(String error) {
+        failure = error;
+        awaitsScan = false;
+        unbuilt = new ArrayDeque<>();
+        overflow.clear();
+        names.set(0);
+        fieldExpiries.clear();
+        engine.close();
+    }
+
+    // ------------------------------------------------------------------ changes
+
     void keyChanged(byte[] key) {
-        if (!covers(key)) {
+        count.keyChanged();
+        if (failure != null) {
             return;
         }
-        if (excessBytes > EXCESS_BYTES_MAX) {
-            overflow.add(ByteText.of(key));
-        } else {
-            update(key, host.nowMillis());
-            changesBesideScan += scanning && engine.isBackedUp() ? 1 : 0;
+        if (mayQueue()) {
+            update(key);
+        } else if (overflow.add(ByteText.of(key))) {
+            names.add((long) OVERFLOW_KEY_BYTES + key.length);
         }
     }
 
-    private boolean covers(byte[] key) {
-        for (byte[] prefix : definition.prefixes()) {
-            if (prefix.length <= key.length && Arrays.equals(prefix, 0, prefix.length, key, 0, prefix.length)) {
-                return true;
-            }
+    /** Queues one key that has overflowed or expired. Returns false if there is none, or no memory. */
+    boolean queueChange() {
+        if (!hasUnqueuedChanges() || !mayQueue()) {
+            return false;
         }
-        return false;
+        byte[] key = fieldExpiries.takeDue(host.nowMillis());
+        if (key == null) {
+            key = ByteText.bytes(overflow.removeFirst());
+            names.add(-(long) OVERFLOW_KEY_BYTES - key.length);
+        }
+        update(key);
+        return true;
     }
 
-    private void update(byte[] key, long nowMillis) {
-        RawDocument document = copy(key, nowMillis);
-        if (engine.isBackedUp()) {
-            excessBytes += KEY_OVERHEAD_BYTES + (document == null ? key.length : document.bytes());
-        }
+    boolean hasUnqueuedChanges() {
+        return !overflow.isEmpty() || fieldExpiries.isDue(host.nowMillis());
+    }
+
+    boolean holdsWriters() {
+        return !overflow.isEmpty() || engine.load().writesBackedUp();
+    }
+
+    private boolean mayQueue() {
+        long queuesMax = budget.workingBytes() * (engine.load().bytes() < SHORT_QUEUE_BYTES ? 2 : 1);
+        return budget.bytes(Use.QUEUES) < queuesMax && !awaitsMemory();
+    }
+
+    /** A merge frees its memory when it ends, so its index waits before the store has to reject writes. */
+    private boolean awaitsMemory() {
+        return budget.freeBytes() < (engine.isMerging() ? MemoryBudget.RESERVE_BYTES : -MemoryBudget.RESERVE_BYTES);
+    }
+
+    private void update(byte[] key) {
+        RawDocument document = copy(key);
         if (document == null) {
             engine.remove(key);
         } else {
@@ -101,136 +158,104 @@ final class LiveIndex {
         }
     }
 
-    private @Nullable RawDocument copy(byte[] key, long nowMillis) {
+    private @Nullable RawDocument copy(byte[] key) {
         KeyContent content = host.read(key);
-        RawDocument document = content == null ? null : RawDocument.copy(definition, key, content, nowMillis);
+        RawDocument document = content == null ? null : RawDocument.copy(definition, key, content, host.nowMillis());
         fieldExpiries.set(key, document == null ? -1 : document.nextFieldExpiryMillis());
         return document;
     }
 
-    /** Indexes the keys with expired hash fields again, for one slice of time. Returns true once none is left. */
-    boolean expireFields() {
-        long start = System.nanoTime();
-        do {
-            byte[] key = fieldExpiries.takeDue(host.nowMillis());
-            if (key == null) {
-                return true;
-            }
-            keyChanged(key);
-        } while (System.nanoTime() - start < SLICE_NANOS);
-        return false;
+    // ------------------------------------------------------------------ the build
+
+    boolean awaitsScan() {
+        return awaitsScan;
     }
 
-    /** Returns the index with all reported changes, and without the hash fields that have expired by the given time. */
-    CompletableFuture<IndexSnapshot> snapshot(long nowMillis) {
-        for (byte[] key = fieldExpiries.takeDue(nowMillis); key != null; key = fieldExpiries.takeDue(nowMillis)) {
-            update(key, nowMillis);
+    void scanned(byte[] key) {
+        KeyContent content = host.read(key);
+        if (content == null || (content.json() != null) != (definition.keyType() == IndexDefinition.KeyType.JSON)) {
+            return;
         }
-        return engine.snapshot();
+        count.keyScanned();
+        if (awaitsScan) {
+            unbuilt.add(key);
+            names.add((long) SCANNED_KEY_BYTES + key.length);
+        }
     }
 
-    boolean isBackedUp() {
-        return engine.isBackedUp() && (!scanning || changesBesideScan > CHANGES_BESIDE_SCAN_MAX);
+    void scanEnded() {
+        awaitsScan = false;
+        count.scanEnded();
     }
 
-    private void drained() {
-        changesBesideScan = 0;
-        excessBytes = 0;
-        host.resumeWriters();
-        scheduleSlice();
+    /** Queues one key of the build. Returns false if there is none, or if the queue is full. */
+    boolean queueScanned() {
+        if (unbuilt.isEmpty() || engine.load().buildBackedUp() || !mayQueue()) {
+            return false;
+        }
+        byte[] key = unbuilt.remove();
+        names.add(-(long) SCANNED_KEY_BYTES - key.length);
+        builtKeys++;
+        RawDocument document = copy(key);
+        if (document != null) {
+            engine.putScanned(document);
+        }
+        if (unbuilt.isEmpty()) {
+            unbuilt = new ArrayDeque<>(); // frees the grown array
+        }
+        return true;
     }
 
-    long memoryBytes() {
-        return engine.memoryBytes() + fieldExpiries.memoryBytes() + (long) KEY_OVERHEAD_BYTES * overflow.size();
+    boolean isBuildQueued() {
+        return !awaitsScan && unbuilt.isEmpty();
     }
 
-    void close() {
-        scanning = false;
-        overflow.clear();
-        engine.close();
+    /** Extrapolates the memory that the rest of the build needs. */
+    long remainingBytes() {
+        long done = Math.max(builtKeys, engine.documents());
+        return engine.memoryBytes() / Math.max(1, done) * Math.max(0, builtKeys + unbuilt.size() - done);
     }
 
-    // ------------------------------------------------------------------ the initial scan
+    // ------------------------------------------------------------------ progress
 
-    void startScan() {
-        scanning = true;
-        scheduleSlice();
+    /** Returns the keys that are known to be missing from the queue. */
+    List<byte[]> unqueuedKeys() {
+        return Stream.concat(unbuilt.stream(), overflow.stream().map(ByteText::bytes))
+                .toList();
     }
 
-    /** Returns whether some keys have yet to be queued: existing ones, or those of the overflow. */
-    boolean isScanning() {
-        return scanning || !overflow.isEmpty();
+    /** Returns whether an exact status would take long. */
+    boolean isFarBehind() {
+        return failure != null
+                || awaitsScan
+                || unbuilt.size() + overflow.size() > (awaitsMemory() ? 0 : NEARLY_CURRENT_KEYS)
+                || engine.load().micros() > NEARLY_CURRENT_MICROS;
     }
 
-    /** Returns the share of the keys that the scan has visited. It is 1 only when the scan has finished. */
-    double scannedFraction() {
-        double done = (scanning ? scannedKeys : host.keyCount()) - (double) overflow.size();
-        return isScanning() ? Math.clamp(done / Math.max(1, host.keyCount()), 0, 0.99) : 1;
+    /** Returns the status of an index that is far behind. It counts every covered key as a document. */
+    IndexStatus estimatedStatus() {
+        List<IndexStatus.Failure> errors = failure == null ? List.of() : List.of(new IndexStatus.Failure("", failure));
+        try (IndexSnapshot latest = failure == null ? engine.latest() : null) {
+            IndexSizes sizes = latest == null ? IndexSizes.EMPTY : latest.sizes();
+            return new IndexStatus(
+                    count.keys(),
+                    sizes,
+                    engine.memoryBytes(),
+                    failure == null,
+                    queuedFraction(),
+                    engine.failures(),
+                    errors);
+        }
+    }
+
+    private double queuedFraction() {
+        double missing =
+                (double) (unbuilt.size() + overflow.size()) / Math.max(1, Math.max(count.keys(), engine.documents()));
+        return awaitsScan || failure != null ? 0 : Math.clamp(1 - missing, 0, 0.99);
     }
 
     SearchException notBuilt() {
         return new SearchException("TRYAGAIN Index " + definition.name() + " is being built ("
-                + (int) (100 * scannedFraction()) + " % of the keys scanned); see percent_indexed in FT.INFO");
-    }
-
-    /** Queues all changes and completes the scan on the event loop, or throws {@link #notBuilt} if that takes too long. */
-    void finishScan() {
-        host.reportChanges();
-        Deadline deadline = Deadline.afterMillis(BLOCKING_SCAN_MILLIS_MAX, () -> true);
-        while (isScanning()) {
-            if (deadline.hasPassed()) {
-                throw notBuilt();
-            }
-            if (engine.isBackedUp()) {
-                engine.snapshot()
-                        .thenAccept(IndexSnapshot::close)
-                        .exceptionally(_ -> null)
-                        .join();
-            }
-            scanStep();
-        }
-    }
-
-    private void scheduleSlice() {
-        if (isScanning() && !sliceScheduled) {
-            sliceScheduled = true;
-            host.later(this::scanSlice);
-        }
-    }
-
-    private void scanSlice() {
-        sliceScheduled = false;
-        long start = System.nanoTime();
-        while (isScanning() && !engine.isBackedUp()) {
-            scanStep();
-            if (System.nanoTime() - start > SLICE_NANOS) {
-                scheduleSlice();
-                return;
-            }
-        }
-    }
-
-    private void scanStep() {
-        if (overflow.isEmpty()) {
-            scanKeys();
-        } else {
-            update(ByteText.bytes(overflow.removeFirst()), host.nowMillis());
-        }
-        if (!isScanning()) {
-            host.later(onScanned);
-        }
-    }
-
-    private void scanKeys() {
-        List<byte[]> keys = new ArrayList<>();
-        cursor = host.scanKeys(cursor, KEYS_PER_STEP, keys::add);
-        scannedKeys += keys.size();
-        for (byte[] key : keys) {
-            RawDocument document = covers(key) ? copy(key, host.nowMillis()) : null;
-            if (document != null) {
-                engine.put(document);
-            }
-        }
-        scanning = cursor != 0;
+                + (int) (100 * queuedFraction()) + " % of the keys scanned); see percent_indexed in FT.INFO");
     }
 }

@@ -47,19 +47,28 @@ final class LocalRowSource implements RowSource, AutoCloseable {
     private final @Nullable BitSet slots;
     private final Deadline deadline;
     private final long nowMillis;
-    private final double scannedFraction;
+    private final @Nullable IndexStatus estimate;
     private final CompletableFuture<IndexSnapshot> snapshot;
     private final ContentLoader contents;
 
-    /** @param onLoop whether the query's thread is the event loop */
-    LocalRowSource(ExtensionHost host, LiveIndex index, @Nullable BitSet slots, Deadline deadline, boolean onLoop) {
+    /**
+     * @param estimate if not null, the source has only this status, and no snapshot
+     * @param onLoop whether the query's thread is the event loop
+     */
+    LocalRowSource(
+            ExtensionHost host,
+            LiveIndex index,
+            @Nullable BitSet slots,
+            Deadline deadline,
+            @Nullable IndexStatus estimate,
+            boolean onLoop) {
         this.slots = slots;
         this.deadline = deadline;
         definition = index.definition();
         engine = index.engine();
         nowMillis = host.nowMillis();
-        scannedFraction = index.scannedFraction();
-        snapshot = index.snapshot(nowMillis);
+        this.estimate = estimate;
+        snapshot = estimate == null ? engine.snapshot() : new CompletableFuture<>();
         contents = new ContentLoader(host, definition, nowMillis, deadline.memory(), onLoop);
     }
 
@@ -139,12 +148,9 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         return new Row(row.key(), row.score(), text, row.distances(), row.fields());
     }
 
-    /** Returns the keys of all documents, without a limit. */
-    List<byte[]> allKeys() {
-        int count = (int) Math.min(Integer.MAX_VALUE, index().liveDocuments(slots, nowMillis));
-        HitRequest all = new HitRequest(
-                new Node.All(), definition.language(), "BM25STD", null, count, null, slots, nowMillis, deadline);
-        return index().search(all).hits().stream().map(Hits.Hit::key).toList();
+    /** Completes once a query would not have to wait for the index. */
+    CompletableFuture<?> ready() {
+        return estimate == null ? snapshot : CompletableFuture.completedFuture(estimate);
     }
 
     @Override
@@ -158,13 +164,16 @@ final class LocalRowSource implements RowSource, AutoCloseable {
 
     @Override
     public IndexStatus status() {
+        if (estimate != null) {
+            return estimate;
+        }
         IndexSnapshot index = index();
         return new IndexStatus(
                 index.liveDocuments(slots, nowMillis),
                 index.sizes(),
                 engine.memoryBytes(),
-                scannedFraction < 1,
-                scannedFraction,
+                false,
+                1,
                 engine.failures(),
                 engine.recentFailures().stream()
                         .map(failure -> new IndexStatus.Failure(failure.getKey(), failure.getValue()))

@@ -2,7 +2,9 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.cluster.ClusterRowSource;
 import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.Lane;
 import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.Scheduler;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner.Query;
 import dev.vedette.search.rows.RowSource;
@@ -13,38 +15,59 @@ import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.store.extension.Shards;
 import dev.vedette.syntax.ByteText;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Starts queries: checks permissions, waits for the initial scan, fixes the point in time and picks the thread. Thread: the event loop. */
+/**
+ * Admits queries. A query waits in the line of its index, fixes its point in time, and gets a thread once its snapshot exists.
+ * Thread: the event loop.
+ */
 final class Queries {
 
     private static final long WAITING_CHECK_MILLIS = 50;
 
+    /** Coordinators wait for shards, including this server. So they have virtual threads, and never hold a query thread. */
+    private static final int COORDINATORS_PER_INDEX = 32;
+
     private final ExtensionHost host;
     private final Indexes indexes;
+    private final Scheduler scheduler;
     private final MemoryBudget budget;
-    private List<Request> waiting = new ArrayList<>();
+    private final BlockingQueries blocking;
+    private final Map<LineName, Line> lines = new HashMap<>();
     private boolean checkScheduled;
     private volatile boolean closed;
 
-    /** @param permitted the index against which the client's permissions were checked */
-    private record Request(
-            LiveIndex permitted,
-            @Nullable BitSet slots,
-            boolean onlyStatus,
-            Deadline deadline,
-            Query query,
-            DeferredReply reply) {}
+    private record Request(PendingQuery pending, Deadline deadline, Query query, DeferredReply reply) {}
 
-    Queries(ExtensionHost host, Indexes indexes, MemoryBudget budget) {
-        this.budget = budget;
+    /** FT.INFO has its own line, so that it does not wait behind searches. */
+    private record LineName(String index, boolean onlyStatus) {}
+
+    private final class Line {
+        final Executor threads = scheduler.newQueryLane();
+        final Executor coordinators = new Lane(Thread::startVirtualThread, COORDINATORS_PER_INDEX);
+        final Queue<Request> waiting = new ArrayDeque<>();
+
+        /** The requests that wait for their snapshot or a thread. The thread that removes one must finish it. */
+        final Map<LocalRowSource, Request> opened = new ConcurrentHashMap<>();
+
+        int unfinished;
+    }
+
+    Queries(ExtensionHost host, Indexes indexes, Scheduler scheduler, MemoryBudget budget) {
         this.host = host;
         this.indexes = indexes;
+        this.scheduler = scheduler;
+        this.budget = budget;
+        blocking = new BlockingQueries(host, indexes.feeder());
     }
 
     /** Runs a query on this server or, in cluster mode, on all shards. */
@@ -57,7 +80,16 @@ final class Queries {
             if (IndexAccess.permits(call, index.definition(), false)) {
                 DeferredReply reply = call.defer();
                 Deadline deadline = deadline(timeoutMillis, reply);
-                start(query, new ClusterRowSource(host, index.definition(), deadline), reply, () -> {});
+                RowSource source = new ClusterRowSource(host, index.definition(), deadline);
+                Line line = enter(index, onlyStatus);
+                line.coordinators.execute(() -> {
+                    Consumer<ReplyWriter> result = compute(query, source);
+                    host.later(() -> {
+                        source.memory().close();
+                        line.unfinished--;
+                        reply.complete(result);
+                    });
+                });
             }
         } else if (shards.all().stream()
                 .allMatch(shard -> shard.local() || shard.slots().isEmpty())) {
@@ -67,7 +99,7 @@ final class Queries {
         }
     }
 
-    private static BitSet ownSlots(Shards shards) {
+    static BitSet ownSlots(Shards shards) {
         BitSet slots = new BitSet();
         shards.all().stream().filter(Shards.Shard::local).forEach(shard -> slots.or(shard.slots()));
         return slots;
@@ -80,34 +112,14 @@ final class Queries {
         if (!IndexAccess.permits(call, index.definition(), false)) {
             return;
         }
+        PendingQuery pending = new PendingQuery(host, indexes, index, slots, onlyStatus);
         if (call.mayBlock()) {
             DeferredReply reply = call.defer();
-            attempt(new Request(index, slots, onlyStatus, deadline(timeoutMillis, reply), query, reply));
-            return;
-        }
-        if (onlyStatus) {
-            host.reportChanges();
+            Line line = enter(index, onlyStatus);
+            line.waiting.add(new Request(pending, deadline(timeoutMillis, reply), query, reply));
+            advance(line, false);
         } else {
-            index.finishScan();
-        }
-        requireServed(slots);
-        Consumer<ReplyWriter> reply;
-        try (LocalRowSource source = new LocalRowSource(host, index, slots, deadline(timeoutMillis, null), true)) {
-            reply = query.run(source);
-        }
-        reply.accept(call.out());
-    }
-
-    /** Returns the keys of the documents in this server's own slots. */
-    List<byte[]> keys(LiveIndex index) {
-        index.finishScan();
-        Shards shards = host.shards();
-        if (shards != null && shards.isMigrating()) {
-            throw new SearchException("TRYAGAIN Cannot delete the documents during a slot migration");
-        }
-        BitSet slots = shards == null ? null : ownSlots(shards);
-        try (LocalRowSource source = new LocalRowSource(host, index, slots, deadline(0, null), true)) {
-            return source.allKeys();
+            blocking.run(pending, deadline(timeoutMillis, null), query).accept(call.out());
         }
     }
 
@@ -118,87 +130,104 @@ final class Queries {
                 .within(budget);
     }
 
-    private void requireServed(@Nullable BitSet slots) {
-        Shards shards = host.shards();
-        if (slots != null && shards != null && !shards.serves(slots)) {
-            throw new SearchException("TRYAGAIN This server does not serve all slots of the query now");
+    private Line enter(LiveIndex index, boolean onlyStatus) {
+        Line line = lines.computeIfAbsent(new LineName(index.definition().name(), onlyStatus), _ -> new Line());
+        line.unfinished++;
+        scheduleCheck();
+        return line;
+    }
+
+    /** Starts the waiting queries of an index if it is ready; if {@code urgent}, even before their turn. */
+    void advance(String index, boolean urgent) {
+        for (boolean onlyStatus : new boolean[] {false, true}) {
+            Line line = lines.get(new LineName(index, onlyStatus));
+            if (line != null) {
+                advance(line, urgent);
+            }
         }
     }
 
-    private void attempt(Request request) {
+    /** All waiting requests open together, so that they share one refresh and retain one reader. */
+    private void advance(Line line, boolean urgent) {
+        if (urgent || line.opened.size() < Scheduler.QUERIES_PER_INDEX) {
+            while (!line.waiting.isEmpty() && open(line, line.waiting.element())) {
+                line.waiting.remove();
+            }
+        }
+    }
+
+    /** Returns false if the request must keep waiting. */
+    private boolean open(Line line, Request request) {
         try {
-            LiveIndex index = current(request.permitted());
-            // Both may add to the index's overflow, so they come before the check for it.
-            host.reportChanges();
-            if (!index.expireFields()) {
-                request.deadline().check();
-                host.later(() -> attempt(request));
-                return;
+            LocalRowSource source = request.pending().open(request.deadline(), false);
+            if (source == null) {
+                return false;
             }
-            if (index.isScanning() && !request.onlyStatus()) {
-                if (request.deadline().hasPassed()) {
-                    throw index.notBuilt();
-                }
-                waiting.add(request);
-                scheduleCheck();
-                return;
-            }
-            requireServed(request.slots());
-            LocalRowSource source = new LocalRowSource(host, index, request.slots(), request.deadline(), false);
-            start(request.query(), source, request.reply(), source::close);
+            line.opened.put(source, request);
+            var _ = source.ready().whenCompleteAsync((_, closing) -> run(line, source, closing == null), line.threads);
         } catch (SearchException refused) {
-            host.later(() -> request.reply().complete(out -> out.error(ByteText.encode(refused.reply()))));
+            refuse(line, request, refused);
         }
+        return true;
     }
 
-    /** Returns the index or its rebuilt successor, which must cover the same keys. */
-    private LiveIndex current(LiveIndex permitted) {
-        String name = permitted.definition().name();
-        LiveIndex index = indexes.require(name);
-        if (index != permitted
-                && !Arrays.deepEquals(
-                        index.definition().prefixes().toArray(),
-                        permitted.definition().prefixes().toArray())) {
-            throw new SearchException("TRYAGAIN Index " + name + " was replaced during the query");
+    /** Thread: a query thread. Without a snapshot, the index has failed or was replaced, and the request starts again. */
+    private void run(Line line, LocalRowSource source, boolean hasSnapshot) {
+        Request request = line.opened.remove(source);
+        if (request == null) {
+            return;
         }
-        return index;
+        Consumer<ReplyWriter> result = hasSnapshot ? compute(request.query(), source) : null;
+        // A server that has stopped runs no further tasks, and only closing frees off-heap segments.
+        source.closeIndex();
+        host.later(() -> {
+            source.close();
+            if (result == null) {
+                line.waiting.add(request);
+            } else {
+                line.unfinished--;
+                request.reply().complete(result);
+            }
+            advance(line, false);
+        });
+    }
+
+    private void refuse(Line line, Request request, SearchException error) {
+        line.unfinished--;
+        host.later(() -> request.reply().complete(out -> out.error(ByteText.encode(error.reply()))));
     }
 
     private void scheduleCheck() {
-        if (!checkScheduled) {
+        if (!checkScheduled && !lines.isEmpty()) {
             checkScheduled = true;
             host.after(WAITING_CHECK_MILLIS, () -> {
                 checkScheduled = false;
-                retryWaiting();
+                lines.values().forEach(this::checkDeadlines);
+                lines.values().removeIf(line -> line.unfinished == 0);
+                scheduleCheck();
             });
         }
     }
 
-    /** Starts or fails the queries that wait for an initial scan, as far as possible. */
-    void retryWaiting() {
-        List<Request> due = waiting;
-        waiting = new ArrayList<>();
-        due.forEach(this::attempt);
-    }
-
-    /** @param finished runs on the event loop once the query has ended */
-    private void start(Query query, RowSource source, DeferredReply reply, Runnable finished) {
-        Thread.ofVirtual().name("vedette-search").start(() -> {
-            Consumer<ReplyWriter> result = compute(query, source);
-            // A server that has stopped runs no further tasks, and only closing frees off-heap segments.
-            if (source instanceof LocalRowSource local) {
-                local.closeIndex();
+    private void checkDeadlines(Line line) {
+        line.opened.forEach((source, request) -> {
+            if (request.deadline().hasPassed() && line.opened.remove(source) != null) {
+                source.close();
+                refuse(line, request, Deadline.exceeded());
             }
-            host.later(() -> {
-                finished.run();
-                source.memory().close();
-                reply.complete(result);
-            });
         });
+        for (Request request : List.copyOf(line.waiting)) {
+            if (request.deadline().hasPassed() && line.waiting.remove(request)) {
+                LiveIndex index = request.pending().index();
+                refuse(line, request, index.isFarBehind() ? index.notBuilt() : Deadline.exceeded());
+            }
+        }
+        advance(line, false);
     }
 
     private Consumer<ReplyWriter> compute(Query query, RowSource source) {
         try {
+            source.deadline().check();
             return query.run(source);
         } catch (SearchException refused) {
             return out -> out.error(ByteText.encode(refused.reply()));

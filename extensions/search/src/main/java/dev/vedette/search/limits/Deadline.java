@@ -26,6 +26,10 @@ public record Deadline(long nanos, BooleanSupplier wanted, QueryMemory memory) {
         return new Deadline(nanos, wanted, new QueryMemory(budget));
     }
 
+    public Deadline notAfter(long otherNanos) {
+        return otherNanos - nanos < 0 ? new Deadline(otherNanos, wanted, memory) : this;
+    }
+
     public long nanosLeft() {
         return nanos - System.nanoTime();
     }
@@ -34,7 +38,7 @@ public record Deadline(long nanos, BooleanSupplier wanted, QueryMemory memory) {
         return nanosLeft() <= 0 || !wanted.getAsBoolean();
     }
 
-    /** Throws {@link #exceeded} if the deadline has passed. Also lets other queries run, because virtual threads are not preempted. */
+    /** Throws {@link #exceeded} if the deadline has passed. Also lets other coordinators run, whose virtual threads are not preempted. */
     @SuppressWarnings("ThreadPriorityCheck")
     public void check() {
         if (Thread.currentThread().isVirtual()) {

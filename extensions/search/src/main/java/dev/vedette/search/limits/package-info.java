@@ -1,5 +1,5 @@
 /**
- * The limits, deadlines and errors of search. Thread: any.
+ * The threads, memory budget, limits, deadlines and errors of search. Thread: any.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.search.PausedIndexing;
+import dev.vedette.search.limits.MemoryBudget.Use;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.schema.Attribute;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class IndexEngineTest {
@@ -76,13 +77,17 @@ class IndexEngineTest {
     }
 
     @Test
-    void aFullQueueReportsBackpressureUntilItHasDrained() throws InterruptedException {
+    void aFullQueueReportsBackpressureUntilItHasDrained() {
         try (TestIndex index = new TestIndex("t TEXT")) {
-            index.put("a", "t", "word" + " ".repeat(6 << 20));
-            assertTrue(index.drained.tryAcquire(1, TimeUnit.MINUTES));
-            assertFalse(index.engine.isBackedUp());
+            try (PausedIndexing _ = new PausedIndexing(index.scheduler)) {
+                index.put("a", "t", "word" + " ".repeat(6 << 20));
+                assertTrue(index.engine.load().writesBackedUp());
+                assertFalse(index.engine.load().buildBackedUp());
+                assertTrue(index.budget.heapBytes() > 6 << 20);
+                assertEquals(0, index.budget.bytes(Use.DOCUMENTS));
+            }
             assertEquals("a", index.matches("word"));
-            assertEquals(0, index.drained.availablePermits());
+            assertFalse(index.engine.load().writesBackedUp());
         }
     }
 
@@ -144,7 +149,7 @@ class IndexEngineTest {
             index.put("a", "v", new float[] {1});
             assertTrue(failure(index.engine.snapshot()).contains("has failed"));
             assertTrue(failure(index.engine.snapshot()).contains("has failed"));
-            index.log.await("Search index i has failed");
+            assertTrue(index.failure.isDone());
         }
     }
 }

@@ -6,6 +6,8 @@ import dev.vedette.commands.Args;
 import dev.vedette.search.document.RawDocument;
 import dev.vedette.search.document.TestContent;
 import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.Scheduler;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
 import dev.vedette.search.query.QueryText;
@@ -13,14 +15,13 @@ import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.DefinitionParser;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.KeyContent;
-import dev.vedette.testkit.RecordingLog;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** An engine on JSON documents without a store. Each attribute's path is {@code $.NAME}. */
@@ -28,8 +29,9 @@ final class TestIndex implements AutoCloseable {
 
     static final long NOW = 1000;
 
-    final RecordingLog log = new RecordingLog();
-    final Semaphore drained = new Semaphore(0);
+    final Scheduler scheduler = new Scheduler();
+    final MemoryBudget budget = new MemoryBudget();
+    final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     final IndexDefinition definition;
     final IndexEngine engine;
 
@@ -40,7 +42,7 @@ final class TestIndex implements AutoCloseable {
 
     TestIndex(IndexDefinition definition) {
         this.definition = definition;
-        this.engine = new IndexEngine(definition, log, drained::release);
+        this.engine = new IndexEngine(definition, scheduler, budget, () -> {}, failure::complete);
     }
 
     static IndexDefinition define(String options, String... attributes) {
@@ -107,6 +109,7 @@ final class TestIndex implements AutoCloseable {
     @Override
     public void close() {
         engine.close();
+        scheduler.close();
     }
 
     private static String json(Object value) {

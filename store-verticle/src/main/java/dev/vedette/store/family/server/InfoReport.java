@@ -307,6 +307,8 @@ public final class InfoReport {
         field("mem_replication_retained", metrics.retained());
         field("mem_large_values", dataset.keyspace.allocatedBlobBytes());
         field("mem_search_indexes", dataset.extensions.memoryBytes());
+        field("mem_search_total", dataset.extensions.heapBytes() + dataset.extensions.offHeapBytes());
+        field("search_failed_indexes", dataset.extensions.failedParts());
         field("mem_clients_slaves", metrics.replicaBuffers());
         field("mem_clients_normal", metrics.clients());
         zeros("mem_cluster_links", "mem_aof_buffer");

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link ExtensionState}s of one server. Each is created when it is first needed. Thread: the store's event loop. */
@@ -210,11 +211,17 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
     /** Returns whether a write to this key argument must be postponed. Postponed clients are resumed when a backlog shrinks. */
     public boolean postponesWriter(Args args, int arg) {
         for (Host host : hosts) {
-            if (host.postponesWriter(args.array(arg), args.offset(arg), args.length(arg))) {
+            if (host.postponesWriter(args.bytes(arg))) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Resumes the postponed clients in a later event-loop iteration. */
+    public void resumeClientsLater() {
+        HostServices connected = Objects.requireNonNull(services);
+        connected.eventLoop().execute(() -> connected.afterScripts().execute(pauses::resumeClients));
     }
 
     private final class Observer implements KeyObserver {
@@ -249,22 +256,34 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
 
     // ------------------------------------------------------------------ memory
 
-    /** Returns the states' share of used_memory, which is on the heap. */
-    public long memoryBytes() {
-        long bytes = 0;
+    private long sum(ToLongFunction<Host> part) {
+        long sum = 0;
         for (Host host : hosts) {
-            bytes += host.state().memoryBytes();
+            sum += part.applyAsLong(host);
         }
-        return bytes;
+        return sum;
+    }
+
+    /** Returns the states' share of used_memory. */
+    public long memoryBytes() {
+        return sum(host -> host.state().memoryBytes());
+    }
+
+    public long heapBytes() {
+        return sum(host -> host.state().heapBytes());
+    }
+
+    public long offHeapBytes() {
+        return sum(host -> host.state().offHeapBytes());
+    }
+
+    public long failedParts() {
+        return sum(host -> host.state().failedParts());
     }
 
     /** Returns the memory of old content in open views. It is not part of used_memory, because eviction would add to it. */
     public long viewBytes() {
-        long bytes = 0;
-        for (Host host : hosts) {
-            bytes += host.viewBytes();
-        }
-        return bytes;
+        return sum(Host::viewBytes);
     }
 
     /**
@@ -282,10 +301,6 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
 
     /** Returns the part of {@link #memoryBytes} that belongs to evicted keys; see {@link EvictionCredit}. */
     public long evictionCreditBytes() {
-        long bytes = 0;
-        for (Host host : hosts) {
-            bytes += host.evictionCreditBytes();
-        }
-        return bytes;
+        return sum(Host::evictionCreditBytes);
     }
 }

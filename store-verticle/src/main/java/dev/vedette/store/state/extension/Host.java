@@ -7,6 +7,7 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.FreeMemory;
 import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.store.extension.KeyView;
@@ -40,10 +41,7 @@ final class Host implements ExtensionHost {
     /** Null only while the extension creates it. */
     private @Nullable ExtensionState state;
 
-    private KeyPrefixes watched = KeyPrefixes.NONE;
-    /** The watched prefixes, and the former ones that an open view may still read. */
-    private KeyPrefixes observed = KeyPrefixes.NONE;
-
+    private boolean watching;
     private LinkedHashSet<ByteKey> changed = new LinkedHashSet<>();
     private boolean reportScheduled;
     private boolean writersWait;
@@ -65,7 +63,7 @@ final class Host implements ExtensionHost {
         this.services = services;
         this.paths = paths;
         this.onInterestChanged = onInterestChanged;
-        views = new KeyViews(database, services, this::updateObserved);
+        views = new KeyViews(database, services, onInterestChanged);
     }
 
     void createState() {
@@ -142,6 +140,16 @@ final class Host implements ExtensionHost {
     }
 
     @Override
+    public FreeMemory freeMemory() {
+        return services.freeMemory().get();
+    }
+
+    @Override
+    public boolean evict() {
+        return services.evict().getAsBoolean();
+    }
+
+    @Override
     public @Nullable String jsonPathError(String path) {
         return paths.pathError(path);
     }
@@ -186,29 +194,25 @@ final class Host implements ExtensionHost {
     // ------------------------------------------------------------------ changes
 
     @Override
-    public void watchKeys(List<byte[]> prefixes) {
-        watched = new KeyPrefixes(prefixes);
-        updateObserved();
+    public void watchKeys(boolean any) {
+        watching = any;
+        views.widen();
         resumeWriters();
-    }
-
-    private void updateObserved() {
-        observed = views.isEmpty() ? watched : observed.union(watched);
         onInterestChanged.run();
     }
 
     boolean observesKeys() {
-        return !observed.isEmpty() || !views.isEmpty();
+        return watching || !views.isEmpty();
     }
 
     /** Records that a key is about to change. The entry is null if the key holds no document, or was passed before. */
     void beforeChange(byte[] key, int offset, int length, @Nullable Object entry) {
-        if (!observed.matches(key, offset, length)) {
-            return;
-        }
         ByteKey name = new ByteKey(Arrays.copyOfRange(key, offset, offset + length));
-        views.preserve(name, entry);
-        if (watched.matches(key, offset, length) && changed.add(name) && !reportScheduled) {
+        boolean watched = watching && state().watches(name.bytes());
+        if (watched || views.hasWideViews()) {
+            views.preserve(name, entry);
+        }
+        if (watched && changed.add(name) && !reportScheduled) {
             reportScheduled = true;
             later(() -> {
                 reportScheduled = false;
@@ -243,8 +247,8 @@ final class Host implements ExtensionHost {
     // ------------------------------------------------------------------ backpressure and eviction
 
     /** Returns whether a writer of the key must wait. If so, {@link #resumeWriters} resumes the postponed clients. */
-    boolean postponesWriter(byte[] key, int offset, int length) {
-        boolean waits = watched.matches(key, offset, length) && state().isBackedUp();
+    boolean postponesWriter(byte[] key) {
+        boolean waits = state().holdsWriters(key);
         writersWait |= waits;
         return waits;
     }

@@ -1,9 +1,11 @@
 package dev.vedette.store.state.extension;
 
 import dev.vedette.keyspace.Value;
+import dev.vedette.store.extension.FreeMemory;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.store.extension.Shards;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param eventLoop runs a task in a later event-loop iteration; thread-safe
  * @param afterScripts runs a task at once, or after the running script
+ * @param evict see {@link dev.vedette.store.extension.ExtensionHost#evict}
  * @param freeBytes the memory left for temporary objects
  * @param shards returns null outside cluster mode
  */
@@ -20,6 +23,8 @@ public record HostServices(
         Executor eventLoop,
         Executor afterScripts,
         ContentReader contents,
+        Supplier<FreeMemory> freeMemory,
+        BooleanSupplier evict,
         LongSupplier freeBytes,
         Supplier<@Nullable Shards> shards) {
 

@@ -33,6 +33,7 @@ final class KeyViews {
     private @Nullable View newest;
     private long bytes;
     private long allowedBytes;
+    private int wideViews;
 
     KeyViews(Database database, HostServices services, Runnable onLastClosed) {
         this.database = database;
@@ -47,6 +48,18 @@ final class KeyViews {
     /** Returns an upper bound of the memory that old content occupies. A pinned value counts in full. */
     long bytes() {
         return bytes;
+    }
+
+    /** Marks the open views as needing all keys, because they may read keys that are no longer watched. */
+    void widen() {
+        for (View view = newest; view != null && !view.wide; view = view.older) {
+            view.wide = true;
+            wideViews++;
+        }
+    }
+
+    boolean hasWideViews() {
+        return wideViews > 0;
     }
 
     KeyView open() {
@@ -123,6 +136,7 @@ final class KeyViews {
         private @Nullable View older;
         private @Nullable View newer;
         private boolean valid = true;
+        private boolean wide;
 
         @Override
         public boolean isValid() {
@@ -152,6 +166,7 @@ final class KeyViews {
                 return;
             }
             valid = false;
+            wideViews -= wide ? 1 : 0;
             View heir = older;
             preImages.forEach((key, image) -> {
                 if (heir == null || heir.preImages.putIfAbsent(key, image) != null) {

@@ -1,7 +1,9 @@
 package dev.vedette.store.state.memory;
 
 import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.EvictionPolicy;
 import dev.vedette.keyspace.EvictionPool;
+import dev.vedette.store.extension.FreeMemory;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
@@ -78,14 +80,38 @@ public final class Eviction {
         return room;
     }
 
+    /** See {@link dev.vedette.store.extension.ExtensionHost#evict}. */
+    public boolean evictForExtension() {
+        return instance.settings().maxMemoryBytes > 0
+                && instance.settings().evictionPolicy.evicts()
+                && !ignoresMaxMemory()
+                && evictIfNeeded();
+    }
+
+    public FreeMemory freeMemory() {
+        long limit = instance.settings().maxMemoryBytes;
+        EvictionPolicy policy = instance.settings().evictionPolicy;
+        long data = limit - memoryUse.usedBytes() + memoryUse.notCountedBytes() + memoryUse.clientBytes();
+        if (limit == 0) {
+            limit = memoryUse.bounds.heapBytes();
+            data = memoryUse.leftWithoutMaxmemory();
+        } else if (ignoresMaxMemory() || policy.evicts() && !policy.isOnlyWithTtl() && !isImporting()) {
+            data = memoryUse.bounds.machineBytes();
+        }
+        return new FreeMemory(
+                memoryUse.bounds.heapLeftBytes(memoryUse.onHeapBytes()), memoryUse.machineLeftBytes(), data, limit);
+    }
+
+    private boolean ignoresMaxMemory() {
+        return dataset.replication.isReplica() && instance.settings().replicaIgnoreMaxMemory;
+    }
+
     private boolean isImporting() {
         return instance.settings().importMode && !dataset.replication.isReplica();
     }
 
     private boolean mayEvict() {
-        return !dataset.persistence.isLoading()
-                && !clients.pauses.isActive()
-                && !(dataset.replication.isReplica() && instance.settings().replicaIgnoreMaxMemory);
+        return !dataset.persistence.isLoading() && !clients.pauses.isActive() && !ignoresMaxMemory();
     }
 
     /**

@@ -139,12 +139,13 @@ public final class MemoryUse {
      */
     long valueLeftBytes() {
         long left = machineLeftBytes();
-        if (config.getLong("maxmemory") > 0) {
-            return left;
-        }
+        return config.getLong("maxmemory") > 0 ? left : Math.min(left, leftWithoutMaxmemory());
+    }
+
+    long leftWithoutMaxmemory() {
         long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
         long inTransit = clients.total() - clients.sum().offHeapOutput(); // direct buffers have their own limit
-        return Math.min(left, bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + inTransit));
+        return bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + inTransit);
     }
 
     /** Returns the heap bytes used by data, snapshots, key views and clients. */
@@ -157,7 +158,7 @@ public final class MemoryUse {
 
     /** Returns the heap bytes used by data, including the extensions' state. */
     long heapDataBytes() {
-        return dataset.keyspace.dataBytes() - dataset.keyspace.offHeapBytes() + dataset.extensions.memoryBytes();
+        return dataset.keyspace.dataBytes() - dataset.keyspace.offHeapBytes() + dataset.extensions.heapBytes();
     }
 
     /**
@@ -168,6 +169,7 @@ public final class MemoryUse {
         long occupied = dataset.keyspace.occupiedOffHeapBytes();
         return occupied
                 + occupied / 8
+                + dataset.extensions.offHeapBytes()
                 + replicationBytes()
                 + scriptBytes.getAsLong() * 5 / 4 // with the overhead of malloc
                 + clients.total()

@@ -49,6 +49,7 @@ public final class Session {
     private int outputHolds;
 
     private boolean postponed;
+    private @Nullable Object progress;
     private @Nullable TrackingMode tracking;
     private @Nullable Wait waiting;
     private @Nullable Transaction transaction;
@@ -329,6 +330,15 @@ public final class Session {
 
     public void postpone() {
         postponed = true;
+    }
+
+    /** The state of a command that runs in slices, or null. */
+    public @Nullable Object progress() {
+        return progress;
+    }
+
+    public void setProgress(@Nullable Object state) {
+        progress = state;
     }
 
     public void endPostponement() {

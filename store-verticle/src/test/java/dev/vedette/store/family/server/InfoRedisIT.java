@@ -29,6 +29,8 @@ class InfoRedisIT {
             "mem_replication_retained",
             "mem_large_values",
             "mem_search_indexes",
+            "mem_search_total",
+            "search_failed_indexes",
             "maxmemory_effective",
             "process_memory_limit",
             "jvm_heap_used",

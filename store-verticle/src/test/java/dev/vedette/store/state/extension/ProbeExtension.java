@@ -100,7 +100,7 @@ public final class ProbeExtension implements Extension, ExtensionState {
             throw new IllegalArgumentException("a definition needs one prefix");
         }
         definitions = List.copyOf(all);
-        host().watchKeys(all.stream().map(definition -> definition[1]).toList());
+        host().watchKeys(!all.isEmpty());
     }
 
     @Override
@@ -129,6 +129,31 @@ public final class ProbeExtension implements Extension, ExtensionState {
     @Override
     public boolean isBackedUp() {
         return backedUp;
+    }
+
+    @Override
+    public boolean watches(byte[] key) {
+        return definitions.stream().anyMatch(definition -> ByteText.of(key).startsWith(ByteText.of(definition[1])));
+    }
+
+    @Override
+    public boolean holdsWriters(byte[] key) {
+        return backedUp && watches(key);
+    }
+
+    @Override
+    public long heapBytes() {
+        return bytes;
+    }
+
+    @Override
+    public long offHeapBytes() {
+        return 0;
+    }
+
+    @Override
+    public int failedParts() {
+        return 0;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.vedette.search.engine.storage;
 
+import dev.vedette.search.limits.MemoryBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,15 +22,14 @@ public final class CompactingMergePolicy extends FilterMergePolicy {
 
     private static final int REWRITE_RATIO = 16;
 
-    /** A merge temporarily needs up to twice its size in additional memory. */
-    private static final int MERGED_MEGABYTES_MAX = 1024;
-
+    private final MemoryBudget budget;
     private final AtomicLong writesSinceCompaction = new AtomicLong();
 
     private record Segment(SegmentCommitInfo info, int live, int deleted, long liveBytes) {}
 
-    public CompactingMergePolicy() {
-        super(new TieredMergePolicy().setFloorSegmentMB(1).setMaxMergedSegmentMB(MERGED_MEGABYTES_MAX));
+    public CompactingMergePolicy(MemoryBudget budget) {
+        super(new TieredMergePolicy().setFloorSegmentMB(1));
+        this.budget = budget;
         in.setNoCFSRatio(0);
     }
 
@@ -41,6 +41,7 @@ public final class CompactingMergePolicy extends FilterMergePolicy {
     @Override
     public @Nullable MergeSpecification findMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context)
             throws IOException {
+        ((TieredMergePolicy) in).setMaxMergedSegmentMB((double) budget.segmentBytesMax() / (1 << 20));
         if (trigger != MergeTrigger.EXPLICIT || !context.getMergingSegments().isEmpty()) {
             return super.findMerges(trigger, infos, context);
         }
@@ -60,14 +61,14 @@ public final class CompactingMergePolicy extends FilterMergePolicy {
         return merges;
     }
 
-    private static int smallestToMerge(List<Segment> ascending, long writes) {
+    private int smallestToMerge(List<Segment> ascending, long writes) {
         int count = 0;
         long smaller = 0;
         long bytes = 0;
         for (int i = 0; i < ascending.size(); i++) {
             Segment segment = ascending.get(i);
             bytes += segment.liveBytes();
-            if (bytes > (long) MERGED_MEGABYTES_MAX << 20) {
+            if (bytes > budget.segmentBytesMax()) {
                 break;
             }
             long changes = segment.deleted() + (i == 0 ? 0 : Math.max(smaller, writes));

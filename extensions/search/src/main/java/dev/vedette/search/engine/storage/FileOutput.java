@@ -6,21 +6,22 @@ import java.io.OutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Queue;
 
 /** Collects a file's bytes, first on the heap and then in native chunks. Closing it joins them into one contiguous block. */
 final class FileOutput extends OutputStream {
 
-    /** Above glibc's largest mmap threshold, so that freed chunks return to the OS. */
-    private static final long CHUNK_BYTES_MAX = 33 << 20;
+    /** Each chunk is freed as soon as it is copied, so closing needs only this much extra memory. */
+    private static final long CHUNK_BYTES_MAX = 4 << 20;
 
     private final MemoryFile file;
     private final int heapBytesMax;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
     private final List<MemorySegment> chunks = new ArrayList<>();
-    private @Nullable Arena chunkArena;
+    private final Queue<Arena> chunkArenas = new ArrayDeque<>();
     private long freeInLastChunk;
     private long length;
     private boolean closed;
@@ -42,12 +43,11 @@ final class FileOutput extends OutputStream {
             head.write(bytes, offset, count);
             return;
         }
-        if (chunkArena == null) {
-            chunkArena = Arena.ofShared();
-        }
         for (int done = 0; done < count; ) {
             if (freeInLastChunk == 0) {
-                chunks.add(chunkArena.allocate(Math.min(length, CHUNK_BYTES_MAX)));
+                Arena arena = Arena.ofShared();
+                chunkArenas.add(arena);
+                chunks.add(NativeBlocks.allocate(arena, Math.min(length, CHUNK_BYTES_MAX)));
                 freeInLastChunk = chunks.getLast().byteSize();
             }
             MemorySegment chunk = chunks.getLast();
@@ -65,9 +65,9 @@ final class FileOutput extends OutputStream {
             return;
         }
         closed = true;
-        try (Arena temporary = chunkArena) {
+        try {
             MemorySegment start = MemorySegment.ofArray(head.toByteArray());
-            if (temporary == null) {
+            if (chunks.isEmpty()) {
                 file.fill(start, null);
                 return;
             }
@@ -78,9 +78,11 @@ final class FileOutput extends OutputStream {
             for (MemorySegment chunk : chunks) {
                 MemorySegment.copy(chunk, 0, whole, at, Math.min(chunk.byteSize(), length - at));
                 at += chunk.byteSize();
+                chunkArenas.remove().close();
             }
             file.fill(whole, arena);
         } finally {
+            chunkArenas.forEach(Arena::close);
             file.release();
         }
     }

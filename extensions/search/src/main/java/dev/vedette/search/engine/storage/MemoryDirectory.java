@@ -1,5 +1,6 @@
 package dev.vedette.search.engine.storage;
 
+import dev.vedette.search.limits.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -26,15 +27,17 @@ public final class MemoryDirectory extends BaseDirectory {
     private static final int OUTPUT_BUFFER_BYTES = 1024;
 
     private final Map<String, MemoryFile> files = new TreeMap<>();
+    private final MemoryBudget budget;
     private final int heapFileBytesMax;
     private long temporaryFiles;
 
-    public MemoryDirectory() {
-        this(HEAP_FILE_BYTES_MAX);
+    public MemoryDirectory(MemoryBudget budget) {
+        this(budget, HEAP_FILE_BYTES_MAX);
     }
 
-    MemoryDirectory(int heapFileBytesMax) {
+    MemoryDirectory(MemoryBudget budget, int heapFileBytesMax) {
         super(NoLockFactory.INSTANCE);
+        this.budget = budget;
         this.heapFileBytesMax = heapFileBytesMax;
     }
 
@@ -61,7 +64,7 @@ public final class MemoryDirectory extends BaseDirectory {
     @Override
     public synchronized IndexOutput createOutput(String name, IOContext context) throws IOException {
         ensureOpen();
-        MemoryFile file = new MemoryFile();
+        MemoryFile file = new MemoryFile(budget);
         add(name, file);
         return new OutputStreamIndexOutput(name, name, new FileOutput(file, heapFileBytesMax), OUTPUT_BUFFER_BYTES);
     }

@@ -1,5 +1,7 @@
 package dev.vedette.search.engine.storage;
 
+import dev.vedette.search.limits.MemoryBudget;
+import dev.vedette.search.limits.MemoryBudget.Use;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -13,16 +15,26 @@ import org.jspecify.annotations.Nullable;
 /** The content of one file, which is empty until its output is closed. Reference-counted and thread-safe. */
 final class MemoryFile {
 
+    private final MemoryBudget budget;
     private MemorySegment content = MemorySegment.ofArray(new byte[0]);
     private @Nullable Arena arena;
 
     /** The directory and the output hold one reference each, and so does every input of native content. */
     private int references = 2;
 
+    MemoryFile(MemoryBudget budget) {
+        this.budget = budget;
+    }
+
     /** @param owner the arena of native content, which this file closes; null for an array */
     synchronized void fill(MemorySegment bytes, @Nullable Arena owner) {
         content = bytes;
         arena = owner;
+        budget.add(use(), length());
+    }
+
+    private Use use() {
+        return arena == null ? Use.OTHER_HEAP : Use.OFF_HEAP;
     }
 
     synchronized long length() {
@@ -39,7 +51,11 @@ final class MemoryFile {
     }
 
     synchronized void release() {
-        if (--references == 0 && arena != null) {
+        if (--references != 0) {
+            return;
+        }
+        budget.add(use(), -length());
+        if (arena != null) {
             arena.close();
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.vedette.search.limits.MemoryBudget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,7 +31,7 @@ class MemoryDirectoryTest {
     void filesOnAndOffTheHeapReadBackAsWritten() throws IOException {
         long seed = Long.getLong("vedette.sim.seed", 1);
         Random random = new Random(seed);
-        try (MemoryDirectory directory = new MemoryDirectory(2000)) {
+        try (MemoryDirectory directory = new MemoryDirectory(new MemoryBudget(), 2000)) {
             for (int size : new int[] {64, 2000, 2001, 4096, 100_000}) {
                 byte[] bytes = new byte[size];
                 random.nextBytes(bytes);
@@ -57,7 +58,7 @@ class MemoryDirectoryTest {
 
     @Test
     void aDeletedFileIsFreedWhenItsLastInputCloses() throws IOException {
-        try (MemoryDirectory directory = new MemoryDirectory(0)) {
+        try (MemoryDirectory directory = new MemoryDirectory(new MemoryBudget(), 0)) {
             write(directory, "f", new byte[] {7}, new Random(1));
             IndexInput input = directory.openInput("f", IOContext.DEFAULT);
             IndexInput clone = input.clone();
