@@ -5,9 +5,9 @@ import {count} from '../words.js';
 import {data, form, hint, input, panel, pending, select, table} from './parts.js';
 import {useAnswer} from './requests.js';
 
-/** @typedef {{index: string, query: string, offset: string, only: string, from: string}} Place The parameters in the page's URL. */
-/** @typedef {{key: string, fields: [name: string, value: string][], omitted: number}} Row */
-/** @typedef {{node: string, index: string, place: Place, move: (to: Partial<Place>) => void, keyLink: (key: string) => unknown}} Props */
+/** @typedef {{index: string, query: string, offset: string, only: string, similar: string, attribute: string, from: string}} Place The parameters in the page's URL. */
+/** @typedef {{key: string, fields: [name: string, value: string][], omitted: number, matches: string[][], distance: string | null}} Row */
+/** @typedef {{node: string, index: string, vectors: string[], place: Place, move: (to: Partial<Place>) => void, keyLink: (key: string) => unknown}} Props */
 
 /** @param {Row} row */
 const content = ({fields, omitted}) => [
@@ -15,15 +15,22 @@ const content = ({fields, omitted}) => [
   omitted > 0 && hint(t('search.more-fields', {count: omitted})),
 ];
 
+/** @param {Row} row */
+const excerpts = ({matches}) => matches.map(([name, ...parts]) => h('div', null, h('b', null, data(name)), ' ',
+  h('bdi', {class: 'data'}, parts.map((part, i) => (i % 2 === 1 ? h('mark', null, part) : part)))));
+
 /** @param {Props} props */
-function Results({node, index, place, move, keyLink}) {
+function Results({node, index, vectors, place, move, keyLink}) {
   const offset = Number(place.offset) || 0;
   const keysOnly = place.only === 'keys';
-  const page = useAnswer('api/search/query', {node, index, query: place.query, offset, keysOnly});
+  const page = useAnswer('api/search/query', {node, index, query: place.query, similar: place.similar, attribute: place.attribute, offset, keysOnly});
   if (!page.answer) return pending(page);
   const {total, rows, pageRows} = page.answer;
   /** @type {(id: string, label: string, to: number, disabled: boolean) => unknown} */
   const turn = (id, label, to, disabled) => h('button', {type: 'button', id, disabled, onClick: () => move({offset: to > 0 ? String(to) : ''})}, label);
+  const findSimilar = (/** @type {Row} */ {key}) => vectors.map(attribute =>
+    h('button', {type: 'button', onClick: () => move({similar: key, attribute, offset: ''})},
+      vectors.length > 1 ? t('search.find-similar-by', {attribute}) : t('search.find-similar')));
   return [
     total > 0 && h('div', {class: 'controls'},
       h('span', {class: 'hint grow', id: 'result-range', role: 'status'},
@@ -32,7 +39,10 @@ function Results({node, index, place, move, keyLink}) {
       turn('next-page', t('ui.next-page'), offset + pageRows, offset + pageRows >= total)),
     table('results', rows, [
       [t('ui.key'), (/** @type {Row} */ {key}) => keyLink(key), 'lead address'],
+      place.similar && !keysOnly && [t('search.distance'), (/** @type {Row} */ {distance}) => String(Number(Number(distance).toPrecision(4)))],
+      rows.some((/** @type {Row} */ {matches}) => matches.length > 0) && [t('search.matching-text'), excerpts],
       !keysOnly && [t('ui.fields'), content],
+      vectors.length > 0 && [t('search.vector'), findSimilar],
     ], t('ui.nothing-matches')),
   ];
 }
@@ -45,13 +55,14 @@ export function Query(/** @type {Props} */ props) {
   useLayoutEffect(() => setText(place.query), [place.query]);
   const run = (/** @type {string} */ only) => {
     const query = text.trim() || '*';
-    if (query === place.query && only === place.only && !place.offset) setRound(round + 1);
-    else move({query, only, offset: ''});
+    if (query === place.query && only === place.only && !place.offset && !place.similar) setRound(round + 1);
+    else move({query, only, offset: '', similar: '', attribute: ''});
   };
   return panel('search-query', '',
     form(() => run(place.only), {},
       input(t('search.query'), text, setText, {id: 'query', type: 'search', placeholder: t('search.query-example')}),
-      select(t('search.show'), place.only, run, [['', t('search.keys-and-fields')], ['keys', t('search.keys-only')]], 'only'),
+      select(t('search.show'), place.only, place.similar ? (/** @type {string} */ only) => move({only}) : run, [['', t('search.keys-and-fields')], ['keys', t('search.keys-only')]], 'only'),
       h('button', {class: 'primary', id: 'run-query'}, t('ui.search'))),
-    place.query && h(Results, {key: round, ...props}));
+    place.similar && hint(t('search.similar-to', {key: place.similar, attribute: place.attribute})),
+    (place.query || place.similar) && h(Results, {key: round, ...props}));
 }

@@ -1,4 +1,4 @@
-// The search indexes of a replication group or a cluster: #search/NODE?index=&query=&offset=&only=&from=.
+// The search indexes of a replication group or a cluster: #search/NODE?index=&query=&offset=&only=&similar=&attribute=&from=.
 import {t} from '../i18n.js';
 import {h, useEffect} from '../preact.js';
 import {go, href} from '../route.js';
@@ -104,14 +104,14 @@ function Indexes({id, reader, place}) {
       ]),
     open && !open.error && [
       h('div', {class: 'halves'}, schema(open), failures(open, keyLink)),
-      h(Query, {key: open.name, node: reader, index: open.name, place, move, keyLink}),
+      h(Query, {key: open.name, node: reader, index: open.name, vectors: open.attributes.filter(({type}) => type === 'VECTOR').map(({name}) => name), place, move, keyLink}),
     ],
   ];
 }
 
 /** @param {{state: State, id: string, family: Group, query: URLSearchParams}} props */
 function Search({state, id, family, query}) {
-  const place = /** @type {Place} */ (Object.fromEntries(['index', 'query', 'offset', 'only', 'from'].map(name => [name, query.get(name) ?? ''])));
+  const place = /** @type {Place} */ (Object.fromEntries(['index', 'query', 'offset', 'only', 'similar', 'attribute', 'from'].map(name => [name, query.get(name) ?? ''])));
   const automatic = useReader(state, id);
   const chosen = family.members.includes(place.from) && state.nodes.get(place.from)?.silent === false;
   const reader = chosen ? place.from : automatic;

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** The Search page and its API, with an index of 25 books and one key that cannot be indexed. */
@@ -92,6 +94,59 @@ class SearchPageIT {
         query(400, "*", -1, false);
     }
 
+    /** The text's match lies beyond the 500 bytes that a field shows. The nearest to document 1 is 3, and then 2. */
+    private void createArticles(String name, String keyType, String elementType) {
+        String path = keyType.equals("JSON") ? "$." : "";
+        send(
+                "FT.CREATE %s ON %s PREFIX 1 %s: SCHEMA %sbody AS body TEXT %sv AS the-vector VECTOR FLAT 6 TYPE %s DIM 3 DISTANCE_METRIC L2"
+                        .formatted(name, keyType, name, path, path, elementType));
+        String body = "Read the terms. ".repeat(40) + "Refunds take a week.";
+        int number = 0;
+        for (char first : "AZC".toCharArray()) {
+            String key = name + ":" + ++number;
+            if (path.isEmpty()) {
+                TestClient.text(redis.master().port(), "HSET", key, "v", first + "BC", "body", body);
+            } else {
+                JsonObject document = JsonObject.of("v", List.of((int) first, 66, 67), "body", body);
+                TestClient.text(redis.master().port(), "JSON.SET", key, "$", document.encode());
+            }
+        }
+    }
+
+    private JsonObject similar(int status, String index, String key, String attribute) throws Exception {
+        return console.expect(status, "search/query", node, "index", index, "similar", key, "attribute", attribute);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HASH,INT8", "JSON,FLOAT32", "JSON,FLOAT64", "JSON,FLOAT16", "JSON,BFLOAT16", "JSON,INT8", "JSON,UINT8"
+    })
+    void aHitShowsItsMatchInsteadOfItsVectorAndHasNeighbours(String keyType, String elementType) throws Exception {
+        String index = "help" + keyType + elementType;
+        createArticles(index, keyType, elementType);
+        JsonObject hit = rows(console.expect(200, "search/query", node, "index", index, "query", "refund"), "rows")
+                .getFirst();
+        assertEquals("Refunds", hit.getJsonArray("matches").getJsonArray(0).getString(2));
+        assertTrue(hit.encode().contains("[...]"), hit::encode);
+        assertFalse(hit.encode().matches(".*(BC|66,67).*"), hit::encode);
+
+        JsonObject nearest = similar(200, index, index + ":1", "the-vector");
+        assertEquals(List.of(index + ":1", index + ":3", index + ":2"), column(nearest, "rows", "key"));
+        assertEquals(List.of("0", "4", "625"), column(nearest, "rows", "distance"));
+        similar(404, index, "missing", "the-vector");
+        similar(404, index, index + ":1", "body");
+        send("FT.DROPINDEX " + index);
+    }
+
+    @Test
+    void anIndexThatCannotHighlightStillHasResults() throws Exception {
+        send("FT.CREATE plain PREFIX 1 book: NOHL SCHEMA title TEXT");
+        assertEquals(
+                25,
+                console.expect(200, "search/query", node, "index", "plain", "query", "volume")
+                        .getLong("total"));
+        send("FT.DROPINDEX plain");
+    }
+
     @Test
     void aViewerSeesNeitherIndexesNorResults() throws Exception {
         try (ConsoleClient viewer = ConsoleClient.start(options.withReadOnly(true))) {
@@ -132,6 +187,17 @@ class SearchPageIT {
             browser.assertFits();
             browser.click("#failed-keys a");
             browser.awaitText("#elements", "soon");
+
+            createArticles("help", "JSON", "FLOAT32");
+            browser.go("search/" + node + "?index=help&query=refund");
+            browser.awaitText("#results mark", "Refunds");
+            browser.assertFits();
+            browser.screenshots("search-matches");
+            Accessibility.check(browser);
+            browser.click("#results button");
+            browser.awaitText("#search-query", "nearest to help:1");
+            browser.awaitText("#results", "625");
+            browser.screenshots("search-similar");
             browser.noComplaints("409 (Conflict)");
         }
     }

@@ -1,14 +1,12 @@
 package dev.vedette.console.search;
 
 import dev.vedette.console.api.ApiRequest;
-import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,9 +14,6 @@ import java.util.stream.IntStream;
 public final class Indexes {
 
     private static final int INDEXES_MAX = 200;
-    private static final int PAGE_ROWS = 20;
-    private static final int FIELDS_MAX = 50;
-    private static final int VALUE_BYTES_MAX = 500;
 
     private final Nodes nodes;
 
@@ -52,38 +47,11 @@ public final class Indexes {
 
     /**
      * Returns the page of results of {@code query} on {@code index} that starts at {@code offset}. Long values are
-     * truncated. With {@code keysOnly}, the node sends no values.
+     * truncated. With {@code keysOnly}, the node sends no values. With {@code similar} and {@code attribute}, the results
+     * are the nearest neighbours of that key's vector.
      */
     public Future<JsonObject> query(ApiRequest request) {
-        long offset = request.number("offset", 0, 0, Integer.MAX_VALUE);
-        boolean keysOnly = request.flag("keysOnly");
-        List<String> command = new ArrayList<>(
-                List.of("FT.SEARCH", Escapes.bytes(request.text("index")), Escapes.bytes(request.text("query"))));
-        if (keysOnly) {
-            command.add("NOCONTENT");
-        }
-        command.addAll(List.of("LIMIT", Long.toString(offset), Integer.toString(PAGE_ROWS), "DIALECT", "2"));
-        return nodes.with(request.text("node"), node -> node.call(command).map(node::unlessError))
-                .map(reply -> page(reply, keysOnly));
-    }
-
-    private static JsonObject page(Reply reply, boolean keysOnly) {
-        List<JsonObject> rows = IntStream.iterate(1, at -> at < reply.elements().size(), at -> at + (keysOnly ? 1 : 2))
-                .mapToObj(at -> row(
-                        ReplyFields.at(reply, at), keysOnly ? new Reply.Null(false) : ReplyFields.at(reply, at + 1)))
-                .toList();
-        return JsonObject.of(
-                "total", ReplyFields.number(ReplyFields.at(reply, 0)), "pageRows", PAGE_ROWS, "rows", rows);
-    }
-
-    private static JsonObject row(Reply key, Reply content) {
-        List<List<String>> fields = ReplyFields.pairs(content).entrySet().stream()
-                .limit(FIELDS_MAX)
-                .map(field -> List.of(
-                        Escapes.abbreviated(field.getKey(), VALUE_BYTES_MAX),
-                        Escapes.abbreviated(field.getValue(), VALUE_BYTES_MAX)))
-                .toList();
-        int omitted = Math.max(0, content.elements().size() / 2 - FIELDS_MAX);
-        return JsonObject.of("key", Escapes.line(ReplyFields.bytes(key)), "fields", fields, "omitted", omitted);
+        HitQuery query = new HitQuery(request);
+        return nodes.with(request.text("node"), query::run);
     }
 }

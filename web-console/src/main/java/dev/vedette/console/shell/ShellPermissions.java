@@ -55,7 +55,8 @@ final class ShellPermissions {
 
     /** The search commands that delete no index or key, and change no setting. */
     private static final Pattern SEARCH_FOR_OPERATORS = Pattern.compile(
-            "FT\\.(SEARCH|AGGREGATE|CURSOR|INFO|_LIST|TAGVALS|EXPLAIN(CLI)?|PROFILE|CREATE|ALTER|ALIAS(ADD|UPDATE|DEL))");
+            "FT\\.(SEARCH|AGGREGATE|CURSOR|INFO|_LIST|TAGVALS|EXPLAIN(CLI)?|PROFILE|HYBRID|SUG(ADD|DEL|GET|LEN)"
+                    + "|CREATE|ALTER|ALIAS(ADD|UPDATE|DEL))");
 
     private ShellPermissions() {}
 
