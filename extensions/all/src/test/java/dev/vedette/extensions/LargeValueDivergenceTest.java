@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Runs the write commands of the store and of all extensions on off-heap values, with long arguments among the short ones. */
@@ -48,6 +49,12 @@ class LargeValueDivergenceTest extends DivergenceTest {
                     "json",
                     "JSON.SET KEY $ {\"a\":[],\"b\":\"s\"};JSON.ARRAPPEND KEY $.a",
                     " {\"a\":#,\"c\":\"" + PADDING + "\"}"),
+            new Recipe(
+                    "search",
+                    IntStream.range(0, 60)
+                            .mapToObj(i -> "FT.SUGADD KEY " + i + " 1 PAYLOAD " + PADDING.repeat(8))
+                            .collect(Collectors.joining(";")),
+                    ""),
             new Recipe("bf", "BF.INSERT KEY CAPACITY 30000 ITEMS", " #"),
             new Recipe("cf", "CF.INSERT KEY CAPACITY 30000 ITEMS", " #"),
             new Recipe("cms", "CMS.INITBYDIM KEY 5000 2;CMS.INCRBY KEY", " # #"),
@@ -72,7 +79,7 @@ class LargeValueDivergenceTest extends DivergenceTest {
             "json = 1 true null [] {\"a\":[1,2]} \"" + "j".repeat(5000) + "\" [" + "12345,".repeat(2000) + "0]",
             "json-string = \"s\" \"" + "s".repeat(5000) + "\"",
             "json:number cms:increment topk:increment cms:weight tdigest:value = 0 1 2 200",
-            "item = a b c 1 2",
+            "item search:string search:payload = a b c 1 2",
             "error_rate error probability decay = 0.01 0.3",
             "capacity = 4 30000",
             "expansion bucketsize maxiterations depth = 1 2 2",

@@ -7,6 +7,7 @@ import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.store.extension.ModuleCommand.command;
 
 import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.KeySpec;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.store.extension.ModuleCommand;
 import java.util.List;
@@ -44,6 +45,8 @@ final class SearchCommands {
             reads("ft.aggregate", "Groups, transforms and sorts the documents that match a query.", -3)
                     .since("1.1.0")
                     .syntax("index query [step+]"),
+            reads("ft.explain", "Returns a query's parse tree.", -3).syntax("index query [option+]"),
+            reads("ft.explaincli", "Returns a query's parse tree as lines.", -3).syntax("index query [option+]"),
             search("ft.cursor", "A container for the cursors of aggregations.", -2)
                     .since("1.1.0")
                     .syntax("")
@@ -66,6 +69,21 @@ final class SearchCommands {
                     .syntax("request+"),
             drops("_ft.define", "Internal: applies a definition that another shard has received.")
                     .syntax("request+"));
+
+    static final List<ModuleCommand> SUGGESTIONS = List.of(
+            writes("ft.sugadd", "Adds a suggestion to a dictionary.", -4)
+                    .flags(DENYOOM)
+                    .keys(KeySpec.at(1, KeySpec.ACCESS_UPDATE))
+                    .syntax("key#0 string score:double [INCR] [PAYLOAD=payload]"),
+            writes("ft.sugdel", "Deletes a suggestion.", 3)
+                    .keys(KeySpec.at(1, KeySpec.ACCESS_UPDATE))
+                    .syntax("key#0 string"),
+            reads("ft.sugget", "Returns the best suggestions for a prefix.", -3)
+                    .keys(KeySpec.at(1, KeySpec.READ))
+                    .syntax("key#0 prefix [FUZZY] [TRIM] [WITHSCORES] [WITHPAYLOADS] [MAX=max:i]"),
+            reads("ft.suglen", "Returns the number of suggestions in a dictionary.", 2)
+                    .keys(KeySpec.at(1, KeySpec.READ))
+                    .syntax("key#0"));
 
     private SearchCommands() {}
 

@@ -3,6 +3,7 @@ package dev.vedette.search;
 import dev.vedette.commands.Args;
 import dev.vedette.search.admin.DefinitionHandlers;
 import dev.vedette.search.index.Catalog;
+import dev.vedette.search.suggest.DictionaryType;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
@@ -27,7 +28,7 @@ public final class SearchExtension implements Extension {
 
     @Override
     public List<ModuleType<?>> types() {
-        return List.of();
+        return List.of(new DictionaryType(SearchCommands.SUGGESTIONS));
     }
 
     @Override

@@ -4,9 +4,11 @@ import dev.vedette.search.admin.DefinitionHandlers;
 import dev.vedette.search.admin.ReportHandlers;
 import dev.vedette.search.aggregate.AggregateHandlers;
 import dev.vedette.search.cluster.ShardHandler;
+import dev.vedette.search.find.Explanation;
 import dev.vedette.search.find.SearchHandler;
 import dev.vedette.search.index.Catalog;
 import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.suggest.SuggestionHandlers;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
 import dev.vedette.store.extension.ModuleCall;
@@ -23,7 +25,11 @@ final class SearchHandlers {
 
     static void run(ModuleCall call) {
         try {
-            route(call, Catalog.of(call));
+            if (call.commandName().startsWith("ft.sug")) {
+                SuggestionHandlers.run(call);
+            } else {
+                route(call, Catalog.of(call));
+            }
         } catch (SearchException refused) {
             call.fail(ByteText.encode(refused.reply()));
         }
@@ -35,6 +41,8 @@ final class SearchHandlers {
             case "ft.aggregate" -> AggregateHandlers.aggregate(call, catalog.queries(), catalog.cursors());
             case "ft.cursor|read" -> AggregateHandlers.readCursor(call, catalog.cursors());
             case "ft.cursor|del" -> AggregateHandlers.deleteCursor(call, catalog.cursors());
+            case "ft.explain" -> Explanation.explain(call, catalog.reports(), false);
+            case "ft.explaincli" -> Explanation.explain(call, catalog.reports(), true);
             case "ft._list" -> ReportHandlers.list(call);
             case "ft.info" -> ReportHandlers.info(call);
             case "ft.tagvals" -> ReportHandlers.tagValues(call);

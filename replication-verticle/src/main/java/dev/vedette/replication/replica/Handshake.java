@@ -197,6 +197,8 @@ final class Handshake {
                 "capa",
                 ReplicaProfile.CAPABILITY,
                 "capa",
+                ReplicaProfile.FORMER_MODULES_CAPABILITY,
+                "capa",
                 ReplicaProfile.MODULES_CAPABILITY,
                 "capa",
                 ReplicaProfile.SEARCH_CAPABILITY));

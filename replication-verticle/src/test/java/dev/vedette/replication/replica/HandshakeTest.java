@@ -41,6 +41,8 @@ class HandshakeTest {
                         "capa",
                         "vedette-modules",
                         "capa",
+                        "vedette-modules-2",
+                        "capa",
                         "vedette-search")
                 + resp("REPLCONF", "version", "9.1.0");
     }

@@ -303,6 +303,11 @@ public final class Call extends Request {
         return fromMaster() || dispatcher.accessControl().allowsPrefix(session, command(), args, prefix, write);
     }
 
+    @Override
+    public void logDeniedPrefix(byte[] prefix) {
+        dispatcher.accessControl().logDeniedPrefix(session, prefix);
+    }
+
     // ------------------------------------------------------------------ reading keys
 
     @Override

@@ -14,6 +14,7 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
 import dev.vedette.store.state.stats.ServerStats;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class CommandAdmission {
 
     private static final long ATTACK_LOG_MILLIS = 60_000;
     private static final Postponement[] TABLE = Postponement.values();
+
+    private static final int SEARCH_NAME_BYTES_MAX = 32;
 
     private final Instance instance;
     private final ClientState clients;
@@ -56,6 +59,12 @@ final class CommandAdmission {
         this.checks = checks;
     }
 
+    /** Returns false for a renamed command and in a server without search, which clients detect by "unknown command". */
+    private boolean isUnsupportedSearchCommand(Args args) {
+        String name = args.length(0) < SEARCH_NAME_BYTES_MAX ? args.latin(0).toLowerCase(Locale.ROOT) : "";
+        return name.matches("ft\\.\\w+") && commands.declared(name) == null && commands.declared("ft.search") != null;
+    }
+
     /** Returns the command or subcommand to run, or null after rejecting an unknown, malformed or disabled one. */
     @Nullable
     Command resolve(Session session, @Nullable Command found, Args args) {
@@ -69,6 +78,8 @@ final class CommandAdmission {
                 reject(session, null, Errors.unknownSubcommand(args, found));
             } else if (args.is(0, "post") || args.is(0, "host:")) {
                 closeCrossProtocolClient(session);
+            } else if (session.kind() != Session.Kind.MASTER && isUnsupportedSearchCommand(args)) {
+                reject(session, null, "ERR " + args.latin(0).toUpperCase(Locale.ROOT) + " is not supported");
             } else {
                 reject(session, null, Errors.unknownCommand(args));
             }

@@ -119,6 +119,9 @@ public interface ModuleCall {
     /** Returns whether the client may read, or modify, every key of database 0 that starts with the prefix. */
     boolean mayAccessPrefix(byte[] prefix, boolean write);
 
+    /** Records in the ACL LOG that the command is refused because of {@link #mayAccessPrefix}. */
+    void logDeniedPrefix(byte[] prefix);
+
     /** Reports a change of the {@link ExtensionState#definitions}. Counts towards the save points and propagates the command. */
     void definitionsChanged();
 

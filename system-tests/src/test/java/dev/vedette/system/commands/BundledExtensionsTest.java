@@ -32,7 +32,7 @@ class BundledExtensionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ReJSON-RL", "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE"})
+    @ValueSource(strings = {"ReJSON-RL", "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE", "trietype0"})
     void anOpaqueValueWithAnExtensionsTypeNameIsWrittenUnchanged(String name) {
         OpaqueValue opaque = new OpaqueValue(name, RdbFormat.TYPE_MODULE_2);
         assertEquals("OpaqueType", DataTypes.of(opaque).getClass().getSimpleName());

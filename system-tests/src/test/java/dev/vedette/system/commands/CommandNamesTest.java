@@ -65,6 +65,6 @@ class CommandNamesTest {
         assertEquals(OK, client.command("AUTH", "eight", "any"));
         assertTrue(client.command("GET", "k") instanceof Reply.Null, "may read");
         Reply unknown = Objects.requireNonNull(client.command("FT.SPELLCHECK", "i", "x"));
-        assertTrue(unknown.toString().contains("unknown command"), unknown::toString);
+        assertTrue(unknown.toString().contains("FT.SPELLCHECK is not supported"), unknown::toString);
     }
 }

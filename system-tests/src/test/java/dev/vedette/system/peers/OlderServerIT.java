@@ -109,7 +109,7 @@ class OlderServerIT {
             int withoutTypes = servers.start(Maker.REDIS).port();
             int withTypes = master.port();
             assertTrue(psync(master, withoutTypes, "vedette").startsWith("FULLRESYNC"));
-            for (String write : List.of("JSON.SET k $ 1", "CMS.INITBYDIM k 10 2")) {
+            for (String write : List.of("JSON.SET k $ 1", "CMS.INITBYDIM k 10 2", "FT.SUGADD k a 1")) {
                 String name = write.substring(0, write.indexOf(' '));
                 try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes);
                         TestClient capable = resumeAsOlderVedette(master, withTypes)) {
@@ -121,6 +121,8 @@ class OlderServerIT {
                 assertTrue(psync(master, withoutTypes, "vedette").contains("(Vedette) cannot load the dataset"));
                 assertTrue(psync(master, withTypes, "vedette").startsWith("FULLRESYNC"));
                 assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules")
+                        .contains("cannot load"));
+                assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules-2")
                         .startsWith("FULLRESYNC"));
                 run(master, "DEL k");
             }

@@ -54,6 +54,13 @@ enum LargeValue {
             "CMS.INCRBY k <numbers>",
             "CMS.QUERY k 1"),
     TOP_K("TopK-TYPE", 32, "TOPK.RESERVE k 1000 <size> 4 0.9", "TOPK.ADD k <text>", "TOPK.ADD k <text>", "TOPK.LIST k"),
+    SUGGESTIONS(
+            "trietype0",
+            0,
+            "FT.SUGADD k first 1",
+            "FT.SUGADD k <n> 1 PAYLOAD <text>",
+            "FT.SUGADD k <n> 1 INCR",
+            "FT.SUGGET k 1 MAX 100000 WITHPAYLOADS"),
     // The limit on compression keeps a digest below 10 MB. Ascending observations fill it without moving centroids.
     T_DIGEST(
             "TDIS-TYPE",

@@ -20,6 +20,11 @@ enum Sample {
     CMS("CMSk-TYPE", "CMS.INITBYDIM KEY 100 3", "CMS.INCRBY KEY item #", "CMS.QUERY KEY item"),
     // So few buckets that items collide, which makes the decay draw random numbers.
     TOPK("TopK-TYPE", "TOPK.RESERVE KEY 3 4 2 0.9", "TOPK.INCRBY KEY # #", "TOPK.LIST KEY WITHCOUNT"),
+    SEARCH(
+            "trietype0",
+            "FT.SUGADD KEY wörd 2 PAYLOAD p",
+            "FT.SUGADD KEY w# #",
+            "FT.SUGGET KEY w WITHSCORES WITHPAYLOADS"),
     TDIGEST("TDIS-TYPE", "TDIGEST.CREATE KEY", "TDIGEST.ADD KEY #", "TDIGEST.QUANTILE KEY 0 0.5 1");
 
     final String type;

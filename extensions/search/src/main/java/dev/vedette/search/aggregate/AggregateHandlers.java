@@ -61,8 +61,11 @@ public final class AggregateHandlers {
         if (cursor == null) {
             throw new SearchException(missing);
         }
-        if (!cursor.index().prefixes().stream().allMatch(prefix -> call.mayAccessPrefix(prefix, false))) {
-            throw new SearchException("NOPERM User does not have the required permissions to query the index");
+        for (byte[] prefix : cursor.index().prefixes()) {
+            if (!call.mayAccessPrefix(prefix, false)) {
+                call.logDeniedPrefix(prefix);
+                throw new SearchException("NOPERM User does not have the required permissions to query the index");
+            }
         }
         return cursor;
     }

@@ -12,6 +12,7 @@ final class IndexAccess {
     static boolean permits(ModuleCall call, IndexDefinition definition, boolean write) {
         for (byte[] prefix : definition.prefixes()) {
             if (!call.mayAccessPrefix(prefix, write)) {
+                call.logDeniedPrefix(prefix);
                 call.fail("NOPERM User does not have the required permissions to "
                         + (write ? "modify the keys of" : "query") + " the index");
                 return false;

@@ -18,6 +18,7 @@ public enum BundledModule {
     JSON("a JSON module", "JSON.GET"),
     /** Valkey's JSON module lacks this command. */
     JSON_MERGE("Redis's JSON module", "JSON.MERGE"),
+    SUGGESTIONS("a search module with suggestions", "FT.SUGLEN"),
     /** Redis has the same commands, but cannot load a {@link DefinitionRecord}. So a replica must announce this one. */
     SEARCH("Vedette with search", null);
 
@@ -54,7 +55,7 @@ public enum BundledModule {
         return switch (name.substring(0, dot)) {
             case "BF", "CF", "CMS", "TOPK", "TDIGEST" -> BLOOM;
             case "JSON" -> name.equals(JSON_MERGE.probe) ? JSON_MERGE : JSON;
-            case "FT", "_FT" -> SEARCH;
+            case "FT", "_FT" -> name.startsWith("FT.SUG") ? SUGGESTIONS : SEARCH;
             default -> null;
         };
     }

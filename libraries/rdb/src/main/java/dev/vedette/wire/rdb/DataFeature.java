@@ -21,6 +21,7 @@ public enum DataFeature {
     VECTOR_SET("the type vectorset", redis(8, 0), null),
     PROBABILISTIC_TYPE(BundledModule.BLOOM.requirement("a probabilistic type")),
     JSON_TYPE(BundledModule.JSON.requirement("a JSON document")),
+    SUGGESTIONS(BundledModule.SUGGESTIONS.requirement("a suggestion dictionary")),
     SEARCH_INDEX(BundledModule.SEARCH.requirement("a definition in Vedette's format")),
     /** A function library that fails to load where Lua has no {@code server} table. */
     SERVER_LUA_API("a call of server.register_function", null, valkey(7, 2));
@@ -50,6 +51,7 @@ public enum DataFeature {
             case "vectorset" -> VECTOR_SET;
             case "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE" -> PROBABILISTIC_TYPE;
             case "ReJSON-RL" -> JSON_TYPE;
+            case "trietype0" -> SUGGESTIONS;
             default -> null;
         };
     }

@@ -26,7 +26,10 @@ public record ReplicaProfile(
     public static final String CAPABILITY = "vedette";
 
     /** The REPLCONF capa value for having all of {@link BundledModule#PROBED}. A Vedette without it may predate them. */
-    public static final String MODULES_CAPABILITY = "vedette-modules";
+    public static final String MODULES_CAPABILITY = "vedette-modules-2";
+
+    /** Like {@link #MODULES_CAPABILITY}, for masters that predate {@link BundledModule#SUGGESTIONS}. */
+    public static final String FORMER_MODULES_CAPABILITY = "vedette-modules";
 
     /** The REPLCONF capa value for having {@link BundledModule#SEARCH}. */
     public static final String SEARCH_CAPABILITY = "vedette-search";

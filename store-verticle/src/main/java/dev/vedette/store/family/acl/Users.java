@@ -166,4 +166,14 @@ public final class Users implements AccessControl {
                 || user.isUnrestricted()
                 || user.allowsPrefix(command, args, session.database(), ByteText.of(prefix), write);
     }
+
+    @Override
+    public void logDeniedPrefix(Session session, byte[] prefix) {
+        User user = session.account();
+        if (user != null) {
+            Denial denial = new Denial(Denial.Reason.KEY, 1, ByteText.of(prefix) + "*", user.name());
+            Denial.Origin origin = session.caller() == null ? Denial.Origin.CLIENT : Denial.Origin.SCRIPT;
+            acl.deny(client(Objects.requireNonNullElse(session.caller(), session)), denial, origin);
+        }
+    }
 }

@@ -35,6 +35,8 @@ public record MasterCheck(
             "TOPK.INFO",
             "TDIS-TYPE",
             "TDIGEST.INFO",
+            "trietype0",
+            "FT.SUGLEN",
             "TSDB-TYPE",
             "TS.INFO",
             "array",
