@@ -68,7 +68,9 @@ final class JsonValue extends Value implements JsonDocument {
         try {
             Budget budget = new Budget(false, _ -> true, _ -> true);
             budget.allowFor(size());
-            Path parsed = Path.parse(path);
+            // Redis's indexes read $name as $.name, although its JSON commands do not.
+            boolean lacksDot = path.length() > 1 && path.charAt(0) == '$' && Character.isLetter(path.charAt(1));
+            Path parsed = Path.parse(lacksDot ? path.substring(1) : path);
             // A path runs faster on an array.
             Node start = root instanceof Blob && !parsed.isRoot() ? root().flatten() : root();
             List<Match> matches = Query.select(parsed.segments(), start, budget);

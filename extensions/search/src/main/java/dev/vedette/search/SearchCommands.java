@@ -47,6 +47,9 @@ final class SearchCommands {
                     .syntax("index query [step+]"),
             reads("ft.explain", "Returns a query's parse tree.", -3).syntax("index query [option+]"),
             reads("ft.explaincli", "Returns a query's parse tree as lines.", -3).syntax("index query [option+]"),
+            reads("ft.hybrid", "Combines the rankings of a text query and a vector query.", -7)
+                    .since("8.4.0")
+                    .syntax("index SEARCH=query clause+"),
             search("ft.cursor", "A container for the cursors of aggregations.", -2)
                     .since("1.1.0")
                     .syntax("")

@@ -39,6 +39,7 @@ final class SearchHandlers {
         switch (call.commandName()) {
             case "ft.search" -> SearchHandler.search(call, catalog.queries());
             case "ft.aggregate" -> AggregateHandlers.aggregate(call, catalog.queries(), catalog.cursors());
+            case "ft.hybrid" -> AggregateHandlers.hybrid(call, call.args(), catalog.queries());
             case "ft.cursor|read" -> AggregateHandlers.readCursor(call, catalog.cursors());
             case "ft.cursor|del" -> AggregateHandlers.deleteCursor(call, catalog.cursors());
             case "ft.explain" -> Explanation.explain(call, catalog.reports(), false);

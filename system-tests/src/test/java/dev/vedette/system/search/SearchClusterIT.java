@@ -39,6 +39,9 @@ import redis.clients.jedis.search.Document;
 import redis.clients.jedis.search.FTCreateParams;
 import redis.clients.jedis.search.FTSearchParams;
 import redis.clients.jedis.search.SearchResult;
+import redis.clients.jedis.search.hybrid.FTHybridParams;
+import redis.clients.jedis.search.hybrid.FTHybridSearchParams;
+import redis.clients.jedis.search.hybrid.FTHybridVectorParams;
 import redis.clients.jedis.search.schemafields.NumericField;
 
 /** Search in one cluster of three shards with one replica each. The tests that move slots or stop nodes run last. */
@@ -124,6 +127,36 @@ class SearchClusterIT {
         assertEquals(
                 "[2, [color, blue, count, 200], [color, red, count, 100]]",
                 run(1, "FT.AGGREGATE idx * GROUPBY 1 @color REDUCE COUNT 0 AS count SORTBY 2 @color ASC"));
+    }
+
+    /** One slot has more matches than a batch, so the range of slots is split down to that slot. */
+    @Test
+    void aLargeAggregationReadsEachSlotOnce() {
+        assertEquals("OK", run(0, "FT.CREATE large PREFIX 1 large: SCHEMA n NUMERIC"));
+        jedis.eval("for i = 1, 8200 do redis.call('HSET', KEYS[1] .. i, 'n', 1000) end", 1, "large:{hot}");
+        IntStream.range(0, 100).forEach(i -> jedis.hset("large:" + i, "n", "1"));
+        assertEquals("[1, [sum, 8200100]]", run(1, "FT.AGGREGATE large * GROUPBY 0 REDUCE SUM 1 @n AS sum"));
+        assertEquals("OK", run(0, "FT.DROPINDEX large DD"));
+    }
+
+    @Test
+    void aHybridQueryRanksTheMatchesOfAllShards() {
+        FTHybridVectorParams nearest = FTHybridVectorParams.builder()
+                .field("@v")
+                .vector("q")
+                .method(FTHybridVectorParams.Knn.of(3))
+                .build();
+        FTHybridParams query = FTHybridParams.builder()
+                .search(FTHybridSearchParams.builder().query("@n:[99 99]").build())
+                .vectorSearch(nearest)
+                .param("q", vector(100.2f))
+                .build();
+
+        List<Document> found = jedis.ftHybrid("idx", query).getDocuments();
+
+        assertEquals(
+                List.of("doc:99", "doc:100", "doc:101"),
+                found.stream().map(Document::getId).toList());
     }
 
     @Test

@@ -7,7 +7,7 @@ import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner;
 import dev.vedette.store.extension.ModuleCall;
 
-/** FT.AGGREGATE and FT.CURSOR. The handlers throw {@link SearchException} before they write a reply. Thread: the event loop. */
+/** FT.AGGREGATE, FT.HYBRID and FT.CURSOR. The handlers throw {@link SearchException} before they write a reply. Thread: the event loop. */
 public final class AggregateHandlers {
 
     private AggregateHandlers() {}
@@ -24,6 +24,15 @@ public final class AggregateHandlers {
             }
             Cursor cursor = new Cursor(source.definition(), index, result, options);
             return out -> cursors.start(cursor, out);
+        });
+    }
+
+    public static void hybrid(ModuleCall call, Args args, QueryRunner queries) {
+        long startNanos = System.nanoTime();
+        Hybrid hybrid = new Hybrid(args, (int) call.integerDirective("search-default-dialect"));
+        queries.run(call, args.text(1), hybrid.timeoutMillis(), source -> {
+            Result result = hybrid.run(source);
+            return out -> result.writeHybrid(out, (System.nanoTime() - startNanos) / 1e6);
         });
     }
 

@@ -5,16 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed FT.AGGREGATE, which has not been checked against a schema yet.
+ * A parsed FT.AGGREGATE, or the text query and the steps of FT.HYBRID, which has not been checked against a schema yet.
  *
  * @param timeoutMillis -1 if not given
+ * @param scored whether the property {@code __score} exists
  * @param cursor null without WITHCURSOR
  */
 record Aggregation(
         QueryText query,
         String scorer,
         long timeoutMillis,
-        boolean addsScores,
+        boolean scored,
         boolean loadsAll,
         List<Load> loads,
         List<Step> steps,

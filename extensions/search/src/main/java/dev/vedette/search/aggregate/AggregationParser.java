@@ -17,16 +17,15 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the arguments of FT.AGGREGATE. The result does not refer to the {@link Args}. */
+/** Parses the arguments of FT.AGGREGATE, and the steps of FT.HYBRID. The result does not refer to the {@link Args}. */
 final class AggregationParser {
 
     /** The steps, reducers and listed properties of one aggregation. */
     static final int PARTS_MAX = 4096;
 
-    private static final int DEFAULT_SORTED_ROWS = 10;
+    private static final Step.Page DEFAULT_PAGE = new Step.Page(List.of(), 0, 10);
     private static final int DEFAULT_CURSOR_COUNT = 1000;
 
-    private final Args args;
     private final ArgumentReader in;
     private final QueryOptions options;
     private final List<Load> loads = new ArrayList<>();
@@ -35,41 +34,58 @@ final class AggregationParser {
     private final List<Function<Map<String, byte[]>, Step>> steps = new ArrayList<>();
 
     private boolean loadsAll;
-    private boolean addsScores;
+    private boolean scored;
     private boolean grouped;
     private @Nullable CursorOptions cursor;
     private int parts;
     private long expressionBytes;
 
-    // The positions of steps since the last GROUPBY, or -1.
-    private int lastSort = -1;
-    private int lastLimit = -1;
-    private boolean sortHasMax;
+    // As in Redis, SORTBY, MAX and LIMIT between two GROUPBYs modify one step, which runs where the first of them is.
+    private int pagePosition = -1;
+    private Step.Page page = DEFAULT_PAGE;
+    private boolean pageHasCount;
+    private final Set<String> appliedAfterPage = new HashSet<>();
 
-    private AggregationParser(Args args, int defaultDialect) {
-        this.args = args;
-        in = new ArgumentReader(args, 3);
+    AggregationParser(ArgumentReader in, int defaultDialect) {
+        this.in = in;
         options = new QueryOptions(defaultDialect);
     }
 
     /** @throws SearchException if an argument is invalid */
     static Aggregation parse(Args args, int defaultDialect) {
-        return new AggregationParser(args, defaultDialect).parse();
+        AggregationParser parser = new AggregationParser(new ArgumentReader(args, 3), defaultDialect);
+        while (parser.in.hasNext()) {
+            parser.readClause();
+        }
+        return parser.finish(args.text(2));
     }
 
-    private Aggregation parse() {
-        while (in.hasNext()) {
-            count(1);
-            if (!options.accept(in)) {
-                clause();
+    void readClause() {
+        count(1);
+        if (!options.accept(in)) {
+            clause();
+        }
+    }
+
+    /** Adds the defaults of FT.HYBRID: ten rows, which without LOAD have their key and their combined score. */
+    Aggregation finishHybrid(String text, boolean scoreHasAlias) {
+        scored = true;
+        if (loads.isEmpty() && !loadsAll) {
+            loads.add(new Load(Inputs.KEY, Inputs.KEY));
+            if (!scoreHasAlias) {
+                loads.add(new Load(Inputs.SCORE, Inputs.SCORE));
             }
         }
-        finishSorting();
-        QueryText query = options.text(args.text(2));
+        setPage(page);
+        return finish(text);
+    }
+
+    private Aggregation finish(String text) {
+        QueryText query = options.text(text);
         List<Step> built =
                 steps.stream().map(step -> step.apply(query.parameters())).toList();
         return new Aggregation(
-                query, options.scorer(), options.timeoutMillis(), addsScores, loadsAll, loads, built, cursor);
+                query, options.scorer(), options.timeoutMillis(), scored, loadsAll, loads, built, cursor);
     }
 
     private void clause() {
@@ -78,6 +94,7 @@ final class AggregationParser {
         } else if (in.accept("apply")) {
             String text = in.byteText("APPLY");
             String name = in.accept("as") ? in.byteText("AS") : text;
+            appliedAfterPage.add(name);
             steps.add(parameters -> new Step.Apply(expression(text, parameters), name));
         } else if (in.accept("filter")) {
             String text = in.byteText("FILTER");
@@ -91,7 +108,8 @@ final class AggregationParser {
         } else if (in.accept("withcursor")) {
             cursor();
         } else if (in.accept("addscores")) {
-            addsScores = true;
+            scored = true;
+            loads.addFirst(new Load(Inputs.SCORE, Inputs.SCORE));
         } else if (in.accept("format")) {
             if (!in.accept("string")) {
                 throw new SearchException(
@@ -130,7 +148,7 @@ final class AggregationParser {
     }
 
     private void group() {
-        finishSorting();
+        closePage();
         grouped = true;
         Set<String> names = new HashSet<>();
         List<String> properties = new ArrayList<>();
@@ -152,7 +170,7 @@ final class AggregationParser {
             unique(reducer.name(), names);
             reducers.add(reducer);
         }
-        add(new Step.Group(properties, reducers));
+        steps.add(_ -> new Step.Group(properties, reducers));
     }
 
     private static String unique(String name, Set<String> names) {
@@ -174,34 +192,42 @@ final class AggregationParser {
             boolean ascending = list.accept("asc") || !list.accept("desc");
             keys.add(new SortKey(property.startsWith("@") ? property.substring(1) : property, ascending));
         }
-        // Redis sorts first if LIMIT precedes SORTBY, and the builders of clients allow both orders.
-        var earlierLimit = lastLimit >= 0 && lastSort < 0 ? steps.remove(lastLimit) : null;
-        lastSort = add(new Step.Sort(keys));
-        int max = in.accept("max") ? in.integer("MAX", 0, Limits.RESULTS_MAX) : 0;
-        sortHasMax = max > 0;
-        if (sortHasMax) {
-            add(new Step.Limit(0, max));
+        // Redis refuses a second SORTBY, and a SORTBY of a property that APPLY has added after LIMIT.
+        if (!page.keys().isEmpty()) {
+            setPage(pageHasCount ? page : new Step.Page(page.keys(), 0, Limits.RESULTS_MAX + 1));
+            closePage();
+        } else if (pagePosition >= 0 && keys.stream().anyMatch(key -> appliedAfterPage.contains(key.property()))) {
+            steps.remove(pagePosition);
+            pagePosition = -1;
         }
-        if (earlierLimit != null) {
-            lastLimit = steps.size();
-            steps.add(earlierLimit);
+        int max = in.accept("max") ? in.integer("MAX", 0, Limits.RESULTS_MAX) : 0;
+        pageHasCount |= max > 0;
+        setPage(new Step.Page(keys, page.offset(), max > 0 ? max : page.count()));
+    }
+
+    private void setPage(Step.Page changed) {
+        page = changed;
+        if (pagePosition < 0) {
+            pagePosition = steps.size();
+            appliedAfterPage.clear();
+            steps.add(_ -> changed);
+        } else {
+            steps.set(pagePosition, _ -> changed);
         }
     }
 
-    /** As in Redis, a SORTBY with neither MAX nor LIMIT keeps the first 10 rows. */
-    private void finishSorting() {
-        if (lastSort >= 0 && lastLimit < 0 && !sortHasMax) {
-            steps.add(lastSort + 1, _ -> new Step.Limit(0, DEFAULT_SORTED_ROWS));
-        }
-        lastSort = -1;
-        lastLimit = -1;
+    private void closePage() {
+        pagePosition = -1;
+        page = DEFAULT_PAGE;
+        pageHasCount = false;
     }
 
     /** Clients pass a huge count to get all rows, so the limit on results applies to the rows that exist. */
     private void limit() {
         long offset = in.longInteger("LIMIT", 0, Limits.RESULTS_MAX);
         long count = in.longInteger("LIMIT", 0, Long.MAX_VALUE);
-        lastLimit = add(new Step.Limit((int) offset, (int) Math.min(count, Limits.RESULTS_MAX + 1)));
+        pageHasCount = true;
+        setPage(new Step.Page(page.keys(), (int) offset, (int) Math.min(count, Limits.RESULTS_MAX + 1)));
     }
 
     private void cursor() {
@@ -217,12 +243,6 @@ final class AggregationParser {
                 return;
             }
         }
-    }
-
-    /** Returns the step's position. */
-    private int add(Step step) {
-        steps.add(_ -> step);
-        return steps.size() - 1;
     }
 
     private ArgumentReader counted(String clause) {

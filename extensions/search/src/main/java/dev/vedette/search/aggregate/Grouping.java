@@ -1,59 +1,107 @@
 package dev.vedette.search.aggregate;
 
 import dev.vedette.search.expression.Values;
-import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.limits.SearchException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Runs one GROUPBY. A row whose property is a list belongs to the group of each element. */
-final class Grouping {
+final class Grouping implements Stage {
 
-    private static final int MEMBER_BYTES = 8;
+    private static final int ACCUMULATOR_BYTES = 128;
+
+    private static final class Group {
+        private final List<Accumulator> accumulators = new ArrayList<>();
+        private Row head;
+        private long bytes;
+
+        Group(Row head) {
+            this.head = head;
+        }
+    }
 
     private final Step.Group step;
-    private final Deadline deadline;
-    private final WorkingMemory memory;
-    private final Map<List<Object>, List<Map<String, Object>>> groups = new LinkedHashMap<>();
+    private final Runnable progress;
+    private final QueryMemory memory;
+    private final Map<List<Object>, Group> groups = new HashMap<>();
 
-    Grouping(Step.Group step, Deadline deadline, WorkingMemory memory) {
+    /** @param progress checks the deadline from time to time */
+    Grouping(Step.Group step, Runnable progress, QueryMemory memory) {
         this.step = step;
-        this.deadline = deadline;
+        this.progress = progress;
         this.memory = memory;
     }
 
-    /** Returns one row per group, in the order of the groups' first rows. */
-    List<Map<String, Object>> run(List<Map<String, Object>> rows) {
-        rows.forEach(this::add);
-        List<Map<String, Object>> result = new ArrayList<>(groups.size());
-        groups.forEach((key, members) -> result.add(reduce(key, members)));
-        return result;
+    int size() {
+        return groups.size();
     }
 
-    private void add(Map<String, Object> row) {
-        List<List<?>> choices = new ArrayList<>();
+    @Override
+    public boolean add(Row row) {
+        List<List<?>> choices = new ArrayList<>(step.properties().size());
         long combinations = 1;
         for (String property : step.properties()) {
-            List<?> values = choices(row.getOrDefault(property, Values.NULL));
+            List<?> values = choices(Objects.requireNonNullElse(row.value(property), Values.NULL));
             choices.add(values);
             combinations *= values.size();
             checkGroups(combinations);
         }
         for (int combination = 0; combination < combinations; combination++) {
-            deadline.check();
+            progress.run();
             List<Object> key = new ArrayList<>(choices.size());
             int rest = combination;
             for (List<?> values : choices) {
-                Object value = values.get(rest % values.size());
-                key.add(value instanceof Double number && number == 0 ? (Object) 0.0 : value); // -0 equals 0
+                key.add(Values.hashable(values.get(rest % values.size())));
                 rest /= values.size();
             }
-            groups.computeIfAbsent(key, this::newGroup).add(row);
-            memory.take(MEMBER_BYTES);
+            add(key, row);
         }
+        return false;
+    }
+
+    private void add(List<Object> key, Row row) {
+        Group group = groups.get(key);
+        long growth = 0;
+        if (group == null) {
+            checkGroups(groups.size() + 1L);
+            group = new Group(head(key, row));
+            for (Reducer reducer : step.reducers()) {
+                group.accumulators.add(reducer.accumulators().get());
+            }
+            groups.put(key, group);
+            growth = group.head.bytes() + ACCUMULATOR_BYTES * (1L + group.accumulators.size());
+        } else if (Row.ORDER.compare(row, group.head) < 0) {
+            growth -= group.head.bytes();
+            group.head = head(key, row);
+            growth += group.head.bytes();
+        }
+        for (Accumulator accumulator : group.accumulators) {
+            growth += accumulator.add(row);
+        }
+        if (growth > 0) {
+            memory.take(growth);
+        } else if (growth < 0) {
+            memory.giveBack(-growth);
+        }
+        group.bytes += growth;
+    }
+
+    /** Returns a group's row without the reducers' results. */
+    private Row head(List<Object> key, Row first) {
+        Map<String, Object> properties = LinkedHashMap.newLinkedHashMap(key.size());
+        for (int i = 0; i < key.size(); i++) {
+            String name = step.properties().get(i);
+            properties.put(name, first.properties().get(name) instanceof Row.Matches all ? all : key.get(i));
+        }
+        return new Row(first.rank(), first.key(), properties);
     }
 
     private static List<?> choices(Object value) {
@@ -63,31 +111,32 @@ final class Grouping {
         return List.of(value);
     }
 
-    private List<Map<String, Object>> newGroup(List<Object> key) {
-        checkGroups(groups.size() + 1L);
-        memory.take(WorkingMemory.valueBytes(key));
-        return new ArrayList<>(1);
-    }
-
     private static void checkGroups(long count) {
         if (count > Limits.RESULTS_MAX) {
             throw new SearchException("GROUPBY has more than the limit of " + Limits.RESULTS_MAX + " groups");
         }
     }
 
-    private Map<String, Object> reduce(List<Object> key, List<Map<String, Object>> members) {
-        Map<String, Object> row =
-                LinkedHashMap.newLinkedHashMap(key.size() + step.reducers().size());
-        for (int i = 0; i < key.size(); i++) {
-            row.put(step.properties().get(i), key.get(i));
+    /** Ranks the groups by their first rows. One row can be the first of several groups. */
+    @Override
+    public void finish(Consumer<Row> next) {
+        List<Map.Entry<List<Object>, Group>> sorted = new ArrayList<>(groups.entrySet());
+        sorted.sort((a, b) -> {
+            progress.run();
+            int order = Row.ORDER.compare(a.getValue().head, b.getValue().head);
+            return order != 0 ? order : Values.compare(a.getKey(), b.getKey());
+        });
+        groups.clear();
+        Collections.reverse(sorted);
+        for (int rank = 0; !sorted.isEmpty(); rank++) {
+            Group group = sorted.removeLast().getValue();
+            Map<String, Object> properties = group.head.properties();
+            for (int i = 0; i < group.accumulators.size(); i++) {
+                String name = step.reducers().get(i).name();
+                properties.put(name, group.accumulators.get(i).result());
+            }
+            memory.giveBack(group.bytes);
+            next.accept(new Row(rank, group.head.key(), properties));
         }
-        memory.take(WorkingMemory.rowBytes(row));
-        for (Reducer reducer : step.reducers()) {
-            deadline.check();
-            Object value = reducer.function().apply(members);
-            memory.take(WorkingMemory.propertyBytes(reducer.name(), value));
-            row.put(reducer.name(), value);
-        }
-        return row;
     }
 }

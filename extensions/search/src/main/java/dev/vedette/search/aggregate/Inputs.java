@@ -1,8 +1,10 @@
 package dev.vedette.search.aggregate;
 
 import dev.vedette.search.arguments.ArgumentReader;
+import dev.vedette.search.document.Projection;
 import dev.vedette.search.expression.Values;
 import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.query.QueryText;
 import dev.vedette.search.rows.RowRequest;
 import dev.vedette.search.rows.Rows;
 import dev.vedette.search.schema.Attribute;
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds the properties that an aggregation must load from the documents, and converts the loaded bytes to values. */
 final class Inputs {
 
-    private static final String KEY = "__key";
-    private static final String SCORE = "__score";
+    static final String KEY = "__key";
+    static final String SCORE = "__score";
 
     private enum Conversion {
         NONE,
@@ -33,32 +35,39 @@ final class Inputs {
         LOWER_CASE
     }
 
+    /**
+     * @param computedFrom the key, the score or a distance; null for a property of the document
+     * @param column the position among the columns, or -1
+     */
+    private record Property(String name, @Nullable String computedFrom, int column) {}
+
     private final Aggregation aggregation;
     private final IndexDefinition definition;
     private final boolean json;
     private final List<RowRequest.Load> loads = new ArrayList<>();
+    private final List<RowRequest.Load> columns = new ArrayList<>();
+    private final List<Property> properties = new ArrayList<>();
     private final Map<String, Conversion> conversions = new HashMap<>();
 
-    /** The sources of the properties that are not stored in the document: the key, the score or a distance. */
-    private final Map<String, String> computed = new LinkedHashMap<>();
+    /** The properties that are not stored in the document. */
+    private final Set<String> computed = new HashSet<>(Set.of(KEY));
 
     /** The properties that exist at the step that is being checked. */
     private final Set<String> available = new HashSet<>();
 
     private boolean grouped;
-    private boolean readsProperties;
 
     /** @throws SearchException if a step reads a property that does not exist there */
     Inputs(Aggregation aggregation, IndexDefinition definition, Set<String> distances) {
         this.aggregation = aggregation;
         this.definition = definition;
         json = definition.keyType() == IndexDefinition.KeyType.JSON;
-        distances.stream().map(ByteText::encode).forEach(name -> computed.put(name, name));
-        if (aggregation.addsScores()) {
-            computed.put(SCORE, SCORE);
+        List<String> distanceNames = distances.stream().map(ByteText::encode).toList();
+        computed.addAll(distanceNames);
+        require(distanceNames, false);
+        if (aggregation.scored()) {
+            computed.add(SCORE);
         }
-        Set<String> builtIn = Set.copyOf(computed.keySet());
-        available.addAll(builtIn);
         if (aggregation.loadsAll() && !json) {
             definition.attributes().stream()
                     .filter(attribute -> attribute.type() instanceof Attribute.Numeric)
@@ -68,8 +77,8 @@ final class Inputs {
             if (!available.add(load.name())) {
                 continue;
             }
-            if (load.source().equals(KEY) || builtIn.contains(load.source())) {
-                computed.put(load.name(), load.source());
+            if (computed.contains(load.source())) {
+                properties.add(new Property(load.name(), load.source(), -1));
             } else {
                 load(load.source(), load.name(), conversion(attribute(load.source())));
             }
@@ -77,13 +86,15 @@ final class Inputs {
         aggregation.steps().forEach(this::check);
     }
 
-    List<RowRequest.Load> loads() {
-        return loads;
+    /** Returns a request for an empty page. Relevance is computed only if it is used. */
+    RowRequest request(QueryText query, @Nullable String distance) {
+        String scorer = aggregation.scored() ? aggregation.scorer() : "DOCSCORE";
+        return new RowRequest(query, null, scorer, null, distance, true, 0, 0, aggregation.loadsAll(), loads);
     }
 
-    /** Returns whether any step computes with a property. */
-    boolean readsProperties() {
-        return readsProperties;
+    /** Returns the loads whose converted content equals the sort value in the index. */
+    List<RowRequest.Load> columns() {
+        return columns;
     }
 
     private void check(Step step) {
@@ -93,9 +104,8 @@ final class Inputs {
                 available.add(apply.name());
             }
             case Step.Filter filter -> require(filter.expression().byteProperties(), true);
-            case Step.Sort sort ->
-                require(sort.keys().stream().map(SortKey::property).toList(), false);
-            case Step.Limit _ -> {}
+            case Step.Page page ->
+                require(page.keys().stream().map(SortKey::property).toList(), false);
             case Step.Group group -> {
                 require(group.properties(), false);
                 group.reducers().forEach(reducer -> require(reducer.inputs(), false));
@@ -109,7 +119,6 @@ final class Inputs {
 
     private void require(Collection<String> names, boolean inExpression) {
         for (String name : names) {
-            readsProperties = true;
             if (available.add(name)) {
                 loadImplicitly(name, inExpression);
             }
@@ -123,8 +132,8 @@ final class Inputs {
         if (grouped) {
             throw new SearchException(
                     property + " not loaded nor in schema; GROUPBY keeps only its properties and reducers");
-        } else if (name.equals(KEY)) {
-            computed.put(KEY, KEY);
+        } else if (computed.contains(name)) {
+            properties.add(new Property(name, name, -1));
         } else if (attribute == null) {
             if (json || !aggregation.loadsAll()) {
                 throw new SearchException(property + " not loaded nor in schema");
@@ -141,8 +150,7 @@ final class Inputs {
     /** Returns whether Redis reads the attribute from its sorting vector, where it is in lower case. */
     private boolean isNormalized(Attribute attribute) {
         return !json
-                && (attribute.type() instanceof Attribute.Text || attribute.type() instanceof Attribute.Tag)
-                && attribute.has(Attribute.Option.SORTABLE)
+                && isSortableText(attribute)
                 && !attribute.has(Attribute.Option.UNF)
                 && !attribute.has(Attribute.Option.CASESENSITIVE);
     }
@@ -150,18 +158,24 @@ final class Inputs {
     private void load(String source, String name, Conversion conversion) {
         loads.add(new RowRequest.Load(ByteText.decode(source), ByteText.decode(name)));
         conversions.put(name, conversion);
+        boolean indexed = !json && (conversion != Conversion.NONE || isSortedUnchanged(attribute(source)));
+        properties.add(new Property(name, null, indexed ? columns.size() : -1));
+        if (indexed) {
+            columns.add(loads.getLast());
+        }
     }
 
-    /** Finds an attribute by its name or else its identifier. */
+    private static boolean isSortedUnchanged(@Nullable Attribute attribute) {
+        return attribute != null && isSortableText(attribute) && attribute.has(Attribute.Option.UNF);
+    }
+
+    private static boolean isSortableText(Attribute attribute) {
+        return (attribute.type() instanceof Attribute.Text || attribute.type() instanceof Attribute.Tag)
+                && attribute.has(Attribute.Option.SORTABLE);
+    }
+
     private @Nullable Attribute attribute(String source) {
-        String text = ByteText.decode(source);
-        Attribute named = definition.attribute(text);
-        return named != null
-                ? named
-                : definition.attributes().stream()
-                        .filter(attribute -> attribute.identifier().equals(text))
-                        .findFirst()
-                        .orElse(null);
+        return definition.attributeOrField(ByteText.decode(source));
     }
 
     private Conversion conversion(@Nullable Attribute attribute) {
@@ -171,22 +185,47 @@ final class Inputs {
         return attribute.type() instanceof Attribute.Numeric ? Conversion.NUMBER : Conversion.NONE;
     }
 
-    /** Returns a document's properties in the order of the reply. */
-    Map<String, Object> convert(Rows.Row document) {
-        Map<String, Object> row = LinkedHashMap.newLinkedHashMap(
-                computed.size() + document.fields().size());
-        computed.forEach((name, source) -> {
-            Object value = switch (source) {
+    /**
+     * Returns a document's properties in the order of the reply.
+     *
+     * @param values see {@code RowSource.Visitor}
+     * @param order the distance that ranks the rows, or null for the score
+     */
+    Row convert(Rows.Row document, List<@Nullable Object> values, @Nullable String order) {
+        Map<String, Object> row = LinkedHashMap.newLinkedHashMap(properties.size());
+        for (Property property : properties) {
+            Object value = switch (property.computedFrom()) {
+                case null -> stored(property, document, values);
                 case KEY -> ByteText.of(document.key());
                 case SCORE -> document.score();
-                default -> document.distances().get(ByteText.decode(source));
+                case String distance -> document.distances().get(ByteText.decode(distance));
             };
             if (value != null) {
-                row.put(name, value);
+                row.put(property.name(), value);
             }
-        });
-        document.fields().forEach((name, bytes) -> row.putIfAbsent(name, value(name, ByteText.of(bytes))));
-        return row;
+        }
+        if (aggregation.loadsAll()) {
+            document.fields().forEach((name, bytes) -> row.computeIfAbsent(name, _ -> loaded(name, bytes)));
+        }
+        double rank = order == null ? -document.score() : document.distances().getOrDefault(order, Double.NaN);
+        return new Row(rank, document.key(), row);
+    }
+
+    private @Nullable Object stored(Property property, Rows.Row document, List<@Nullable Object> values) {
+        if (property.column() >= 0 && !values.isEmpty()) {
+            Object value = values.get(property.column());
+            return value instanceof String text ? ByteText.encode(text) : value;
+        }
+        byte[] bytes = document.fields().get(property.name());
+        return bytes == null ? null : loaded(property.name(), bytes);
+    }
+
+    private Object loaded(String name, byte[] bytes) {
+        if (!json || aggregation.query().dialect() < Projection.ALL_MATCHES_DIALECT) {
+            return value(name, ByteText.of(bytes));
+        }
+        String first = Projection.first(bytes);
+        return new Row.Matches(first == null ? Values.NULL : value(name, first), ByteText.of(bytes));
     }
 
     private Object value(String name, String text) {

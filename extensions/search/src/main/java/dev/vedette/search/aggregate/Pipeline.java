@@ -5,186 +5,191 @@ import dev.vedette.search.expression.Scope;
 import dev.vedette.search.expression.Values;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.Limits;
-import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.query.Distances;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
-import dev.vedette.search.query.QueryText;
 import dev.vedette.search.rows.RowRequest;
 import dev.vedette.search.rows.RowSource;
 import dev.vedette.search.rows.Rows;
+import dev.vedette.search.rows.TopRows;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one aggregation: fetches the matching documents and applies each step to all rows. Thread: the query's own. */
+/** Passes rows through the steps one at a time. Only groups and pages stay in memory. Thread: the query's own. */
 final class Pipeline {
 
-    /** The size of a first fetch, which detects an excessive total before a million documents are loaded. */
-    private static final int FIRST_FETCH_ROWS = 1000;
+    private static final int STEPS_PER_CHECK = 128;
 
-    private final Aggregation aggregation;
-    private final RowSource source;
     private final Deadline deadline;
-    private final WorkingMemory memory;
-    private final Node query;
-    private final Inputs inputs;
-    private List<Map<String, Object>> rows = new ArrayList<>();
+    private final QueryMemory memory;
+    private final List<Stage> stages = new ArrayList<>();
+    private int stepsDone;
 
-    /** The number of rows, plus those that LIMIT and MAX have dropped since the last GROUPBY. */
-    private long total;
+    /** The size of the values that APPLY has added to the current row. */
+    private long appliedBytes;
 
-    private Pipeline(Aggregation aggregation, RowSource source, WorkingMemory memory) {
-        this.aggregation = aggregation;
-        this.source = source;
-        this.memory = memory;
-        deadline = source.deadline();
-        query = QueryParser.parse(aggregation.query(), source.definition());
-        inputs = new Inputs(aggregation, source.definition(), Distances.names(query));
+    /** The rows that FILTER has dropped since the last GROUPBY. */
+    private long filtered;
+
+    Pipeline(List<Step> steps, Deadline deadline) {
+        this.deadline = deadline;
+        memory = deadline.memory();
+        steps.forEach(step -> stages.add(start(step)));
+        if (steps.isEmpty() || !(steps.getLast() instanceof Step.Page)) {
+            stages.add(new Paging(new Step.Page(List.of(), 0, Limits.RESULTS_MAX + 1)));
+        }
     }
 
-    /** @throws SearchException instead of returning a partial result */
+    /** Runs FT.AGGREGATE. Throws a {@code SearchException} instead of returning a partial result. */
     static Result run(Aggregation aggregation, RowSource source) {
-        try (WorkingMemory memory = new WorkingMemory()) {
-            return new Pipeline(aggregation, source, memory).run();
-        }
-    }
-
-    private Result run() {
+        Node query = QueryParser.parse(aggregation.query(), source.definition());
+        Inputs inputs = new Inputs(aggregation, source.definition(), Distances.names(query));
+        String order = query instanceof Node.Nearest nearest ? nearest.distanceName() : null;
+        RowRequest request = inputs.request(aggregation.query(), order);
         List<Step> steps = new ArrayList<>(aggregation.steps());
-        int first = 0;
-        while (first < steps.size() && steps.get(first) instanceof Step.Apply) {
-            first++;
-        }
-        if (first < steps.size() && steps.get(first) instanceof Step.Limit limit) {
+        int first = (int) steps.stream().takeWhile(Step.Apply.class::isInstance).count();
+        Step leading = first < steps.size() ? steps.get(first) : null;
+        if (leading instanceof Step.Page page && page.keys().isEmpty() && page.end() <= Limits.RESULTS_MAX) {
             steps.remove(first);
-            load(limit.offset(), limit.count());
-        } else if (!steps.isEmpty() && steps.getFirst() instanceof Step.Group group && onlyCounts(group)) {
-            steps.removeFirst();
-            count(group);
-        } else {
-            load(0, Limits.RESULTS_MAX + 1);
+            Pipeline pipeline = new Pipeline(steps, source.deadline());
+            Rows found = source.fetch(request.page(page.offset(), page.count()));
+            found.rows().forEach(row -> pipeline.add(inputs.convert(row, List.of(), order)));
+            return pipeline.finish(found.total());
         }
-        steps.forEach(this::apply);
-        return Result.of(total, rows, deadline);
+        if (first == 0 && leading instanceof Step.Group group && onlyCounts(group)) {
+            steps.removeFirst();
+            return new Pipeline(steps, source.deadline())
+                    .count(group, source.fetch(request).total());
+        }
+        Pipeline pipeline = new Pipeline(steps, source.deadline());
+        RowSource.Visitor visitor = (row, values) -> pipeline.add(inputs.convert(row, values, order));
+        return pipeline.finish(source.scan(request, inputs.columns(), visitor));
     }
 
     private static boolean onlyCounts(Step.Group group) {
-        return group.properties().isEmpty() && group.reducers().stream().allMatch(Reducer::isCount);
+        return group.properties().isEmpty()
+                && group.reducers().stream().map(Reducer::inputs).allMatch(List::isEmpty);
     }
 
-    private void count(Step.Group group) {
-        double matches = (double) fetch(0, 0).total();
+    private Result count(Step.Group group, long matches) {
         if (matches > 0) {
-            Map<String, Object> row = new LinkedHashMap<>();
-            group.reducers().forEach(reducer -> row.put(reducer.name(), matches));
-            rows.add(row);
+            Row row = new Row(0, new byte[0], new LinkedHashMap<>());
+            group.reducers().forEach(reducer -> row.properties().put(reducer.name(), (double) matches));
+            add(row);
         }
-        total = rows.size();
+        return finish(Math.min(matches, 1));
     }
 
-    private void load(int offset, int count) {
-        int allowed = Math.min(count, Limits.RESULTS_MAX - offset);
-        boolean probes = allowed < count && allowed > FIRST_FETCH_ROWS;
-        Rows found = fetch(offset, probes ? FIRST_FETCH_ROWS : allowed);
-        if (probes && found.total() > offset + FIRST_FETCH_ROWS && found.total() <= Limits.RESULTS_MAX) {
-            found = fetch(offset, allowed);
-        }
-        if (allowed < count && found.total() > Limits.RESULTS_MAX) {
-            throw new SearchException("The query matches " + found.total() + " documents, more than the limit of "
-                    + Limits.RESULTS_MAX + " rows of an aggregation; narrow the query or start with a smaller LIMIT");
-        }
-        total = found.total();
-        for (Rows.Row document : found.rows()) {
-            deadline.check();
-            Map<String, Object> row = inputs.convert(document);
-            memory.take(WorkingMemory.rowBytes(row));
-            rows.add(row);
-        }
+    void add(Row row) {
+        pass(row, 0);
     }
 
-    private Rows fetch(int offset, int count) {
-        String order = query instanceof Node.Nearest nearest ? nearest.distanceName() : null;
-        return source.fetch(new RowRequest(
-                queryText(),
-                null,
-                aggregation.scorer(),
-                null,
-                order,
-                true,
-                offset,
-                count,
-                aggregation.loadsAll(),
-                inputs.loads()));
-    }
-
-    /** Dialect 3 differs from 2 in loading each JSON path as the text of an array, with which steps cannot compute. */
-    private QueryText queryText() {
-        QueryText text = aggregation.query();
-        if (text.dialect() <= 2 || !inputs.readsProperties()) {
-            return text;
-        }
-        return new QueryText(
-                text.text(),
-                2,
-                text.parameters(),
-                text.verbatim(),
-                text.keepsStopWords(),
-                text.inFields(),
-                text.slop(),
-                text.inOrder());
-    }
-
-    private void apply(Step step) {
-        switch (step) {
-            case Step.Apply(Expression expression, String name) -> {
-                for (Map<String, Object> row : rows) {
-                    Object value = evaluate(expression, row);
-                    memory.take(WorkingMemory.propertyBytes(name, value));
-                    row.put(name, value);
-                }
+    /** @param matches the number of documents, including those that were not added */
+    Result finish(long matches) {
+        long total = matches;
+        for (int i = 0; i < stages.size() - 1; i++) {
+            if (stages.get(i) instanceof Grouping groups) {
+                total = groups.size();
+                filtered = 0;
             }
-            case Step.Filter(Expression expression) -> {
-                int before = rows.size();
-                rows.removeIf(row -> !Values.isTrue(evaluate(expression, row)));
-                total -= before - rows.size();
-            }
-            case Step.Sort(List<SortKey> keys) -> rows.sort((a, b) -> compare(keys, a, b));
-            case Step.Limit(int offset, int count) ->
-                rows = new ArrayList<>(
-                        rows.subList(Math.min(offset, rows.size()), Math.min(offset + count, rows.size())));
-            case Step.Group group -> {
-                rows = new Grouping(group, deadline, memory).run(rows);
-                total = rows.size();
-            }
+            int next = i + 1;
+            stages.get(i).finish(row -> pass(row, next));
+        }
+        return Result.of(total - filtered, stages.getLast(), memory);
+    }
+
+    private void pass(Row row, int firstStage) {
+        int stage = firstStage;
+        do {
+            progress();
+        } while (stages.get(stage++).add(row));
+        if (appliedBytes > 0) {
+            memory.giveBack(appliedBytes);
+            appliedBytes = 0;
         }
     }
 
-    private Object evaluate(Expression expression, Map<String, Object> row) {
-        deadline.check();
+    private Stage start(Step step) {
+        return switch (step) {
+            case Step.Apply apply -> row -> apply(apply, row);
+            case Step.Filter filter -> row -> filter(filter, row);
+            case Step.Page page -> new Paging(page);
+            case Step.Group group -> new Grouping(group, this::progress, memory);
+        };
+    }
+
+    private boolean apply(Step.Apply step, Row row) {
+        Object value = evaluate(step.expression(), row);
+        long bytes = Row.entryBytes(value);
+        memory.take(bytes);
+        appliedBytes += bytes;
+        row.properties().put(step.name(), value);
+        return true;
+    }
+
+    private boolean filter(Step.Filter step, Row row) {
+        boolean passes = Values.isTrue(evaluate(step.expression(), row));
+        filtered += passes ? 0 : 1;
+        return passes;
+    }
+
+    private Object evaluate(Expression expression, Row row) {
         return expression.evaluate(new Scope() {
             @Override
             public @Nullable Object value(String name) {
-                return row.get(name);
+                return row.value(name);
             }
 
             @Override
             public void checkDeadline() {
-                deadline.check();
+                progress();
             }
         });
     }
 
-    private int compare(List<SortKey> keys, Map<String, Object> a, Map<String, Object> b) {
-        deadline.check();
-        for (SortKey key : keys) {
-            int order = key.compare(key.valueIn(a), key.valueIn(b));
-            if (order != 0) {
-                return order;
+    private void progress() {
+        if (++stepsDone % STEPS_PER_CHECK == 0) {
+            deadline.check();
+        }
+    }
+
+    private final class Paging implements Stage {
+        private final Step.Page page;
+        private final TopRows<Row> first;
+
+        Paging(Step.Page page) {
+            this.page = page;
+            first = new TopRows<>(page.end(), this::compare, Row::bytes, memory);
+        }
+
+        private int compare(Row a, Row b) {
+            progress();
+            return SortKey.compare(page.keys(), a, b);
+        }
+
+        @Override
+        public boolean add(Row row) {
+            first.add(row);
+            return false;
+        }
+
+        @Override
+        public void finish(Consumer<Row> next) {
+            Queue<Row> rows = new ArrayDeque<>(first.drain());
+            for (int rank = 0; !rows.isEmpty(); rank++) {
+                progress();
+                Row row = rows.remove();
+                memory.giveBack(row.bytes());
+                if (rank >= page.offset()) {
+                    next.accept(new Row(rank, row.key(), row.properties()));
+                }
             }
         }
-        return 0;
     }
 }

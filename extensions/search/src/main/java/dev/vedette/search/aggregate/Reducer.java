@@ -1,24 +1,28 @@
 package dev.vedette.search.aggregate;
 
+import dev.vedette.search.aggregate.Accumulator.Numbers;
 import dev.vedette.search.arguments.ArgumentReader;
 import dev.vedette.search.expression.Values;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.syntax.ByteText;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.DoubleStream;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One REDUCE clause.
  *
  * @param name the property that receives the result
  * @param inputs the properties that it reads
- * @param function computes the result from the rows of one group
+ * @param accumulators creates the state for each group
  */
-record Reducer(
-        String name, boolean isCount, List<String> inputs, Function<List<Map<String, Object>>, Object> function) {
+record Reducer(String name, List<String> inputs, Supplier<Accumulator> accumulators) {
 
     static final int SAMPLE_SIZE_MAX = 1000;
 
@@ -34,7 +38,7 @@ record Reducer(
                     clause, "Unexpected argument " + ArgumentReader.quoteBytes(list.byteText(clause)));
         }
         String name = in.accept("as") ? in.byteText("AS") : defaultName(function, forName);
-        return new Reducer(name, reducer.isCount, reducer.inputs, reducer.function);
+        return new Reducer(name, reducer.inputs, reducer.accumulators);
     }
 
     private static String defaultName(String function, ArgumentReader list) {
@@ -47,20 +51,22 @@ record Reducer(
 
     private static Reducer unnamed(String function, ArgumentReader list, String clause) {
         return switch (ByteText.lower(function)) {
-            case "count" -> new Reducer("", true, List.of(), rows -> (double) rows.size());
-            case "count_distinct", "count_distinctish" -> ofValues(list.property(clause), Reductions::countDistinct);
-            case "sum" -> ofNumbers(list.property(clause), DoubleStream::sum);
-            case "min" -> ofNumbers(list.property(clause), all -> all.min().orElse(Double.POSITIVE_INFINITY));
-            case "max" -> ofNumbers(list.property(clause), all -> all.max().orElse(Double.NEGATIVE_INFINITY));
-            case "avg" -> ofNumbers(list.property(clause), all -> all.average().orElse(Double.NaN));
-            case "stddev" -> ofNumbers(list.property(clause), Reductions::standardDeviation);
+            case "count" -> new Reducer("", List.of(), Accumulator.Count::new);
+            case "count_distinct", "count_distinctish" ->
+                of(list.property(clause), name -> new Accumulator.DistinctCount(name, new HashSet<>()));
+            case "sum" -> ofNumbers(list.property(clause), Numbers::getSum);
+            case "min" -> ofNumbers(list.property(clause), Numbers::getMin);
+            case "max" -> ofNumbers(list.property(clause), Numbers::getMax);
+            case "avg" -> ofNumbers(list.property(clause), all -> all.getSum() / all.getCount());
+            case "stddev" -> ofNumbers(list.property(clause), Numbers::standardDeviation);
             case "quantile" -> quantile(list, clause);
-            case "tolist" -> ofValues(list.property(clause), Reductions::distinctElements);
+            case "tolist" ->
+                of(list.property(clause), name -> new Accumulator.DistinctList(name, new LinkedHashSet<>()));
             case "first_value" -> firstValue(list, clause);
             case "random_sample" -> {
                 String property = list.property(clause);
                 int size = list.integer(clause, 0, SAMPLE_SIZE_MAX);
-                yield ofValues(property, values -> Reductions.sample(values, size));
+                yield of(property, _ -> new Accumulator.Sample(property, size));
             }
             default -> throw new SearchException("No such reducer " + ArgumentReader.quoteBytes(function));
         };
@@ -75,28 +81,30 @@ record Reducer(
         if (list.hasNext()) {
             list.longInteger(clause, 1, Long.MAX_VALUE); // the resolution of Redis's estimate; this result is exact
         }
-        return ofNumbers(property, all -> Reductions.quantile(all, fraction));
+        return of(property, _ -> new Numbers(property, true, all -> all.quantile(fraction)));
     }
 
     private static Reducer firstValue(ArgumentReader list, String clause) {
         String property = list.property(clause);
         if (!list.accept("by")) {
-            return new Reducer(
-                    "", false, List.of(property), rows -> rows.getFirst().getOrDefault(property, Values.NULL));
+            return of(property, _ -> new Accumulator.First(property, Row.ORDER));
         }
-        SortKey order = new SortKey(list.property(clause), list.accept("asc") || !list.accept("desc"));
-        return new Reducer(
-                "",
-                false,
-                List.of(property, order.property()),
-                rows -> Reductions.first(rows, order).getOrDefault(property, Values.NULL));
+        String by = list.property(clause);
+        SortKey key = new SortKey(by, list.accept("asc") || !list.accept("desc"));
+        Comparator<Row> order = (a, b) -> key.compare(nonNull(a.value(by)), nonNull(b.value(by)));
+        return new Reducer("", List.of(property, by), () -> new Accumulator.First(property, order));
     }
 
-    private static Reducer ofValues(String property, Function<List<Object>, Object> function) {
-        return new Reducer("", false, List.of(property), rows -> function.apply(Reductions.values(rows, property)));
+    /** Treats the null value as missing. */
+    private static @Nullable Object nonNull(@Nullable Object value) {
+        return Values.NULL.equals(value) ? null : value;
     }
 
-    private static Reducer ofNumbers(String property, Function<DoubleStream, Object> function) {
-        return ofValues(property, values -> function.apply(Reductions.numbers(values)));
+    private static Reducer of(String property, Function<String, Accumulator> accumulator) {
+        return new Reducer("", List.of(property), () -> accumulator.apply(property));
+    }
+
+    private static Reducer ofNumbers(String property, ToDoubleFunction<Numbers> function) {
+        return of(property, _ -> new Numbers(property, false, function));
     }
 }

@@ -1,13 +1,14 @@
 package dev.vedette.search.aggregate;
 
 import dev.vedette.search.expression.Values;
-import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The finished rows of an aggregation. They are formatted on the query's thread, so that the event loop only copies bytes.
@@ -18,26 +19,27 @@ import java.util.Map;
  */
 record Result(long total, List<List<Object>> rows, long bytes) {
 
-    static Result of(long total, List<Map<String, Object>> rows, Deadline deadline) {
+    static Result of(long total, Stage last, QueryMemory memory) {
         Map<String, byte[]> names = new HashMap<>();
-        List<List<Object>> finished = new ArrayList<>(rows.size());
-        long bytes = 0;
-        for (Map<String, Object> row : rows) {
-            deadline.check();
-            List<Object> elements = new ArrayList<>(2 * row.size());
-            row.forEach((name, value) -> {
+        List<List<Object>> finished = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
+        last.finish(row -> {
+            memory.take(row.bytes());
+            bytes.addAndGet(row.bytes());
+            List<Object> elements = new ArrayList<>(2 * row.properties().size());
+            row.properties().forEach((name, value) -> {
                 elements.add(names.computeIfAbsent(name, ByteText::bytes));
                 elements.add(format(value));
             });
             finished.add(elements);
-            bytes += WorkingMemory.rowBytes(row);
-        }
-        return new Result(total, finished, bytes);
+        });
+        return new Result(total, finished, bytes.get());
     }
 
     private static Object format(Object value) {
         return switch (value) {
             case String text -> ByteText.bytes(text);
+            case Row.Matches matches -> ByteText.bytes(matches.text());
             case Double number -> ByteText.bytes(Values.format(number));
             case List<?> list -> list.stream().map(Result::format).toList();
             default -> value;
@@ -63,8 +65,7 @@ record Result(long total, List<List<Object>> rows, long bytes) {
         for (List<Object> row : page) {
             out.map(2);
             out.simple("extra_attributes");
-            out.map(row.size() / 2);
-            row.forEach(element -> writeElement(out, element));
+            writeRow(out, row);
             out.simple("values");
             out.array(0);
         }
@@ -72,6 +73,25 @@ record Result(long total, List<List<Object>> rows, long bytes) {
         out.integer(total);
         out.simple("warning");
         out.array(0);
+    }
+
+    /** Writes all rows as a reply of FT.HYBRID. */
+    void writeHybrid(ReplyWriter out, double elapsedMillis) {
+        out.map(4);
+        out.simple("total_results");
+        out.integer(total);
+        out.simple("results");
+        out.array(rows.size());
+        rows.forEach(row -> writeRow(out, row));
+        out.simple("warnings");
+        out.array(0);
+        out.simple("execution_time");
+        out.dbl(elapsedMillis);
+    }
+
+    private static void writeRow(ReplyWriter out, List<Object> row) {
+        out.map(row.size() / 2);
+        row.forEach(element -> writeElement(out, element));
     }
 
     private static void writeElement(ReplyWriter out, Object element) {

@@ -10,9 +10,12 @@ sealed interface Step {
 
     record Filter(Expression expression) implements Step {}
 
-    record Sort(List<SortKey> keys) implements Step {}
-
-    record Limit(int offset, int count) implements Step {}
+    /** SORTBY and LIMIT together. Without keys, the rows keep their order. */
+    record Page(List<SortKey> keys, int offset, int count) implements Step {
+        int end() {
+            return offset + count;
+        }
+    }
 
     record Group(List<String> properties, List<Reducer> reducers) implements Step {}
 }

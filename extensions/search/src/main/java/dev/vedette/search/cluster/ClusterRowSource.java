@@ -2,6 +2,9 @@ package dev.vedette.search.cluster;
 
 import dev.vedette.search.engine.IndexSizes;
 import dev.vedette.search.limits.Deadline;
+import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
 import dev.vedette.search.rows.IndexStatus;
 import dev.vedette.search.rows.RowRequest;
@@ -14,14 +17,19 @@ import java.util.List;
 /** An index in all shards. Its methods wait for the event loop, so they must not be called on it. */
 public final class ClusterRowSource implements RowSource {
 
+    /** The rows that a scan requests from a shard at once. */
+    private static final int BATCH_ROWS = 8192;
+
+    private final ExtensionHost host;
     private final IndexDefinition definition;
     private final Deadline deadline;
     private final FanOut fanOut;
 
     public ClusterRowSource(ExtensionHost host, IndexDefinition definition, Deadline deadline) {
+        this.host = host;
         this.definition = definition;
         this.deadline = deadline;
-        fanOut = new FanOut(host, definition, deadline);
+        fanOut = new FanOut(host, definition, deadline, 0, ShardRequest.SLOTS);
     }
 
     @Override
@@ -37,7 +45,57 @@ public final class ClusterRowSource implements RowSource {
     @Override
     public Rows fetch(RowRequest request) {
         RowMerge merge = new RowMerge(request, QueryParser.parse(request.query(), definition));
-        return merge.merge(fanOut.run(new ShardRequest.Fetch(merge.shardRequest()), ShardReplies::decodeRows));
+        return merge.merge(fanOut.run(new ShardRequest.Fetch(merge.shardRequest()), this::decode));
+    }
+
+    private Rows decode(byte[] reply) {
+        Rows rows = ShardReplies.decodeRows(reply);
+        memory().take(bytes(rows));
+        return rows;
+    }
+
+    private static long bytes(Rows rows) {
+        return rows.rows().stream().mapToLong(Rows.Row::bytes).sum();
+    }
+
+    @Override
+    public long scan(RowRequest request, List<RowRequest.Load> columns, Visitor visitor) {
+        if (QueryParser.parse(request.query(), definition) instanceof Node.Nearest nearest) {
+            Rows found = fetch(request.page(0, nearest.k()));
+            found.rows().forEach(row -> visitor.visit(row, List.of()));
+            return found.total();
+        }
+        return scan(request, 0, ShardRequest.SLOTS, visitor);
+    }
+
+    /** Splits a range of slots until its matches fit one batch. The shards keep no state between the requests. */
+    private long scan(RowRequest request, int firstSlot, int endSlot, Visitor visitor) {
+        int slots = endSlot - firstSlot;
+        RowRequest batch = request.page(0, slots == 1 ? Limits.RESULTS_MAX : BATCH_ROWS);
+        FanOut range = new FanOut(host, definition, deadline, firstSlot, endSlot);
+        List<Rows> shards = range.run(new ShardRequest.Fetch(batch), this::decode);
+        long total = shards.stream().mapToLong(Rows::total).sum();
+        boolean complete = shards.stream().allMatch(shard -> shard.total() <= batch.count());
+        for (Rows shard : shards) {
+            if (complete) {
+                shard.rows().forEach(row -> visitor.visit(row, List.of()));
+            }
+            memory().giveBack(bytes(shard));
+            shard.rows().clear();
+        }
+        if (complete) {
+            return total;
+        } else if (slots == 1) {
+            throw new SearchException("Slot " + firstSlot + " has more than the limit of " + Limits.RESULTS_MAX
+                    + " matches; narrow the query or use more hash tags");
+        }
+        // Aim at three quarters of a batch, because the matches are not spread evenly.
+        int step = (int) Math.max(1, slots / Math.ceilDiv(total, BATCH_ROWS * 3 / 4));
+        long visited = 0;
+        for (int slot = firstSlot; slot < endSlot; slot += step) {
+            visited += scan(request, slot, Math.min(slot + step, endSlot), visitor);
+        }
+        return visited;
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one operation to every shard that has slots, and waits for the replies. Thread: the query's own.
+ * Sends one operation to every shard that has slots of a range, and waits for the replies. Thread: the query's own.
  *
  * <p>Invariant: the replies of a result belong to the shards of one map, and each shard served exactly its slots of that map.
  * So each slot is covered once, even during a migration.
@@ -44,8 +44,11 @@ final class FanOut {
     private final ExtensionHost host;
     private final IndexDefinition index;
     private final Deadline deadline;
+    private final BitSet range = new BitSet();
 
-    FanOut(ExtensionHost host, IndexDefinition index, Deadline deadline) {
+    /** Covers the slots from {@code firstSlot} (inclusive) to {@code endSlot} (exclusive). */
+    FanOut(ExtensionHost host, IndexDefinition index, Deadline deadline, int firstSlot, int endSlot) {
+        range.set(firstSlot, endSlot);
         this.host = host;
         this.index = index;
         this.deadline = deadline;
@@ -90,8 +93,9 @@ final class FanOut {
             List<Shard> done,
             CompletableFuture<Round> future) {
         Shards cluster = Objects.requireNonNull(host.shards());
-        List<Shard> shards =
-                cluster.all().stream().filter(shard -> !shard.slots().isEmpty()).toList();
+        List<Shard> shards = cluster.all().stream()
+                .filter(shard -> shard.slots().intersects(range))
+                .toList();
         List<Shard> missing = unassigned(shards) != null
                 ? List.of()
                 : shards.stream().filter(shard -> !done.contains(shard)).toList();
@@ -101,10 +105,12 @@ final class FanOut {
         }
         long timeoutMillis = Math.max(1, millisLeft());
         for (Shard shard : missing) {
+            BitSet slots = (BitSet) range.clone();
+            slots.and(shard.slots());
             List<byte[]> command = List.of(
                     ShardHandler.COMMAND.getBytes(StandardCharsets.US_ASCII),
                     index.name().getBytes(StandardCharsets.UTF_8),
-                    new ShardRequest(shard.slots(), timeoutMillis, digest, operation).encode());
+                    new ShardRequest(slots, timeoutMillis, digest, operation).encode());
             cluster.send(shard, command, timeoutMillis + GRACE_MILLIS, reply -> {
                 round.replies().put(shard, reply);
                 if (round.replies().size() == missing.size()) {
@@ -114,11 +120,11 @@ final class FanOut {
         }
     }
 
-    private static @Nullable String unassigned(List<Shard> shards) {
+    private @Nullable String unassigned(List<Shard> shards) {
         BitSet assigned = new BitSet();
         shards.forEach(shard -> assigned.or(shard.slots()));
-        int first = assigned.nextClearBit(0);
-        return first >= ShardRequest.SLOTS
+        int first = assigned.nextClearBit(range.nextSetBit(0));
+        return first >= range.length()
                 ? null
                 : "CLUSTERDOWN A search needs all hash slots, but slot " + first + " is not assigned";
     }

@@ -30,17 +30,7 @@ final class RowMerge {
             boolean byDistance = nearest.distanceName().equals(request.sortBy()) && request.ascending();
             count = byDistance ? Math.min(count, nearest.k()) : nearest.k();
         }
-        return new RowRequest(
-                request.query(),
-                request.language(),
-                request.scorer(),
-                request.keys(),
-                request.sortBy(),
-                request.ascending(),
-                0,
-                Math.toIntExact(count),
-                request.loadsAll(),
-                request.loads());
+        return request.page(0, Math.toIntExact(count));
     }
 
     /** Merges the replies to {@link #shardRequest}. */

@@ -1,5 +1,7 @@
 package dev.vedette.search.document;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
@@ -7,6 +9,7 @@ import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.syntax.ByteText;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Projection {
 
     /** From this dialect on, a JSON path returns all of its matches. */
-    private static final int ALL_MATCHES_DIALECT = 3;
+    public static final int ALL_MATCHES_DIALECT = 3;
 
     private Projection() {}
 
@@ -48,6 +51,34 @@ public final class Projection {
             return null;
         }
         return dialect >= ALL_MATCHES_DIALECT ? array(matches) : JsonValues.plain(matches.getFirst());
+    }
+
+    /** Returns a whole document as the value of {@code $}. */
+    public static byte[] whole(JsonDocument json, int dialect) {
+        try {
+            List<byte[]> root = json.select("$");
+            return dialect >= ALL_MATCHES_DIALECT ? array(root) : root.getFirst();
+        } catch (IllegalArgumentException tooLarge) {
+            throw new SearchException("Cannot return a document: " + tooLarge.getMessage());
+        }
+    }
+
+    /** Returns the scalar that an array of all matches starts with, or else the array's text. Returns null for a JSON null. */
+    public static @Nullable String first(byte[] matches) {
+        try (JsonParser parser = JsonValues.open(matches)) {
+            JsonToken token = parser.nextToken();
+            while (token == JsonToken.START_ARRAY) {
+                token = parser.nextToken();
+            }
+            return switch (token) {
+                case VALUE_NULL -> null;
+                case VALUE_TRUE -> "1";
+                case VALUE_FALSE -> "0";
+                default -> token.isScalarValue() ? ByteText.encode(parser.getText()) : ByteText.of(matches);
+            };
+        } catch (IOException e) {
+            throw new SearchException("Could not load a JSON value: " + e.getMessage());
+        }
     }
 
     /** Returns the hash field or JSON path that a source refers to, or null if it refers to none. */

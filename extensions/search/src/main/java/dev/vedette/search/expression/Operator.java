@@ -50,8 +50,13 @@ enum Operator {
             case TIMES -> number(left) * number(right.evaluate(scope));
             case DIVIDE -> number(left) / number(right.evaluate(scope));
             case REMAINDER -> number(left) % number(right.evaluate(scope));
-            case POWER -> Math.pow(number(left), number(right.evaluate(scope)));
+            case POWER -> power(number(left), number(right.evaluate(scope)));
         };
+    }
+
+    /** C defines these powers as 1, and Java as NaN. */
+    private static double power(double base, double exponent) {
+        return base == 1 || base == -1 && Double.isInfinite(exponent) ? 1 : Math.pow(base, exponent);
     }
 
     private double number(Object value) {

@@ -62,13 +62,16 @@ final class StringFunctions {
         return part.charAt(length) == next ? length + 1 : 0;
     }
 
-    /** A negative offset counts from the end, and a negative count selects the rest. */
+    /** As in Redis, a negative offset counts from the end, and a negative count omits that many bytes at the end. */
     static String substring(List<Object> arguments) {
         String text = Values.requireText(arguments.getFirst(), "substr");
         long offset = (int) Values.requireNumber(arguments.get(1), "substr");
         long count = (int) Values.requireNumber(arguments.get(2), "substr");
+        if (offset < -text.length()) {
+            return "";
+        }
         int start = Math.clamp(offset < 0 ? text.length() + offset : offset, 0, text.length());
-        int end = count < 0 ? text.length() : Math.clamp(start + count, start, text.length());
+        int end = Math.clamp((count < 0 ? text.length() : start) + count, start, text.length());
         checkLength(end - start, "substr");
         return text.substring(start, end);
     }

@@ -63,7 +63,7 @@ public final class Values {
                 : NumberText.of(number, 12);
     }
 
-    /** A total order: numbers, strings, lists, null. Strings are ordered by their bytes. */
+    /** A total order: null, numbers, strings, lists. Strings are ordered by their bytes. */
     public static int compare(Object a, Object b) {
         if (a instanceof Double x && b instanceof Double y) {
             return Double.compare(x + 0.0, y + 0.0); // adding 0 turns -0 into 0
@@ -88,8 +88,13 @@ public final class Values {
             case Double _ -> 0;
             case String _ -> 1;
             case List<?> _ -> 2;
-            default -> 3;
+            default -> -1;
         };
+    }
+
+    /** Turns -0 into 0, so that equal numbers are equal objects. */
+    public static Object hashable(Object value) {
+        return value instanceof Double number && number == 0 ? (Object) 0.0 : value;
     }
 
     static Double of(boolean condition) {

@@ -45,6 +45,10 @@ final class Content {
         this.deadline = deadline;
         distances = Distances.names(query);
         loads = new ArrayList<>(arguments.returned());
+        String sortBy = arguments.sortBy();
+        if (sortBy != null && arguments.returnsAll() && index.keyType() == IndexDefinition.KeyType.JSON) {
+            loads.add(new Load(sortBy, sortBy));
+        }
         if (arguments.markup().isRequested()) {
             checkMarkedFields();
             selectMarkedFields();
@@ -63,7 +67,7 @@ final class Content {
             }
         }
         for (String name : arguments.markup().namedFields()) {
-            if (attribute(name) == null
+            if (index.attributeOrField(name) == null
                     && loads.stream().noneMatch(load -> load.name().equals(name))) {
                 throw new SearchException("Property `" + name + "` is not in schema");
             }
@@ -72,7 +76,7 @@ final class Content {
 
     private void selectMarkedFields() {
         if (!arguments.returnsAll()) {
-            loads.forEach(load -> mark(attribute(load.source()), load.name()));
+            loads.forEach(load -> mark(index.attributeOrField(load.source()), load.name()));
         } else if (index.keyType() == IndexDefinition.KeyType.HASH) {
             index.attributes().forEach(field -> mark(field, field.identifier()));
         } else {
@@ -98,23 +102,16 @@ final class Content {
         return true;
     }
 
-    /** Finds an attribute by its name, or else by its hash field or JSON path. */
-    private @Nullable Attribute attribute(String source) {
-        Attribute named = index.attribute(source);
-        return named != null
-                ? named
-                : index.attributes().stream()
-                        .filter(field -> field.identifier().equals(source))
-                        .findFirst()
-                        .orElse(null);
-    }
-
-    /** Returns names and values in turn. Without RETURN, the distances come first. */
+    /** Returns names and values in turn. Without RETURN, the distances come first, and then the SORTBY field of JSON. */
     List<byte[]> of(Row row) {
         deadline.check();
         List<byte[]> pairs = new ArrayList<>();
         if (arguments.returnsAll()) {
             distances.forEach(name -> addDistance(pairs, name, row.distances().get(name)));
+            String sortBy = arguments.sortBy() == null ? null : ByteText.encode(arguments.sortBy());
+            if (index.keyType() == IndexDefinition.KeyType.JSON && row.fields().containsKey(sortBy)) {
+                row.fields().putFirst(sortBy, row.fields().get(sortBy));
+            }
             row.fields().forEach((name, value) -> addField(pairs, name, value));
             return pairs;
         }
@@ -123,7 +120,10 @@ final class Content {
                 addDistance(pairs, load.name(), row.distances().get(load.source()));
             } else {
                 String name = ByteText.encode(load.name());
-                addField(pairs, name, row.fields().get(name));
+                addField(
+                        pairs,
+                        name,
+                        load.source().equals("__key") ? row.key() : row.fields().get(name));
             }
         }
         return pairs;

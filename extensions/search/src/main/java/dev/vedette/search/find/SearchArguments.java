@@ -178,6 +178,11 @@ final class SearchArguments {
         return Objects.requireNonNullElse(language, index.language());
     }
 
+    @Nullable
+    String sortBy() {
+        return sortBy;
+    }
+
     Markup markup() {
         return markup;
     }

@@ -12,17 +12,15 @@ import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.store.extension.KeyView;
 import dev.vedette.syntax.ByteText;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Fills rows with the content that their keys had when the query started. It reads on the event loop, in short slices. */
 final class ContentLoader {
 
     private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
-    private static final int ROW_BYTES = 200;
-    private static final int FIELD_BYTES = 120;
 
     /** The properties to load; see {@code RowRequest}. */
     record Selection(boolean all, List<Load> loads, int dialect) {}
@@ -33,6 +31,7 @@ final class ContentLoader {
     private final long nowMillis;
     private final QueryMemory memory;
     private final boolean onLoop;
+    private long sliceBytes;
     private boolean closed;
 
     /** @param onLoop whether {@link #load} is called on the event loop too */
@@ -45,47 +44,48 @@ final class ContentLoader {
         view = host.openView();
     }
 
-    /** Blocks until the rows' fields are filled. */
+    /** Blocks until the rows' fields are filled. Their memory stays taken until the query ends. */
     void load(List<Row> rows, Selection selection, Deadline deadline) {
-        if (rows.isEmpty() || !selection.all() && selection.loads().isEmpty()) {
-            return;
-        }
-        Iterator<Row> rest = rows.iterator();
-        if (onLoop) {
-            while (!fillSlice(rest, selection)) {
-                deadline.check();
-            }
-        } else {
-            CompletableFuture<Boolean> done = new CompletableFuture<>();
-            fillLater(rest, selection, done);
-            Waits.await(done, deadline);
+        for (int done = 0; done < rows.size(); ) {
+            done += awaitSlice(rows.subList(done, rows.size()), selection, deadline);
         }
     }
 
-    private void fillLater(Iterator<Row> rest, Selection selection, CompletableFuture<Boolean> done) {
-        host.later(() -> {
-            try {
-                if (closed || fillSlice(rest, selection)) {
-                    done.complete(true);
-                } else {
-                    fillLater(rest, selection, done);
-                }
-            } catch (RuntimeException failure) {
-                done.completeExceptionally(failure);
+    /** Fills the rows and passes them to the consumer in order. A row has its fields only during that call. */
+    void stream(List<Row> rows, Selection selection, Deadline deadline, Consumer<Row> consumer) {
+        for (int done = 0; done < rows.size(); ) {
+            sliceBytes = 0;
+            int filled = awaitSlice(rows.subList(done, rows.size()), selection, deadline);
+            for (Row row : rows.subList(done, done + filled)) {
+                consumer.accept(row);
+                row.fields().clear();
             }
-        });
+            memory.giveBack(sliceBytes);
+            done += filled;
+        }
     }
 
-    /** Returns true once no row is left. */
-    private boolean fillSlice(Iterator<Row> rest, Selection selection) {
-        if (!view.isValid()) {
+    /** Fills the first rows, and returns their number. */
+    private int awaitSlice(List<Row> rows, Selection selection, Deadline deadline) {
+        if (!selection.all() && selection.loads().isEmpty()) {
+            return rows.size();
+        }
+        deadline.check();
+        return onLoop
+                ? fillSlice(rows, selection)
+                : Waits.await(CompletableFuture.supplyAsync(() -> fillSlice(rows, selection), host::later), deadline);
+    }
+
+    private int fillSlice(List<Row> rows, Selection selection) {
+        if (closed || !view.isValid()) {
             throw new SearchException("TRYAGAIN The keys were replaced, or too many of them changed, during the query");
         }
         long start = System.nanoTime();
-        while (rest.hasNext() && System.nanoTime() - start < SLICE_NANOS) {
-            fill(rest.next(), selection);
-        }
-        return !rest.hasNext();
+        int filled = 0;
+        do {
+            fill(rows.get(filled++), selection);
+        } while (filled < rows.size() && System.nanoTime() - start < SLICE_NANOS);
+        return filled;
     }
 
     private void fill(Row row, Selection selection) {
@@ -93,10 +93,9 @@ final class ContentLoader {
         if (content == null) {
             throw new IllegalStateException("the index has a key that the keyspace lacks");
         }
-        memory.take(ROW_BYTES);
         JsonDocument json = content.json();
         if (selection.all() && json != null) {
-            put(row, "$", wholeText(json));
+            put(row, "$", Projection.whole(json, selection.dialect()));
         } else if (selection.all()) {
             content.forEachField(nowMillis, (name, value) -> put(row, ByteText.of(name), value));
         }
@@ -108,16 +107,10 @@ final class ContentLoader {
         }
     }
 
-    private static byte[] wholeText(JsonDocument json) {
-        try {
-            return json.select("$").getFirst();
-        } catch (IllegalArgumentException tooLarge) {
-            throw new SearchException("Cannot return a document: " + tooLarge.getMessage());
-        }
-    }
-
     private void put(Row row, String name, byte[] value) {
-        memory.take((long) FIELD_BYTES + name.length() + value.length);
+        long bytes = Row.fieldBytes(name, value);
+        memory.take(bytes);
+        sliceBytes += bytes;
         row.fields().put(name, value);
     }
 

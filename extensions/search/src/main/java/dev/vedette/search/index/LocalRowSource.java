@@ -4,9 +4,9 @@ import dev.vedette.search.engine.HitRequest;
 import dev.vedette.search.engine.Hits;
 import dev.vedette.search.engine.IndexEngine;
 import dev.vedette.search.engine.IndexSnapshot;
+import dev.vedette.search.engine.Match;
 import dev.vedette.search.index.ContentLoader.Selection;
 import dev.vedette.search.limits.Deadline;
-import dev.vedette.search.limits.Limits;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Distances;
 import dev.vedette.search.query.Node;
@@ -18,14 +18,16 @@ import dev.vedette.search.rows.RowRequest.Load;
 import dev.vedette.search.rows.RowSource;
 import dev.vedette.search.rows.Rows;
 import dev.vedette.search.rows.Rows.Row;
+import dev.vedette.search.rows.TopRows;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.ExtensionHost;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -94,13 +96,14 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         } else if (distances.contains(sortBy) || isSortedByIndex(sortBy)) {
             found = search(query, request, new HitRequest.Order(sortBy, request.ascending()), end);
         } else {
-            found = sortByContent(search(query, request, null, end == 0 ? 0 : Limits.RESULTS_MAX), request, sortBy);
+            found = end == 0 ? search(query, request, null, 0) : sortByContent(request, sortBy, end);
         }
         int size = found.rows().size();
         List<Row> page = List.copyOf(found.rows().subList(Math.min(request.offset(), size), Math.min(end, size)));
         List<Load> loads = request.loads().stream()
                 .filter(load -> !distances.contains(load.source()))
                 .toList();
+        memory().take(page.stream().mapToLong(Row::bytes).sum());
         contents.load(
                 page, new Selection(request.loadsAll(), loads, request.query().dialect()), deadline);
         return new Rows(found.total(), page);
@@ -114,10 +117,14 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         return attribute.type() instanceof Attribute.Numeric || attribute.has(Attribute.Option.SORTABLE);
     }
 
-    private Rows search(Node query, RowRequest request, HitRequest.@Nullable Order order, int count) {
+    private HitRequest hitRequest(Node query, RowRequest request, HitRequest.@Nullable Order order, int count) {
         String language = Objects.requireNonNullElse(request.language(), definition.language());
-        Hits hits = index().search(new HitRequest(
-                query, language, request.scorer(), order, count, request.keys(), slots, nowMillis, deadline));
+        return new HitRequest(
+                query, language, request.scorer(), order, count, request.keys(), slots, nowMillis, deadline);
+    }
+
+    private Rows search(Node query, RowRequest request, HitRequest.@Nullable Order order, int count) {
+        Hits hits = index().search(hitRequest(query, request, order, count));
         return new Rows(
                 hits.total(),
                 hits.hits().stream()
@@ -127,25 +134,56 @@ final class LocalRowSource implements RowSource, AutoCloseable {
     }
 
     /** Sorts by an attribute whose values the index does not store. */
-    private Rows sortByContent(Rows all, RowRequest request, String attribute) {
-        if (all.total() > Limits.RESULTS_MAX && !all.rows().isEmpty()) {
-            throw new SearchException("Cannot sort more than " + Limits.RESULTS_MAX + " results by `" + attribute
-                    + "`; declare it SORTABLE");
-        }
-        List<Load> load = List.of(new Load(attribute, SORT_FIELD));
-        contents.load(all.rows(), new Selection(false, load, FIRST_VALUE_DIALECT), deadline);
-        return new Rows(
-                all.total(),
-                all.rows().stream()
-                        .map(LocalRowSource::withSortValue)
-                        .sorted(RowOrder.comparator(request))
-                        .toList());
+    private Rows sortByContent(RowRequest request, String attribute, int count) {
+        TopRows<Row> first = new TopRows<>(count, RowOrder.comparator(request), Row::bytes, memory());
+        Selection selection = new Selection(false, List.of(new Load(attribute, SORT_FIELD)), FIRST_VALUE_DIALECT);
+        long total = scan(request, selection, List.of(), (row, _) -> {
+            byte[] value = row.fields().get(SORT_FIELD);
+            String text = value == null ? null : new String(value, StandardCharsets.UTF_8);
+            first.add(new Row(row.key(), row.score(), text, row.distances(), new LinkedHashMap<>()));
+        });
+        return new Rows(total, first.drain());
     }
 
-    private static Row withSortValue(Row row) {
-        byte[] value = row.fields().remove(SORT_FIELD);
-        String text = value == null ? null : new String(value, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
-        return new Row(row.key(), row.score(), text, row.distances(), row.fields());
+    @Override
+    public long scan(RowRequest request, List<Load> columns, Visitor visitor) {
+        int dialect = request.query().dialect();
+        return scan(request, new Selection(request.loadsAll(), request.loads(), dialect), columns, visitor);
+    }
+
+    private long scan(RowRequest request, Selection selection, List<Load> columns, Visitor visitor) {
+        List<Attribute> attributes = columns.stream()
+                .map(column -> Objects.requireNonNull(definition.attributeOrField(column.source())))
+                .toList();
+        List<Load> others = new ArrayList<>(selection.loads());
+        others.removeAll(columns);
+        Selection rest = new Selection(selection.all(), others, selection.dialect());
+        HitRequest all = hitRequest(QueryParser.parse(request.query(), definition), request, null, 0);
+        return index().scan(all, true, attributes, batch -> {
+            List<Row> rows = batch.stream()
+                    .map(match -> new Row(match.key(), match.score(), null, match.distances(), new LinkedHashMap<>()))
+                    .toList();
+            if (batch.stream().anyMatch(LocalRowSource::hasLossyValue)) {
+                contents.stream(rows, selection, deadline, row -> visitor.visit(row, List.of()));
+            } else {
+                Iterator<Match> matches = batch.iterator();
+                contents.stream(
+                        rows,
+                        rest,
+                        deadline,
+                        row -> visitor.visit(row, matches.next().values()));
+            }
+        });
+    }
+
+    /** The index replaces the bytes of a text that are not UTF-8. */
+    private static boolean hasLossyValue(Match match) {
+        for (Object value : match.values()) {
+            if (value instanceof String text && text.contains("\uFFFD")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Completes once a query would not have to wait for the index. */

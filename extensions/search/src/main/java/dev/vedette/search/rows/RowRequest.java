@@ -31,4 +31,9 @@ public record RowRequest(
      * @param name the name in the row
      */
     public record Load(String source, String name) {}
+
+    /** Returns the same request for another range of rows. */
+    public RowRequest page(int first, int rows) {
+        return new RowRequest(query, language, scorer, keys, sortBy, ascending, first, rows, loadsAll, loads);
+    }
 }

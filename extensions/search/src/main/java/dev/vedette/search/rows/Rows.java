@@ -22,5 +22,22 @@ public record Rows(long total, List<Row> rows) {
             double score,
             @Nullable Object sortValue,
             Map<String, Double> distances,
-            SequencedMap<String, byte[]> fields) {}
+            SequencedMap<String, byte[]> fields) {
+
+        private static final int ROW_BYTES = 200;
+        private static final int FIELD_BYTES = 120;
+
+        /** Returns the estimated heap size. */
+        public long bytes() {
+            long bytes = ROW_BYTES + key.length + (sortValue instanceof String text ? 2L * text.length() : 0);
+            for (Map.Entry<String, byte[]> field : fields.entrySet()) {
+                bytes += fieldBytes(field.getKey(), field.getValue());
+            }
+            return bytes;
+        }
+
+        public static long fieldBytes(String name, byte[] value) {
+            return (long) FIELD_BYTES + name.length() + value.length;
+        }
+    }
 }

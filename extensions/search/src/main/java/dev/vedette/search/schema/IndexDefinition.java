@@ -48,4 +48,15 @@ public record IndexDefinition(
         }
         return null;
     }
+
+    /** Finds an attribute by its name, or else by its hash field or JSON path. */
+    public @Nullable Attribute attributeOrField(String source) {
+        Attribute named = attribute(source);
+        return named != null
+                ? named
+                : attributes.stream()
+                        .filter(field -> field.identifier().equals(source))
+                        .findFirst()
+                        .orElse(null);
+    }
 }

@@ -14,8 +14,10 @@ import dev.vedette.search.rows.IndexStatus;
 import dev.vedette.search.rows.RowRequest;
 import dev.vedette.search.rows.RowSource;
 import dev.vedette.search.rows.Rows;
+import dev.vedette.search.rows.TopRows;
 import dev.vedette.search.schema.DefinitionParser;
 import dev.vedette.search.schema.IndexDefinition;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +35,19 @@ class PipelineTest {
 
     private final List<String> fetches = new ArrayList<>();
     private long documents;
+    private long peakBytes;
+    private long freeBytes;
     private int checksLeft = Integer.MAX_VALUE;
 
     private final class Source implements RowSource {
+        private final Deadline deadline = Deadline.afterMillis(0, () -> checksLeft-- > 0);
+
+        Source() {
+            if (freeBytes > 0) {
+                deadline.memory().take(Runtime.getRuntime().maxMemory() / 4 - freeBytes);
+            }
+        }
+
         @Override
         public IndexDefinition definition() {
             return INDEX;
@@ -43,7 +55,7 @@ class PipelineTest {
 
         @Override
         public Deadline deadline() {
-            return Deadline.afterMillis(0, () -> checksLeft-- > 0);
+            return deadline;
         }
 
         @Override
@@ -51,12 +63,26 @@ class PipelineTest {
             fetches.add(request.offset() + "+" + request.count());
             List<Rows.Row> rows = new ArrayList<>();
             for (long n = request.offset(); n < documents && rows.size() < request.count(); n++) {
-                byte[] number = String.valueOf(n).getBytes(UTF_8);
-                SequencedMap<String, byte[]> fields = new LinkedHashMap<>();
-                request.loads().forEach(load -> fields.put(load.name(), number));
-                rows.add(new Rows.Row(number, 1, null, Map.of(), fields));
+                rows.add(row(n, request));
             }
             return new Rows(documents, rows);
+        }
+
+        /** Visits the documents against the order of their keys. */
+        @Override
+        public long scan(RowRequest request, List<RowRequest.Load> columns, Visitor visitor) {
+            for (long n = documents - 1; n >= 0; n--) {
+                visitor.visit(row(n, request), List.of());
+                peakBytes = Math.max(peakBytes, memory().takenBytes());
+            }
+            return documents;
+        }
+
+        private static Rows.Row row(long n, RowRequest request) {
+            byte[] number = String.valueOf(n).getBytes(UTF_8);
+            SequencedMap<String, byte[]> fields = new LinkedHashMap<>();
+            request.loads().forEach(load -> fields.put(load.name(), number));
+            return new Rows.Row(ByteBuffer.allocate(Long.BYTES).putLong(n).array(), 1, null, Map.of(), fields);
         }
 
         @Override
@@ -90,12 +116,47 @@ class PipelineTest {
     }
 
     @Test
-    void tooManyMatchesFailBeforeTheyAreLoaded() {
+    void memoryFollowsTheGroupsAndThePage() {
         documents = Limits.RESULTS_MAX + 1;
-        assertRefused("GROUPBY 0 REDUCE SUM 1 @n", "limit of 1000000 rows");
-        assertRefused("LIMIT 0 2147483647", "limit of 1000000 rows");
-        assertRefused("LIMIT 999999 2", "limit of 1000000 rows");
-        assertEquals(List.of("0+1000", "0+1000", "999999+1"), fetches);
+        assertEquals("1 s 500000500000", run("GROUPBY 0 REDUCE SUM 1 @n AS s"));
+        documents = 20_000;
+        assertEquals("20000 n 1 n 2", run("SORTBY 1 @n LIMIT 1 2"));
+        assertEquals(
+                "2 g 0 f 0 g 1 f 1",
+                run("APPLY @n%2 AS g GROUPBY 1 @g REDUCE FIRST_VALUE 1 @n AS f REDUCE RANDOM_SAMPLE 2 @n 3"
+                        + " REDUCE STDDEV 1 @n REDUCE TOLIST 1 @g GROUPBY 2 @g @f"));
+        assertTrue(peakBytes < 10_000, peakBytes + " bytes");
+    }
+
+    @Test
+    void reducersThatKeepValuesAccountForThem() {
+        documents = 1000;
+        freeBytes = 10_000;
+        for (String reducer :
+                List.of("TOLIST 1 @n", "COUNT_DISTINCT 1 @n", "QUANTILE 2 @n 1", "RANDOM_SAMPLE 2 @n 500")) {
+            assertRefused("GROUPBY 0 REDUCE " + reducer + " LIMIT 0 0", "OOM");
+        }
+        assertRefused("GROUPBY 1 @n LIMIT 0 0", "OOM");
+        assertRefused("LOAD 1 @n", "OOM");
+    }
+
+    @Test
+    void aPageHoldsAMillionRowsAtMost() {
+        TopRows<Integer> rows = new TopRows<>(Integer.MAX_VALUE, Integer::compare, _ -> 0, new Source().memory());
+        for (int i = 0; i < Limits.RESULTS_MAX; i++) {
+            rows.add(0);
+        }
+        String reply = assertThrows(SearchException.class, () -> rows.add(0)).reply();
+        assertTrue(reply.contains("limit of 1000000 rows"), reply);
+    }
+
+    @Test
+    void theOrderOfArrivalDoesNotShow() {
+        documents = 6;
+        assertEquals("3 n 3 n 4 n 5", run("FILTER @n>2"));
+        assertEquals("3 n 4", run("FILTER @n>2 LIMIT 1 1"));
+        assertEquals("6 n 0 g 0 n 2 g 0", run("APPLY @n%2 AS g SORTBY 1 @g MAX 2"));
+        assertEquals("6 n 5 g 1 n 3 g 1", run("APPLY @n%2 AS g SORTBY 2 @g DESC MAX 2"));
     }
 
     @Test
@@ -122,14 +183,31 @@ class PipelineTest {
         assertEquals("1 c 20", run("SORTBY 1 @n MAX 20" + count));
         assertEquals("1 c 25", run("SORTBY 1 @n APPLY 1 AS one LIMIT 0 25" + count));
         assertEquals("30 n 28 n 27", run("LIMIT 1 2 SORTBY 2 @n DESC"));
-        assertEquals("30 n 27", run("SORTBY 2 @n DESC MAX 3 LIMIT 2 5"));
+    }
+
+    @Test
+    void sortByMaxAndLimitAreOneStep() {
+        documents = 30;
+        assertEquals("30 n 27 n 26", run("SORTBY 2 @n DESC MAX 3 LIMIT 2 2"));
+        assertEquals("30 n 2", run("LIMIT 2 5 SORTBY 1 @n MAX 1"));
+        assertEquals("30 n 1 n 2", run("SORTBY 1 @n LIMIT 3 1 LIMIT 1 2"));
+        assertEquals("27 n 3 n 4", run("SORTBY 1 @n FILTER @n>2 LIMIT 0 5"));
+        assertEquals("27 n 3 n 4", run("LIMIT 0 5 FILTER @n>2 SORTBY 1 @n"));
+    }
+
+    @Test
+    void ordersThatRedisRefusesWork() {
+        documents = 30;
+        assertEquals("30 n 29 m -29", run("LIMIT 0 1 APPLY -@n AS m SORTBY 1 @m"));
+        assertEquals("30 n 29", run("SORTBY 1 @n SORTBY 2 @n DESC MAX 1"));
+        assertEquals("30 n 1 n 0", run("SORTBY 1 @n MAX 2 SORTBY 2 @n DESC"));
     }
 
     @Test
     void stepsCheckTheDeadline() {
-        documents = 100;
+        documents = 1000;
         for (String step : List.of("APPLY @n AS m", "FILTER @n", "SORTBY 1 @n", "GROUPBY 1 @n")) {
-            checksLeft = 150;
+            checksLeft = 3;
             assertRefused(step + " FILTER 0 LIMIT 0 0", "Timeout limit was reached");
         }
     }
@@ -140,11 +218,9 @@ class PipelineTest {
         assertRefused("APPLY split('" + "x,".repeat(1001) + "') AS a APPLY @a AS b GROUPBY 2 @a @b", "1000000 groups");
         assertRefused("FILTER 1 ".repeat(AggregationParser.PARTS_MAX + 1), "limit of 4096 steps");
         assertRefused("FILTER $p FILTER $p PARAMS 2 p " + "x".repeat(600_000), "together are longer than the limit");
-        try (WorkingMemory others = new WorkingMemory()) {
-            others.take(Runtime.getRuntime().maxMemory() / 4 - 500);
-            assertRefused("APPLY '" + "x".repeat(500) + "' AS a", "OOM");
-            assertEquals("1 a x", run("APPLY 'x' AS a"));
-        }
+        freeBytes = 500;
+        assertRefused("APPLY '" + "x".repeat(500) + "' AS a", "OOM");
+        assertEquals("1 a x", run("APPLY 'x' AS a"));
     }
 
     @Test

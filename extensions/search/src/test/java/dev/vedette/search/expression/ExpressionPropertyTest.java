@@ -37,7 +37,7 @@ class ExpressionPropertyTest {
             new Binary("*", 5, (a, b) -> a * b),
             new Binary("/", 5, (a, b) -> a / b),
             new Binary("%", 5, (a, b) -> a % b),
-            new Binary("^", 6, Math::pow));
+            new Binary("^", 6, (a, b) -> a == 1 || a == -1 && Double.isInfinite(b) ? 1 : Math.pow(a, b)));
 
     private static final List<String> FUNCTIONS =
             List.of(("exists case abs log2 to_number to_str upper strlen startswith "

@@ -83,7 +83,9 @@ class ExpressionTest {
             contains('aaaa', 'aa') => 3
             contains('abc', '') => 4
             substr(@s, 1, 3) => ell
-            substr(@s, -2, -1) => lo
+            substr(@s, -2, -1) => l
+            strlen(substr(@s, -9, 2)) => 0
+            1 ^ inf => 1
             strlen(substr(@s, 1e30, 1e30)) => 0
             format('%s%% of %s, %s', 50, @s, @none) => 50% of Hello, (null)
             split(' a, b ,,c') => [a, b, c]
