@@ -63,6 +63,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <ratis.version>3.3.0</ratis.version>
     <lucene.version>10.6.0</lucene.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <slf4j.version>2.0.20</slf4j.version>
     <errorprone.version>2.49.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -152,6 +153,8 @@
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-queries</artifactId><version>${lucene.version}</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
       <dependency><groupId>com.ning</groupId><artifactId>compress-lzf</artifactId><version>1.2.1</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>

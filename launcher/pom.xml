@@ -11,7 +11,7 @@
   <name>Vedette: launcher</name>
 
   <properties>
-    <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle,org.apache.lucene</indirectly.used>
+    <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle,org.apache.lucene,commons-codec</indirectly.used>
     <transitive.in.tests>io.netty,:vedette-client,:vertx-redis-client</transitive.in.tests>
   </properties>
 
@@ -44,6 +44,8 @@
     <!-- Dependencies of search, repeated here so that a server without an index does not open them. -->
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId></dependency>
+    <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-queries</artifactId></dependency>
+    <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId></dependency>
     <!-- Dependencies of the TLS library, repeated here to put them last: only unusual TLS files need these large, signed jars. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId></dependency>

@@ -1,6 +1,7 @@
 package dev.vedette.system.broken;
 
 import static dev.vedette.system.broken.RedisData.ARRAY;
+import static dev.vedette.system.broken.RedisData.GEOSHAPE;
 import static dev.vedette.system.broken.RedisData.PHONETIC;
 import static dev.vedette.system.broken.RedisData.PLAIN;
 import static dev.vedette.system.broken.RedisData.USER;
@@ -40,8 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NewerRedisDataIT {
 
     private static final String INDEXED = indexRecord(index("users", PLAIN)) + USER;
-    private static final String PARTLY_SUPPORTED = indexRecord(index("sounds", PHONETIC), index("users", PLAIN)) + USER;
-    private static final String REFUSAL = "the search index \"sounds\" (PHONETIC is not supported";
+    private static final String PARTLY_SUPPORTED =
+            indexRecord(index("shapes", GEOSHAPE), index("users", PHONETIC)) + USER;
+    private static final String REFUSAL =
+            "the search index \"shapes\" (The type GEOSHAPE of field `name` is not supported";
     private static final String UNUSABLE = "no commands for keys of the type array, such as \"seats\"";
 
     /** Leaves the index later, with the alias moved. */
@@ -125,8 +128,8 @@ class NewerRedisDataIT {
     void onlyAnUnsupportedIndexIsLeftOutAndOnlyOnRequest() throws IOException {
         Path dump = write("in.rdb", dump(15, PARTLY_SUPPORTED));
         Tools.expect(1, REFUSAL, new CheckCommand(), dump);
-        for (String command : List.of("_FT._CREATEIFNX sounds SCHEMA", "FT._ALTERIFNX sounds SCHEMA ADD")) {
-            Tools.expect(1, REFUSAL, new CheckCommand(), write("in.aof", commands(command + " f TEXT PHONETIC dm:en")));
+        for (String command : List.of("_FT._CREATEIFNX shapes SCHEMA", "FT._ALTERIFNX shapes SCHEMA ADD")) {
+            Tools.expect(1, REFUSAL, new CheckCommand(), write("in.aof", commands(command + " name GEOSHAPE")));
         }
         Tools.expect(
                 0,

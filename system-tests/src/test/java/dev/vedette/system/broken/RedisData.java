@@ -12,8 +12,12 @@ import java.util.stream.Stream;
 /** Builds data of Redis versions and modules that the tests cannot run. All strings have one byte per char. */
 final class RedisData {
 
-    static final int PLAIN = 0;
-    static final int PHONETIC = 8;
+    private static final String ONE = "\4\0\0\0\0\0\0\360\77";
+
+    // The types and options of a field.
+    static final String PLAIN = integers(1, 0, 0, 0) + ONE;
+    static final String PHONETIC = integers(1, 8, 0, 0) + ONE;
+    static final String GEOSHAPE = integers(32, 0, 0, 0);
 
     /** The hash user:1, whose name is ada. */
     static final String USER = "\4\6user:1\1\4name\3ada";
@@ -21,14 +25,12 @@ final class RedisData {
     /** The array seats, with one element. */
     static final String ARRAY = "\34\5seats\1\0\0\3\1a";
 
-    private static final String ONE = "\4\0\0\0\0\0\0\360\77";
-
     private RedisData() {}
 
-    /** Returns an index of the text field name in user:*, with the alias NAME-alias. */
-    static String index(String name, int fieldOptions) {
+    /** Returns an index of the field name in user:*, with the alias NAME-alias. */
+    static String index(String name, String fieldType) {
         String flags = "\2\100\123";
-        String field = text("name") + integers(0, 1, fieldOptions, 0, 0) + ONE;
+        String field = text("name") + integers(0) + fieldType;
         String keys = text("HASH") + integers(1) + text("user:") + integers(0, 0, 0, 0) + ONE + integers(0, 0);
         return text(name) + flags + integers(1) + field + keys + integers(0, 1) + text(name + "-alias");
     }

@@ -2,8 +2,8 @@ package dev.vedette.search.engine;
 
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.match.Dictionary;
-import dev.vedette.search.engine.match.Progress;
-import dev.vedette.search.engine.match.Visibility;
+import dev.vedette.search.engine.match.Searcher;
+import dev.vedette.search.engine.match.Slots;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.Attribute;
@@ -44,24 +44,25 @@ final class ReaderSnapshot implements IndexSnapshot {
 
     @Override
     public Hits search(HitRequest request) {
-        return read(() -> new Search(definition, reader, request).run());
+        return query(
+                request.deadline(), searcher -> new Search(definition, searcher, request, request.count() > 0).run());
     }
 
     @Override
     public long scan(HitRequest request, boolean scored, List<Attribute> columns, Consumer<List<Match>> batches) {
-        return read(() -> new Search(definition, reader, request).scan(columns, batches));
+        return query(
+                request.deadline(),
+                searcher -> new Search(definition, searcher, request, scored).scan(columns, batches));
     }
 
     @Override
     public List<String> tagValues(Attribute field, @Nullable BitSet slots, long nowMillis) {
-        Progress progress = unlimited();
-        return read(() ->
-                new Dictionary(reader, new Visibility(reader, slots, nowMillis, progress), progress).values(field));
+        return query(unlimited(), searcher -> new Dictionary(searcher).values(field, Slots.filter(searcher, slots)));
     }
 
     @Override
     public long liveDocuments(@Nullable BitSet slots, long nowMillis) {
-        return read(() -> new Visibility(reader, slots, nowMillis, unlimited()).count());
+        return query(unlimited(), searcher -> searcher.count(Slots.filter(searcher, slots)));
     }
 
     @Override
@@ -93,6 +94,14 @@ final class ReaderSnapshot implements IndexSnapshot {
         return sum;
     }
 
+    private <T> T query(Deadline deadline, IOFunction<Searcher, T> search) {
+        return read(() -> {
+            try (Searcher searcher = new Searcher(reader, deadline)) {
+                return search.apply(searcher);
+            }
+        });
+    }
+
     private <T> T read(IOSupplier<T> reading) {
         if (closed.get() || !reader.tryIncRef()) {
             throw new SearchException("The snapshot of index " + definition.name() + " is closed");
@@ -114,7 +123,7 @@ final class ReaderSnapshot implements IndexSnapshot {
         }
     }
 
-    private static Progress unlimited() {
-        return new Progress(Deadline.afterMillis(0, () -> true));
+    private static Deadline unlimited() {
+        return Deadline.afterMillis(0, () -> true);
     }
 }

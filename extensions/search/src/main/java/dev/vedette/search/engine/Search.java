@@ -1,12 +1,13 @@
 package dev.vedette.search.engine;
 
+import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
+
 import dev.vedette.search.engine.fields.FieldNames;
-import dev.vedette.search.engine.fields.SortableNumbers;
-import dev.vedette.search.engine.match.Evaluator;
-import dev.vedette.search.engine.match.Matches;
-import dev.vedette.search.engine.match.Progress;
+import dev.vedette.search.engine.match.Clauses;
+import dev.vedette.search.engine.match.QueryCompiler;
 import dev.vedette.search.engine.match.Scorer;
-import dev.vedette.search.engine.match.Visibility;
+import dev.vedette.search.engine.match.Searcher;
+import dev.vedette.search.engine.match.SegmentQuery;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.schema.Attribute;
@@ -17,148 +18,179 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import org.apache.lucene.index.IndexReader;
+import java.util.stream.Stream;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.search.DoubleValuesSource;
+import org.apache.lucene.search.FieldDoc;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.ScoreMode;
+import org.apache.lucene.search.Sort;
+import org.apache.lucene.search.SortField;
+import org.apache.lucene.search.TopDocs;
+import org.apache.lucene.search.TopFieldCollectorManager;
+import org.apache.lucene.search.Weight;
+import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
-import org.jspecify.annotations.Nullable;
 
 /** Runs one request on one reader. */
 final class Search {
 
-    private final IndexDefinition definition;
-    private final IndexReader reader;
-    private final HitRequest request;
-    private final Progress progress;
-    private final Visibility visibility;
-    private final Evaluator evaluator;
+    /** A hit's objects in Lucene's queue and in the result, without the bytes of its key and its sort value. */
+    private static final int HIT_BYTES = 256;
 
-    Search(IndexDefinition definition, IndexReader reader, HitRequest request) throws IOException {
+    /** Lucene allocates the whole page at once, so a larger one is first reduced to the number of matches. */
+    private static final int UNCOUNTED_PAGE_MAX = 1024;
+
+    private static final int BATCH_MATCHES = 1024;
+    private static final int BATCH_BYTES = 1 << 17;
+
+    // The positions of a hit's sort fields. Keys are unique, so the later fields only carry values.
+    private static final int SORT_VALUE = 0;
+    private static final int KEY = 1;
+    private static final int SCORE = 2;
+    private static final int DISTANCES = 3;
+
+    private record Page(long total, List<FieldDoc> docs) {}
+
+    private final IndexDefinition definition;
+    private final Searcher searcher;
+    private final HitRequest request;
+    private final Scorer scorer;
+    private final boolean scored;
+    private final Query query;
+    private final Map<String, DoubleValuesSource> distances;
+
+    Search(IndexDefinition definition, Searcher searcher, HitRequest request, boolean scored) throws IOException {
         if (!Stemmer.supports(request.language())) {
             throw new SearchException("Language " + request.language() + " is not supported");
         }
         this.definition = definition;
-        this.reader = reader;
+        this.searcher = searcher;
         this.request = request;
-        this.progress = new Progress(request.deadline());
-        this.visibility = new Visibility(reader, request.slots(), request.nowMillis(), progress);
-        this.evaluator =
-                new Evaluator(reader, visibility, progress, Scorer.named(request.scorer()), request.language());
+        this.scored = scored;
+        scorer = Scorer.named(request.scorer());
+        QueryCompiler compiler = new QueryCompiler(searcher, definition, scorer, request.language());
+        query = compiler.compile(request.query(), scored, request.keys(), request.slots());
+        distances = compiler.distances();
     }
 
     Hits run() throws IOException {
         HitRequest.Order order = request.order();
-        if (request.query() instanceof Node.All && request.count() == 0 && request.keys() == null && order == null) {
-            return new Hits(visibility.count(), List.of());
+        Page page;
+        if (request.query() instanceof Node.Nearest nearest && (order == null || order.equals(byDistance(nearest)))) {
+            List<FieldDoc> best = nearest(nearest);
+            page = new Page(best.size(), best);
+        } else {
+            page = first(matches(), request.count(), order == null ? SortField.FIELD_SCORE : sortField(order));
         }
-        Matches matches = evaluator.evaluate(request.query(), request.keys());
-        if (!(request.query() instanceof Node.Nearest nearest)) {
-            return new Hits(matches.size(), sort(matches, order));
-        }
-        Ranking ranking = new Ranking(reader, matches, progress);
-        Ranking.Values distances =
-                ranking.distances(Objects.requireNonNull(evaluator.distances().get(nearest.distanceName())));
-        List<Ranking.Entry> best = ranking.first(nearest.k(), distances, true);
-        if (order == null || order.ascending() && order.property().equals(nearest.distanceName())) {
-            List<Ranking.Entry> first = best.subList(0, Math.min(best.size(), request.count()));
-            return new Hits(best.size(), hits(matches, first, order == null ? null : SortableNumbers::decode));
-        }
-        Matches.Builder selected = new Matches.Builder();
-        best.stream()
-                .mapToInt(Ranking.Entry::index)
-                .sorted()
-                .forEach(i -> selected.add(matches.doc(i), matches.value(i)));
-        return new Hits(best.size(), sort(selected.build(), order));
+        return new Hits(
+                page.total(),
+                page.docs().stream().limit(request.count()).map(this::hit).toList());
     }
 
     long scan(List<Attribute> columns, Consumer<List<Match>> batches) throws IOException {
-        Matches matches = evaluator.evaluate(request.query(), request.keys());
-        Ranking ranking = new Ranking(reader, matches, progress);
-        IntStream selected = IntStream.range(0, matches.size());
-        if (request.query() instanceof Node.Nearest nearest) {
-            Matches distances = Objects.requireNonNull(evaluator.distances().get(nearest.distanceName()));
-            List<Ranking.Entry> best = ranking.first(nearest.k(), ranking.distances(distances), true);
-            selected = best.stream().mapToInt(Ranking.Entry::index).sorted();
-        }
-        Ranking.Values keys = ranking.field(FieldNames.KEY);
-        List<Ranking.Values> readers = new ArrayList<>();
-        for (Attribute column : columns) {
-            readers.add(ranking.field(FieldNames.sorted(column)));
-        }
-        int[] indexes = selected.toArray();
-        List<Match> batch = new ArrayList<>();
-        for (int index : indexes) {
-            progress.step();
-            List<@Nullable Object> values = new ArrayList<>();
-            for (int i = 0; i < columns.size(); i++) {
-                BytesRef value = readers.get(i).at(index);
-                boolean numeric = columns.get(i).type() instanceof Attribute.Numeric;
-                values.add(value == null ? null : numeric ? SortableNumbers.decode(value) : value.utf8ToString());
+        Weight weight = searcher.createWeight(matches(), scored ? ScoreMode.COMPLETE : ScoreMode.COMPLETE_NO_SCORES, 1);
+        long total = 0;
+        for (LeafReaderContext leaf : searcher.getLeafContexts()) {
+            var scores = weight.scorer(leaf);
+            if (scores == null) {
+                continue;
             }
-            byte[] key = BytesRef.deepCopyOf(Objects.requireNonNull(keys.at(index))).bytes;
-            batch.add(new Match(key, matches.value(index), distancesOf(matches.doc(index)), values));
-            if (batch.size() == 1024 || index == indexes[indexes.length - 1]) {
+            DocIdSetIterator docs = scores.iterator();
+            Bits live = leaf.reader().getLiveDocs();
+            MatchReader reader = new MatchReader(leaf, columns, distances);
+            int doc = docs.nextDoc();
+            while (doc != NO_MORE_DOCS) {
+                searcher.progress().check();
+                List<Match> batch = new ArrayList<>();
+                long bytesMax = reader.bytesRead() + BATCH_BYTES;
+                while (doc != NO_MORE_DOCS && batch.size() < BATCH_MATCHES && reader.bytesRead() < bytesMax) {
+                    if (live == null || live.get(doc)) {
+                        batch.add(reader.read(doc, scored ? scorer.reported(scores.score()) : 0));
+                    }
+                    doc = docs.nextDoc();
+                }
+                total += batch.size();
                 batches.accept(batch);
-                batch = new ArrayList<>();
             }
         }
-        return indexes.length;
+        return total;
     }
 
-    private List<Hits.Hit> sort(Matches matches, HitRequest.@Nullable Order order) throws IOException {
-        Ranking ranking = new Ranking(reader, matches, progress);
-        if (order == null) {
-            return hits(matches, ranking.first(request.count(), ranking.scores(), false), null);
+    private Query matches() throws IOException {
+        return request.query() instanceof Node.Nearest nearest
+                ? Clauses.with(query, Occur.FILTER, SegmentQuery.of(nearest(nearest)))
+                : query;
+    }
+
+    private List<FieldDoc> nearest(Node.Nearest nearest) throws IOException {
+        return first(query, nearest.k(), sortField(byDistance(nearest))).docs().stream()
+                .filter(doc -> !Double.isNaN((Double) doc.fields[SORT_VALUE]))
+                .toList();
+    }
+
+    private static HitRequest.Order byDistance(Node.Nearest nearest) {
+        return new HitRequest.Order(nearest.distanceName(), true);
+    }
+
+    private Page first(Query matches, int count, SortField order) throws IOException {
+        int size = count;
+        if (count == 0 || count > UNCOUNTED_PAGE_MAX) {
+            int total = searcher.count(matches);
+            size = Math.min(count, total);
+            if (size == 0) {
+                return new Page(total, List.of());
+            }
         }
-        Matches distances = evaluator.distances().get(order.property());
-        if (distances != null) {
-            return hits(
-                    matches,
-                    ranking.first(request.count(), ranking.distances(distances), order.ascending()),
-                    SortableNumbers::decode);
+        searcher.reserve((long) size * HIT_BYTES * (1 + distances.size()));
+        SortField byKey = new BytesOrder(searcher).sortField(FieldNames.KEY, true);
+        List<SortField> fields = new ArrayList<>(List.of(order, byKey, SortField.FIELD_SCORE));
+        distances.values().forEach(distance -> fields.add(distance.getSortField(false, Double.NaN)));
+        Sort sort = new Sort(fields.toArray(SortField[]::new));
+        TopDocs top = searcher.search(matches, new TopFieldCollectorManager(sort, size, Integer.MAX_VALUE));
+        return new Page(
+                top.totalHits.value(),
+                Stream.of(top.scoreDocs).map(FieldDoc.class::cast).toList());
+    }
+
+    private SortField sortField(HitRequest.Order order) {
+        DoubleValuesSource distance = distances.get(order.property());
+        if (distance != null) {
+            return distance.getSortField(!order.ascending(), order.ascending() ? Double.NaN : Double.NEGATIVE_INFINITY);
         }
+        return new BytesOrder(searcher).sortField(FieldNames.sorted(sortAttribute(order)), order.ascending());
+    }
+
+    private Attribute sortAttribute(HitRequest.Order order) {
         Attribute attribute = definition.attribute(order.property());
         if (attribute == null) {
             throw new SearchException("Property `" + order.property() + "` not loaded nor in schema");
-        }
-        boolean numeric = attribute.type() instanceof Attribute.Numeric;
-        if (!numeric && !attribute.has(Attribute.Option.SORTABLE)) {
+        } else if (!(attribute.type() instanceof Attribute.Numeric) && !attribute.has(Attribute.Option.SORTABLE)) {
             throw new SearchException("Property `" + order.property() + "` is not SORTABLE");
         }
-        List<Ranking.Entry> first =
-                ranking.first(request.count(), ranking.field(FieldNames.sorted(attribute)), order.ascending());
-        return hits(matches, first, numeric ? SortableNumbers::decode : BytesRef::utf8ToString);
+        return attribute;
     }
 
-    /** @param decoder null if the hits have no sort value */
-    private List<Hits.Hit> hits(
-            Matches matches, List<Ranking.Entry> entries, @Nullable Function<BytesRef, Object> decoder) {
-        List<Hits.Hit> hits = new ArrayList<>(entries.size());
-        for (Ranking.Entry entry : entries) {
-            progress.step();
-            Object sortValue = decoder == null || entry.value() == null ? null : decoder.apply(entry.value());
-            hits.add(new Hits.Hit(
-                    entry.key().bytes,
-                    matches.value(entry.index()) + 0.0,
-                    sortValue,
-                    distancesOf(matches.doc(entry.index()))));
-        }
-        return hits;
-    }
-
-    private Map<String, Double> distancesOf(int doc) {
-        if (evaluator.distances().isEmpty()) {
-            return Map.of();
-        }
-        Map<String, Double> found = new LinkedHashMap<>();
-        evaluator.distances().forEach((name, distances) -> {
-            int at = distances.indexOf(doc);
-            if (at >= 0) {
-                found.put(name, distances.value(at));
+    private Hits.Hit hit(FieldDoc doc) {
+        searcher.progress().step();
+        Map<String, Double> found = distances.isEmpty() ? Map.of() : new LinkedHashMap<>();
+        int field = DISTANCES;
+        for (String name : distances.keySet()) {
+            if (doc.fields[field++] instanceof Double distance && !distance.isNaN()) {
+                found.put(name, distance);
             }
-        });
-        return found;
+        }
+        HitRequest.Order order = request.order();
+        Object sortValue = null;
+        if (order != null) {
+            sortValue = doc.fields[SORT_VALUE] instanceof BytesRef bytes
+                    ? MatchReader.decode(sortAttribute(order), bytes)
+                    : found.get(order.property());
+        }
+        byte[] key = BytesRef.deepCopyOf((BytesRef) doc.fields[KEY]).bytes;
+        return new Hits.Hit(key, scorer.reported((Float) doc.fields[SCORE]), sortValue, found);
     }
 }

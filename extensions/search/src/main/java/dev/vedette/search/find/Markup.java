@@ -24,7 +24,7 @@ final class Markup {
     /** Matches belong to one fragment if their positions differ by at most this many words. */
     private static final int FRAGMENT_GAP_MAX = 8;
 
-    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\v]+");
 
     /** @param position the number of words before it */
     private record Match(Word word, int position) {}
@@ -202,7 +202,7 @@ final class Markup {
     }
 
     private static boolean isBreak(char c) {
-        return c < ' ' || Words.isSeparator(c);
+        return c < ' ' || Words.isSeparator(c) || Words.isLineBreak(c);
     }
 
     private static String oneLine(String text) {

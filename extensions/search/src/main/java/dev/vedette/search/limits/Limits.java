@@ -4,13 +4,15 @@ package dev.vedette.search.limits;
 public final class Limits {
 
     public static final int QUERY_BYTES_MAX = 1 << 20;
+
+    /** The levels of an expression. */
     public static final int NESTING_MAX = 128;
+
+    /** The levels of parentheses and prefix operators in a query. Redis's parser allows slightly fewer. */
+    public static final int QUERY_NESTING_MAX = 256;
 
     /** The terms, tags and ranges of one query, before expansion. */
     public static final int CLAUSES_MAX = 16_384;
-
-    /** The indexed terms that one prefix, suffix, infix, wildcard or fuzzy pattern may match. */
-    public static final int EXPANSIONS_MAX = 10_000;
 
     public static final int ATTRIBUTES_MAX = 1024;
     public static final int DIMENSIONS_MAX = 32_768;

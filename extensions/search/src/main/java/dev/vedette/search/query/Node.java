@@ -1,7 +1,9 @@
 package dev.vedette.search.query;
 
 import dev.vedette.search.schema.Attribute;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +11,24 @@ import org.jspecify.annotations.Nullable;
  * and in lower case, and stop words are removed. A list of {@code fields} holds the TEXT attributes to search.
  */
 public sealed interface Node {
+
+    /** Returns this node with the function applied to the operands of its Boolean operator or its weight. */
+    default Node mapOperands(UnaryOperator<Node> function) {
+        return switch (this) {
+            case And and -> new And(map(and.children(), function));
+            case Or or -> new Or(map(or.children(), function));
+            case Not not -> new Not(function.apply(not.child()));
+            case Optional optional -> new Optional(function.apply(optional.child()));
+            case Weighted weighted -> new Weighted(function.apply(weighted.child()), weighted.weight());
+            default -> this;
+        };
+    }
+
+    private static List<Node> map(List<Node> nodes, UnaryOperator<Node> function) {
+        List<Node> mapped = new ArrayList<>(nodes);
+        mapped.replaceAll(function);
+        return mapped;
+    }
 
     record All() implements Node {}
 
@@ -26,7 +46,7 @@ public sealed interface Node {
     record Weighted(Node child, double weight) implements Node {}
 
     /** A word or a pattern in any of the fields. */
-    record Text(List<Attribute> fields, Pattern pattern, boolean stemmed) implements Node {}
+    record Text(List<Attribute> fields, Pattern pattern, boolean stemmed, boolean phonetic) implements Node {}
 
     /**
      * Words near each other in one field. An exact phrase has a slop of 0, is in order and is not stemmed.

@@ -17,25 +17,7 @@ record Proximity(int slop, boolean inOrder) {
 
     /** Applies the limit to every intersection in the tree. */
     Node applyToAll(Node node) {
-        if (isUnlimited()) {
-            return node;
-        }
-        return switch (node) {
-            case Node.And and -> apply(new Node.And(applyToEach(and.children())));
-            case Node.Or or -> new Node.Or(applyToEach(or.children()));
-            case Node.Not not -> new Node.Not(applyToAll(not.child()));
-            case Node.Optional optional -> new Node.Optional(applyToAll(optional.child()));
-            case Node.Weighted weighted -> new Node.Weighted(applyToAll(weighted.child()), weighted.weight());
-            default -> node;
-        };
-    }
-
-    private List<Node> applyToEach(List<Node> nodes) {
-        List<Node> applied = new ArrayList<>(nodes.size());
-        for (Node node : nodes) {
-            applied.add(applyToAll(node));
-        }
-        return applied;
+        return isUnlimited() ? node : apply(node.mapOperands(this::applyToAll));
     }
 
     /** Groups the consecutive words of an intersection that search the same fields. Returns other nodes unchanged. */

@@ -170,8 +170,10 @@ public final class QueryParser {
             in.expect(')');
         } else {
             node = in.isDialect1() ? intersection(scope, operator == '-' ? "-~\"" : "~") : clause(scope);
-            if (node != null) {
-                node = operator == '-' ? new Node.Not(node) : new Node.Optional(node);
+            if (operator == '~') {
+                node = new Node.Optional(node == null ? new Node.None() : node);
+            } else if (node != null) {
+                node = new Node.Not(node);
             }
         }
         depth--;
@@ -179,8 +181,8 @@ public final class QueryParser {
     }
 
     private void descend() {
-        if (++depth > Limits.NESTING_MAX) {
-            throw new SearchException("The query exceeds the nesting limit of " + Limits.NESTING_MAX + " levels");
+        if (++depth > Limits.QUERY_NESTING_MAX) {
+            throw new SearchException("The query exceeds the nesting limit of " + Limits.QUERY_NESTING_MAX + " levels");
         }
     }
 
@@ -266,8 +268,9 @@ public final class QueryParser {
         ClauseAttributes attributes = new ClauseAttributes();
         attributes.read(in);
         Node node = clause instanceof Node.VectorRange range ? vectors.apply(attributes, range) : clause;
-        if (attributes.flag("phonetic", false)) {
-            throw new SearchException("Phonetic matching ($phonetic) is not supported");
+        if (attributes.has("phonetic")) {
+            boolean phonetic = attributes.flag("phonetic", true);
+            node = node == null ? null : TextClauses.withPhonetic(node, phonetic);
         }
         boolean limitsDistance = attributes.has("slop") || attributes.has("inorder");
         Proximity own = new Proximity(

@@ -53,8 +53,8 @@ final class RangeClauses {
                     case '<' -> below(name, bound);
                     case '>' -> above(name, bound);
                     default -> {
-                        Bound excluded = new Bound(bound.value(), false);
-                        yield new Node.Or(List.of(below(name, excluded), above(name, excluded)));
+                        Node equal = range(name, bound, bound);
+                        yield equal instanceof Node.None ? equal : new Node.Not(equal);
                     }
                 };
             }

@@ -1,5 +1,6 @@
 package dev.vedette.search.query;
 
+import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Pattern.Kind;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.text.Words;
@@ -131,7 +132,7 @@ final class TextClauses {
             return new Node.None();
         }
         if (kind != Kind.EXACT || !word.isEmpty()) {
-            return new Node.Text(fields, new Pattern(kind, word), stemmed);
+            return new Node.Text(fields, new Pattern(kind, word), stemmed, stemmed && hasPhonetic(fields));
         }
         List<Attribute> indexed = fields.stream()
                 .filter(field -> field.has(Attribute.Option.INDEXEMPTY))
@@ -139,7 +140,21 @@ final class TextClauses {
         if (indexed.isEmpty()) {
             throw Patterns.emptyIsNotIndexed();
         }
-        return new Node.Text(indexed, new Pattern(kind, word), false);
+        return new Node.Text(indexed, new Pattern(kind, word), false, false);
+    }
+
+    /** Applies {@code $phonetic} to a clause's words, except those that must match verbatim. */
+    static Node withPhonetic(Node node, boolean phonetic) {
+        if (!(node instanceof Node.Text text)) {
+            return node.mapOperands(operand -> withPhonetic(operand, phonetic));
+        } else if (phonetic && !hasPhonetic(text.fields())) {
+            throw new SearchException("field does not support phonetics; declare it with PHONETIC");
+        }
+        return new Node.Text(text.fields(), text.pattern(), text.stemmed(), phonetic && text.stemmed());
+    }
+
+    private static boolean hasPhonetic(List<Attribute> fields) {
+        return fields.stream().anyMatch(field -> field.has(Attribute.Option.PHONETIC));
     }
 
     private static String lower(String word) {

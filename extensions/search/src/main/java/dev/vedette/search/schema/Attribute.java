@@ -15,6 +15,7 @@ public record Attribute(String identifier, String name, Type type, Set<Option> o
         UNF,
         NOINDEX,
         NOSTEM,
+        PHONETIC,
         CASESENSITIVE,
         WITHSUFFIXTRIE,
         INDEXEMPTY,

@@ -30,7 +30,7 @@ final class AttributeParser {
 
     private static final List<String> TYPES = List.of("TEXT", "TAG", "NUMERIC", "GEO", "VECTOR", "GEOSHAPE");
     private static final List<String> KEYWORDS = Stream.concat(
-                    Stream.of("AS", "WEIGHT", "PHONETIC", "SEPARATOR"),
+                    Stream.of("AS", "WEIGHT", "SEPARATOR"),
                     Arrays.stream(Option.values()).map(Option::name))
             .toList();
 
@@ -61,7 +61,8 @@ final class AttributeParser {
             } else if (type instanceof Attribute.Text && in.accept("WEIGHT")) {
                 type = new Attribute.Text(in.decimal("weight"));
             } else if (type instanceof Attribute.Text && in.accept("PHONETIC")) {
-                throw new SearchException("PHONETIC is not supported; remove it from field " + field);
+                readMatcher(in);
+                options.add(Option.PHONETIC);
             } else if (type instanceof Attribute.Tag && in.accept("SEPARATOR")) {
                 type = new Attribute.Tag(separator(in));
             } else {
@@ -115,6 +116,13 @@ final class AttributeParser {
             case Attribute.Numeric _, Attribute.Geo _ -> EnumSet.of(SORTABLE, NOINDEX, INDEXMISSING);
             case Attribute.Vector _ -> EnumSet.of(INDEXMISSING);
         };
+    }
+
+    /** As in Redis, all languages use the same algorithm. */
+    private static void readMatcher(ArgumentReader in) {
+        if (!in.text("PHONETIC").matches("dm:(en|fr|pt|es)")) {
+            throw new SearchException("Matcher Format: PHONETIC needs dm:en, dm:fr, dm:pt or dm:es");
+        }
     }
 
     private static char separator(ArgumentReader in) {

@@ -74,7 +74,12 @@ public final class DefinitionWriter {
             case Attribute.Geo _ -> add("GEO");
             case Attribute.Vector vector -> vector(vector);
         }
-        new TreeSet<>(attribute.options()).forEach(this::add);
+        for (Attribute.Option option : new TreeSet<>(attribute.options())) {
+            add(option);
+            if (option == Attribute.Option.PHONETIC) {
+                add("dm:en");
+            }
+        }
     }
 
     private void vector(Attribute.Vector vector) {

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Splits a text at spaces, tabs and ASCII punctuation except the underscore. A backslash makes the next character part of the
- * word. As in Redis, other ASCII control characters, including newlines, are dropped and do not end a word.
+ * Splits a text at spaces, tabs, line breaks and ASCII punctuation except the underscore. A backslash makes the next character part of
+ * the word, unless that is a line break. As in Redis, other ASCII control characters are dropped and do not end a word.
  */
 public final class Words {
 
@@ -36,9 +36,9 @@ public final class Words {
         while (at <= text.length()) {
             int from = at++;
             char c = from < text.length() ? text.charAt(from) : ' ';
-            if (c == '\\' && at < text.length()) {
+            if (c == '\\' && at < text.length() && !isLineBreak(text.charAt(at))) {
                 c = text.charAt(at++);
-            } else if (isSeparator(c)) {
+            } else if (isSeparator(c) || isLineBreak(c)) {
                 if (!word.isEmpty()) {
                     consumer.accept(new Word(word.toString().toLowerCase(Locale.ROOT), start, end));
                     word.setLength(0);
@@ -51,6 +51,10 @@ public final class Words {
                 end = at;
             }
         }
+    }
+
+    public static boolean isLineBreak(char c) {
+        return c >= '\n' && c <= '\r' || c == 0x85 || c == 0x2028 || c == 0x2029;
     }
 
     /** Returns true if this character ends a word unless it is escaped. */

@@ -4,13 +4,10 @@ import static dev.vedette.search.engine.TestIndex.NOW;
 import static dev.vedette.search.engine.TestIndex.keys;
 import static dev.vedette.search.engine.TestIndex.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.search.limits.Deadline;
-import dev.vedette.search.limits.Limits;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.Pattern;
@@ -18,6 +15,7 @@ import dev.vedette.wire.resp.HashSlot;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.lucene.search.IndexSearcher;
 import org.junit.jupiter.api.Test;
 
 class MatchingTest {
@@ -75,23 +73,53 @@ class MatchingTest {
     }
 
     @Test
-    void tooManyExpansionsAreAnErrorAndManyClausesAreNot() {
-        try (TestIndex index = new TestIndex("t TEXT NOSTEM")) {
-            index.put(
-                    "a",
-                    "t",
-                    IntStream.range(0, Limits.EXPANSIONS_MAX)
-                            .mapToObj(i -> "ab" + i)
-                            .collect(joining(" ")));
-            index.put("b", "t", "abc");
-            SearchException error = assertThrows(SearchException.class, () -> index.matches("ab*"));
-            assertTrue(error.reply().contains("10000"), error.reply());
-            assertEquals(
-                    "a",
-                    index.matches(
-                            IntStream.range(0, 3000).mapToObj(i -> "ab" + i).collect(joining(" "))));
-            index.remove("b");
-            assertEquals("a", index.matches("ab*"));
+    void patternsAndClausesMayHaveThousandsOfTerms() {
+        try (TestIndex index = new TestIndex("t TEXT NOSTEM", "g TAG")) {
+            List<String> words =
+                    IntStream.range(0, 12_000).mapToObj(i -> "ab" + i + "z").toList();
+            index.put("a", "t", String.join(" ", words) + " x end", "g", words);
+            index.put("b", "t", "abzz end", "g", "abzz");
+            index.put("c", "t", "other end", "g", "other");
+            for (String pattern : List.of("ab*", "*z", "*b*", "w'a?*z'")) {
+                assertEquals("a b", index.matches(pattern));
+                assertEquals("a b", index.matches("@g:{" + pattern + "}"));
+                assertEquals("c", index.matches("-" + pattern));
+            }
+            assertEquals("a b", index.matches("%%%ab11z%%%"));
+            assertEquals("b", index.matches("(ab* end)=>{$slop: 0}"));
+            assertEquals("a b", index.matches("(ab* end)=>{$slop: 1; $inorder: true}"));
+            List<String> many = words.subList(0, 3000);
+            assertEquals("a", index.matches(String.join(" ", many)));
+            assertEquals("a", index.matches(String.join("|", many)));
+            assertEquals("a", index.matches('"' + String.join(" ", many) + '"'));
+            assertEquals("a c", index.matches("@g:{" + String.join("|", many) + "|other}"));
+            assertEquals(1024, IndexSearcher.getMaxClauseCount());
+        }
+    }
+
+    @Test
+    void shortWordsAreStemmedAndOptionalStopWordsMatchEverything() {
+        try (TestIndex index = new TestIndex("t TEXT")) {
+            index.put("a", "t", "fried\\nrice");
+            index.put("b", "t", "figs");
+            assertEquals("a", index.matches("fry rice"));
+            assertEquals("a b", index.matches("~@t:(to | be)"));
+            assertEquals("b", index.matches("fig ~the"));
+        }
+    }
+
+    @Test
+    void wordsMatchBySoundInPhoneticAttributes() {
+        try (TestIndex index = new TestIndex("p TEXT PHONETIC dm:en", "t TEXT")) {
+            index.put("a", "p", "Jon Smith 123");
+            index.put("b", "p", "John Smyth 456");
+            index.put("c", "t", "John");
+            assertEquals("a b", index.matches("jon"));
+            assertEquals("a b", index.matches("@p:(jon smith)=>{$phonetic: true; $slop: 0}"));
+            assertEquals("a", index.matches("@p:jon=>{$phonetic: false}"));
+            assertEquals("a", index.matches("\"jon\""));
+            assertEquals("a", index.matches("123"));
+            assertEquals("", index.matches("*0"), "patterns do not match the code SM0");
         }
     }
 
@@ -120,6 +148,8 @@ class MatchingTest {
             assertEquals("b", index.matches("@n:[(1 +inf]"));
             assertEquals("c", index.matches("@n:[(0 1]"));
             assertEquals("", index.matches("@n:[1 0]"));
+            index.put("d");
+            assertEquals("a b d", index.matches("@n!=1"));
         }
     }
 
@@ -146,7 +176,8 @@ class MatchingTest {
             assertEquals("a", index.matches("@g:{''}"));
             assertEquals("b", index.matches("ismissing(@t)"));
             assertEquals("", index.matches("%x%"));
-            Node hidden = new Node.Text(List.of(index.field("h")), new Pattern(Pattern.Kind.EXACT, "hidden"), true);
+            Node hidden =
+                    new Node.Text(List.of(index.field("h")), new Pattern(Pattern.Kind.EXACT, "hidden"), true, false);
             assertEquals(0, index.search(hidden).total());
         }
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.SearchException;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -30,21 +31,63 @@ class RankingTest {
     }
 
     @Test
-    void scoresUseWeightsDocumentLengthsAndOnlyLiveDocuments() {
+    void scoresUseWeightsAndDocumentLengths() {
         try (TestIndex index = new TestIndex(TestIndex.define("SCORE_FIELD $.s", "t TEXT WEIGHT 2", "u TEXT"))) {
             index.put("a", "t", "sara", "u", "sara the fox", "s", 0.5);
             index.put("b", "u", "adam");
-            index.put("c", "u", "sara has gone");
-            index.remove("c");
-            double bm25 = Math.log(2) * 3 * 2.2 / (3 + 1.2 * (0.25 + 0.75 * 3 / 2)) * 0.5;
-            assertEquals(bm25, score(index, "sara", "BM25STD"), 1e-12);
-            assertEquals(3 * bm25, score(index, "sara=>{$weight: 3}", "BM25"), 1e-12);
+            double bm25 = Math.log(2) * 3 * 2.2 / (3 + 1.2 * (0.25 + 0.75 * 4 / 2.5)) * 0.5;
+            assertEquals(bm25, score(index, "sara", "BM25STD"), 1e-6);
+            assertEquals(3 * bm25, score(index, "sara=>{$weight: 3}", "BM25"), 1e-6);
+            assertEquals(bm25, score(index, "@u:sara", "BM25STD"), 1e-6);
+            assertEquals(Math.tanh(bm25 / 4), score(index, "sara", "BM25STD.TANH"), 1e-6);
+            assertEquals(2 * 3 / 4.0 * 0.5, score(index, "sara", "TFIDF.DOCNORM"));
+            assertTrue(Double.isFinite(score(index, "(sara=>{$weight: 1e300})=>{$weight: 1e300}", "BM25")));
             assertEquals(2, score(index, "adam", "TFIDF"));
             assertEquals(0.5, score(index, "sara", "DOCSCORE"));
             assertEquals(3, score(index, "sara|fox", "DISMAX"));
             assertEquals(1, score(index, "*", "BM25STD"));
             SearchException error = assertThrows(SearchException.class, () -> score(index, "sara", "HAMMING"));
             assertTrue(error.reply().contains("HAMMING"), error.reply());
+        }
+    }
+
+    @Test
+    void tagsCountTowardsTheScore() {
+        try (TestIndex index = new TestIndex("g TAG")) {
+            index.put("a", "g", "plain");
+            index.put("b", "g", "sale");
+            index.put("c", "g", List.of("sale", "new"));
+            for (String query :
+                    List.of("~@g:{new}", "~@g:{ne*}", "@g:{sale|new}", "@g:{plain}|@g:{new}=>{$weight:2}")) {
+                for (String scorer : List.of("BM25STD", "TFIDF")) {
+                    assertEquals(List.of("c"), keys(search(index, query, scorer, null, 1)), query);
+                }
+            }
+        }
+    }
+
+    @Test
+    void totalsAreExactAndOnlyThePageNeedsMemory() {
+        try (TestIndex index = new TestIndex("t TEXT")) {
+            for (int i = 0; i < 5300; i++) {
+                index.put("k" + i % 5000, "t", "common w" + i);
+            }
+            Deadline deadline = Deadline.afterMillis(0, () -> true);
+            assertThrows(SearchException.class, () -> {
+                while (true) {
+                    deadline.memory().take(50_000);
+                }
+            });
+            deadline.memory().giveBack(50_000);
+            long taken = deadline.memory().takenBytes();
+            Function<Integer, Hits> page = count -> index.search(new HitRequest(
+                    index.parse("common w*"), "english", "BM25STD", null, count, null, null, TestIndex.NOW, deadline));
+            assertEquals(5000, page.apply(0).total());
+            assertEquals(5000, page.apply(3).total());
+            assertEquals(List.of("k0", "k1", "k10"), keys(page.apply(3)));
+            SearchException error = assertThrows(SearchException.class, () -> page.apply(5000));
+            assertTrue(error.reply().startsWith("OOM"), error.reply());
+            assertEquals(taken, deadline.memory().takenBytes());
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.vedette.search.find;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.search.SearchServer;
 import dev.vedette.search.limits.Limits;
@@ -36,11 +35,22 @@ class SearchLimitsTest {
 
     @Test
     void nesting() {
-        int pairs = Limits.NESTING_MAX / 2;
-        String deepest = "(w1 | (w0 ".repeat(pairs) + "))".repeat(pairs);
+        int pairs = Limits.QUERY_NESTING_MAX / 2;
+        String deepest = "(w0 | w0 ".repeat(2 * pairs) + "w0" + ")".repeat(2 * pairs);
         assertEquals("1 doc", search(deepest));
-        assertEquals("1 doc", search("-".repeat(Limits.NESTING_MAX) + "w0"));
-        assertEquals("The query exceeds the nesting limit of 128 levels", search("~" + deepest));
+        assertEquals("1 doc", search("-".repeat(Limits.QUERY_NESTING_MAX) + "w0"));
+        assertEquals("1 doc", search("~".repeat(Limits.QUERY_NESTING_MAX) + "w0"));
+        assertEquals("1 doc", search("(w0 -w1 ~".repeat(pairs) + "w0" + ")".repeat(pairs)));
+        assertEquals("The query exceeds the nesting limit of 256 levels", search("~" + deepest));
+    }
+
+    @Test
+    void aChainOfParenthesizedUnionsIsOneOperator() {
+        int levels = Limits.QUERY_NESTING_MAX;
+        String chain = "(".repeat(levels) + "w0" + " | @tag:{x})".repeat(levels);
+        assertEquals("1 doc", search(chain));
+        assertEquals("1 doc", search("(x | ".repeat(levels) + "w0" + ")".repeat(levels)));
+        assertEquals("The query exceeds the nesting limit of 256 levels", search("~" + chain));
     }
 
     @Test
@@ -53,11 +63,10 @@ class SearchLimitsTest {
 
     @Test
     void expansions() {
-        server.call("HSET", "doc", "t", words(Limits.EXPANSIONS_MAX, " "));
+        server.call("HSET", "doc", "t", words(12_000, " "));
         assertEquals("1 doc", search("w*"));
         server.run("HSET other t wx");
-        String error = search("w*");
-        assertTrue(error.contains(Integer.toString(Limits.EXPANSIONS_MAX)), error);
+        assertEquals("2 other doc", search("w*"));
     }
 
     @Test

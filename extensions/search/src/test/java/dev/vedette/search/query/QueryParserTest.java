@@ -51,6 +51,7 @@ class QueryParserTest {
         both("the x (-the) (of|y)", "and(x y)");
         both("the", "none");
         both("", "none");
+        both("~@t:(to | be)", "optional(none)");
         both("the*", "=PREFIX<the>");
         parses("(@t:(the))=>[KNN 1 @v $vec]", "knn(1 [1.0, 2.0] 0 __v_score none)");
     }
@@ -81,7 +82,7 @@ class QueryParserTest {
         both("ismissing(@tag)", "missing(tag)");
         parses("@n:[-$k ($k] @n:[$open inf]", "and(n[-3 3) n(3 inf])");
         parses("@n==1 @n<2 @n <= 3 @n>-4 @n>=$k", "and(n[1 1] n[-inf 2) n[-inf 3] n(-4 inf] n[3 inf])");
-        parses("@n!=1", "or(n[-inf 1) n(1 inf])");
+        parses("@n!=1", "not(n[1 1])");
         fails("@n:[x 1]", 2, "Syntax error at offset 4 near x: expected a number");
         fails("@n:[nan 1]", 2, "expected a number");
         fails("@n:[(1]", 2, "Syntax error");
@@ -116,7 +117,7 @@ class QueryParserTest {
     void queryAttributesAndOptions() {
         both("(x (y|z) @n:[1])=>{ $weight: 0.5; $slop: 1; $inorder: true; }", "and(n[1 1] ordered1(x or(y z)))^0.5");
         fails("x=>{$weight: -1}", 2, "Invalid value (-1) for `weight`");
-        fails("x=>{$phonetic: true}", 2, "($phonetic) is not supported");
+        fails("x=>{$phonetic: true}", 2, "field does not support phonetics");
         fails("x=>{$yield_distance_as: d}", 2, "Invalid attribute yield_distance_as");
         QueryText options = new QueryText("the x | @u:y", 2, Map.of(), true, true, List.of("t", "other"), 2, false);
         assertEquals("or(near2(t:=the t:=x) none)", Trees.show(QueryParser.parse(options, INDEX)));
@@ -149,14 +150,17 @@ class QueryParserTest {
     void limits() {
         for (int dialect = 1; dialect <= 2; dialect++) {
             assertEquals(
-                    "x", Trees.parse("(".repeat(Limits.NESTING_MAX) + "x" + ")".repeat(Limits.NESTING_MAX), dialect));
+                    "x",
+                    Trees.parse(
+                            "(".repeat(Limits.QUERY_NESTING_MAX) + "x" + ")".repeat(Limits.QUERY_NESTING_MAX),
+                            dialect));
             for (String opener : List.of("(", "-", "~", "(x|")) {
-                fails(opener.repeat(100_000) + "x", dialect, "nesting limit of 128");
+                fails(opener.repeat(100_000) + "x", dialect, "nesting limit of 256");
             }
             assertTrue(Trees.parse("x ".repeat(Limits.CLAUSES_MAX), dialect).startsWith("and(x x"));
             fails("x ".repeat(Limits.CLAUSES_MAX + 1), dialect, "limit of 16384 terms");
         }
-        fails("@t:".repeat(100_000) + "x", 1, "nesting limit of 128");
+        fails("@t:".repeat(100_000) + "x", 1, "nesting limit of 256");
         fails("@tag:{" + "x|".repeat(Limits.CLAUSES_MAX) + "x}", 2, "limit of 16384 terms");
         fails("é".repeat(Limits.QUERY_BYTES_MAX / 2 + 1), 2, "limit of 1048576 bytes");
         fails("$large $large", 2, "The parameters that the query uses exceed");

@@ -54,7 +54,7 @@ final class RandomQuery {
     private Node leaf() {
         List<Attribute> fields = random.nextBoolean() ? List.of(field("t"), field("u")) : List.of(field("u"));
         return switch (random.nextInt(dialect == 1 ? 9 : 10)) {
-            case 0 -> new Node.Text(fields, pattern(Kind.PREFIX, Kind.FUZZY_3), false);
+            case 0 -> new Node.Text(fields, pattern(Kind.PREFIX, Kind.FUZZY_3), false, false);
             case 1 -> new Node.Near(several(() -> word(fields, false)), 0, true);
             case 2 -> new Node.Near(several(() -> word(fields, true)), random.nextInt(5), random.nextBoolean());
             case 3 -> new Node.Tags(field("tag"), several(() -> pattern(Kind.EXACT, Kind.WILDCARD)));
@@ -67,7 +67,7 @@ final class RandomQuery {
     }
 
     private Node word(List<Attribute> fields, boolean stemmed) {
-        return new Node.Text(fields, pattern(Kind.EXACT, Kind.EXACT), stemmed);
+        return new Node.Text(fields, pattern(Kind.EXACT, Kind.EXACT), stemmed, false);
     }
 
     private Pattern pattern(Kind first, Kind last) {

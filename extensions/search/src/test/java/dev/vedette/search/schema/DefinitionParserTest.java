@@ -112,7 +112,7 @@ class DefinitionParserTest {
         assertRefused("TEMPORARY is not supported", "TEMPORARY 10 SCHEMA a TAG");
         assertRefused("PAYLOAD_FIELD is not supported", "PAYLOAD_FIELD p SCHEMA a TAG");
         assertRefused("Invalid language: `klingon`", "LANGUAGE klingon SCHEMA a TAG");
-        assertRefused("PHONETIC is not supported", "SCHEMA a TEXT PHONETIC dm:en");
+        assertRefused("Matcher Format", "SCHEMA a TEXT PHONETIC dm:xx");
         assertRefused("The type GEOSHAPE", "SCHEMA a GEOSHAPE FLAT");
         assertRefused("The vector algorithm SVS-VAMANA", VECTOR + "SVS-VAMANA 2 DIM 2");
     }

@@ -22,9 +22,10 @@ class WordsTest {
     }
 
     @Test
-    void aBackslashEscapesAndANewlineIsDropped() {
-        assertEquals(List.of("a-b", "c d", "e\\", "fg"), texts("a\\-b c\\ d e\\\\ f\r\ng"));
-        assertEquals(List.of(new Word("-a", 1, 4), new Word("bc", 6, 9)), Words.split(" \\-A \nb\nc\n"));
+    void aBackslashEscapesAndALineBreakSplits() {
+        assertEquals(List.of("a-b", "c d", "e\\", "f", "g"), texts("a\\-b c\\ d e\\\\ f\r\ng"));
+        assertEquals(List.of(new Word("-a", 1, 4), new Word("bc", 6, 9)), Words.split(" \\-A \nb\1c\n"));
+        assertEquals(List.of("a", "b", "c", "d", "e"), texts("a\\\nb\fc\rd\u2028e"));
     }
 
     @Test
@@ -48,7 +49,7 @@ class WordsTest {
         assertEquals(33, StopWords.ENGLISH.size());
         assertEquals("locat", Stemmer.stem("location", "english"));
         assertEquals("haus", Stemmer.stem("häuser", "german"));
-        assertEquals("its", Stemmer.stem("its", "english"));
+        assertEquals("its", Stemmer.indexedStem("its", "english"));
         assertFalse(Stemmer.supports("chinese"));
         for (String language : Languages.NAMES) {
             assertFalse(Stemmer.stem("nationales", language).isEmpty(), language);

@@ -6,63 +6,33 @@ import dev.vedette.search.document.Document;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.Attribute.Option;
 import dev.vedette.search.schema.IndexDefinition;
-import dev.vedette.search.text.Stemmer;
-import dev.vedette.search.text.Words;
 import dev.vedette.wire.resp.HashSlot;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.DoubleDocValuesField;
-import org.apache.lucene.document.DoublePoint;
 import org.apache.lucene.document.Field;
-import org.apache.lucene.document.FieldType;
-import org.apache.lucene.document.FloatDocValuesField;
 import org.apache.lucene.document.KnnFloatVectorField;
+import org.apache.lucene.document.LatLonPoint;
 import org.apache.lucene.document.LongPoint;
-import org.apache.lucene.document.NumericDocValuesField;
-import org.apache.lucene.document.StoredField;
 import org.apache.lucene.document.StringField;
-import org.apache.lucene.document.TextField;
 import org.apache.lucene.util.BytesRef;
-import org.jspecify.annotations.Nullable;
 
 /** Converts one document to the fields that {@link FieldNames} describes. */
 public final class DocumentFields {
 
-    private static final FieldType TEXT = new FieldType(TextField.TYPE_NOT_STORED);
-
-    static {
-        TEXT.setOmitNorms(true);
-        TEXT.freeze();
-    }
-
     private final IndexDefinition definition;
     private final Document document;
     private final List<Field> fields = new ArrayList<>();
-    private final Map<String, WordUse> words = new HashMap<>();
-    private int length;
-    private double topFrequency;
-
-    /** One distinct word of the document. */
-    private static final class WordUse {
-        private final BytesRef term;
-        private final @Nullable BytesRef stem;
-        private double frequency;
-
-        WordUse(BytesRef term, @Nullable BytesRef stem) {
-            this.term = term;
-            this.stem = stem;
-        }
-    }
+    private final TextFields textFields;
 
     private DocumentFields(IndexDefinition definition, Document document) {
         this.definition = definition;
         this.document = document;
+        this.textFields = new TextFields(definition.stopWords(), document.language());
     }
 
     public static List<Field> of(IndexDefinition definition, Document document) {
@@ -88,17 +58,14 @@ public final class DocumentFields {
                 addTerm(FieldNames.MISSING, TermBytes.of(attribute.name()));
             }
         }
-        if (length > 0) {
-            fields.add(new NumericDocValuesField(FieldNames.LENGTH, length));
-            fields.add(new FloatDocValuesField(FieldNames.TOP_FREQUENCY, (float) topFrequency));
-        }
+        fields.addAll(textFields.finish());
         return fields;
     }
 
     private void index(Attribute attribute, Document.Values values) {
         String name = FieldNames.indexed(attribute);
         switch (values) {
-            case Document.Texts(List<String> texts) -> addTexts(attribute, texts);
+            case Document.Texts(List<String> texts) -> textFields.add(attribute, texts);
             case Document.Tags tags -> {
                 for (String tag : tags.tags()) {
                     if (!tag.isEmpty() || attribute.has(Option.INDEXEMPTY)) {
@@ -109,42 +76,9 @@ public final class DocumentFields {
             case Document.Numbers(List<Double> numbers) ->
                 numbers.forEach(number -> fields.add(new LongPoint(name, SortableNumbers.toLong(number))));
             case Document.Points(List<Document.Point> points) ->
-                points.forEach(point -> fields.add(new DoublePoint(name, point.longitude(), point.latitude())));
+                points.forEach(point -> fields.add(new LatLonPoint(name, point.latitude(), point.longitude())));
             case Document.Vectors(List<float[]> vectors) -> addVectors(attribute, vectors);
         }
-    }
-
-    /** Stop words take no position. */
-    private void addTexts(Attribute attribute, List<String> texts) {
-        Tokens tokens = new Tokens();
-        double weight = ((Attribute.Text) attribute.type()).weight();
-        boolean stems = !attribute.has(Option.NOSTEM);
-        for (int i = 0; i < texts.size(); i++) {
-            if (i > 0) {
-                tokens.add(TermBytes.boundary());
-            }
-            if (texts.get(i).isEmpty() && attribute.has(Option.INDEXEMPTY)) {
-                tokens.add(TermBytes.of(""));
-            }
-            Words.forEach(texts.get(i), word -> {
-                if (!definition.stopWords().contains(word.text())) {
-                    WordUse use = words.computeIfAbsent(word.text(), this::firstUse);
-                    tokens.add(use.term);
-                    if (stems && use.stem != null) {
-                        tokens.addAtSamePosition(use.stem);
-                    }
-                    use.frequency += weight;
-                    topFrequency = Math.max(topFrequency, use.frequency);
-                    length++;
-                }
-            });
-        }
-        fields.add(new Field(FieldNames.indexed(attribute), tokens, TEXT));
-    }
-
-    private WordUse firstUse(String word) {
-        String stem = Stemmer.stem(word, document.language());
-        return new WordUse(term(word), stem.equals(word) ? null : TermBytes.stem(stem));
     }
 
     /** Lucene indexes one vector per field and document, and no huge one. Queries scan the others. */
@@ -171,7 +105,7 @@ public final class DocumentFields {
         }
         BytesRef value = switch (values) {
             case Document.Numbers(List<Double> numbers)
-            when !numbers.isEmpty() -> SortableNumbers.encode(numbers.getFirst(), SortableNumbers.newBuffer());
+            when !numbers.isEmpty() -> SortableNumbers.encode(numbers.getFirst());
             case Document.Texts(List<String> texts) when !texts.isEmpty() -> sortText(attribute, texts.getFirst());
             case Document.Tags tags -> sortText(attribute, tags.original());
             case Document.Points(List<Document.Point> points)
@@ -187,15 +121,6 @@ public final class DocumentFields {
 
     private static BytesRef sortText(Attribute attribute, String text) {
         return new BytesRef((attribute.has(Option.UNF) ? text : text.toLowerCase(Locale.ROOT)).getBytes(UTF_8));
-    }
-
-    /** Also stores a word that is indexed as a digest, so that patterns can match it. */
-    private BytesRef term(String text) {
-        BytesRef term = TermBytes.of(text);
-        if (TermBytes.isDigest(term)) {
-            fields.add(new StoredField(FieldNames.LONG_TERMS, text));
-        }
-        return term;
     }
 
     private void addTerm(String field, BytesRef term) {

@@ -17,11 +17,14 @@ public final class FieldNames {
     /** A numeric value with the bits of a double, only in documents whose score is not 1. */
     public static final String SCORE = "score";
 
-    /** A numeric value: the number of indexed words in all attributes. */
+    /** The weighted number of indexed words: a numeric value, and the frequency of one term, which Lucene sums up. */
     public static final String LENGTH = "length";
 
-    /** A numeric value with the bits of a float: the weighted frequency of the most frequent word. */
+    /** A numeric value: the weighted frequency of the most frequent term. */
     public static final String TOP_FREQUENCY = "top";
+
+    /** Terms, once for each TEXT attribute after the first that has them. This corrects the sum of their document counts. */
+    public static final String REPEATED = "repeated";
 
     /** Terms: the names of the INDEXMISSING attributes that have no value. */
     public static final String MISSING = "missing";

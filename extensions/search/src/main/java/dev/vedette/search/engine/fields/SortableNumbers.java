@@ -12,14 +12,10 @@ public final class SortableNumbers {
         return NumericUtils.doubleToSortableLong(number + 0.0);
     }
 
-    /** Overwrites and returns {@code target}, which has eight bytes. */
-    public static BytesRef encode(double number, BytesRef target) {
-        NumericUtils.longToSortableBytes(toLong(number), target.bytes, target.offset);
-        return target;
-    }
-
-    public static BytesRef newBuffer() {
-        return new BytesRef(new byte[Long.BYTES]);
+    static BytesRef encode(double number) {
+        byte[] bytes = new byte[Long.BYTES];
+        NumericUtils.longToSortableBytes(toLong(number), bytes, 0);
+        return new BytesRef(bytes);
     }
 
     public static double decode(BytesRef bytes) {

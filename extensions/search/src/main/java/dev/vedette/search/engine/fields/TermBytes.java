@@ -12,6 +12,7 @@ import org.apache.lucene.util.BytesRef;
  */
 public final class TermBytes {
 
+    private static final byte SOUND = (byte) 0xfc;
     private static final byte BOUNDARY = (byte) 0xfd;
     private static final byte DIGEST = (byte) 0xfe;
     private static final byte STEM = (byte) 0xff;
@@ -35,6 +36,14 @@ public final class TermBytes {
         return marked(STEM, stem.getBytes(UTF_8));
     }
 
+    public static BytesRef sound(String code) {
+        return marked(SOUND, code.getBytes(UTF_8));
+    }
+
+    static boolean isStem(BytesRef term) {
+        return term.length > 0 && term.bytes[term.offset] == STEM;
+    }
+
     /** Returns the term that separates two values of a TEXT attribute. */
     public static BytesRef boundary() {
         return new BytesRef(new byte[] {BOUNDARY});
@@ -50,7 +59,7 @@ public final class TermBytes {
     }
 
     public static boolean isMarked(BytesRef term) {
-        return term.length > 0 && Byte.compareUnsigned(term.bytes[term.offset], BOUNDARY) >= 0;
+        return term.length > 0 && Byte.compareUnsigned(term.bytes[term.offset], SOUND) >= 0;
     }
 
     private static BytesRef marked(byte marker, byte[] bytes) {

@@ -6,10 +6,11 @@ import java.util.List;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.BytesTermAttribute;
 import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
+import org.apache.lucene.analysis.tokenattributes.TermFrequencyAttribute;
 import org.apache.lucene.util.AttributeFactory;
 import org.apache.lucene.util.BytesRef;
 
-/** Passes the terms of one TEXT attribute to Lucene, once. */
+/** Passes the terms of one field to Lucene, once. */
 final class Tokens extends TokenStream {
 
     private final BytesTermAttribute term = addAttribute(BytesTermAttribute.class);
@@ -20,6 +21,14 @@ final class Tokens extends TokenStream {
 
     Tokens() {
         super(AttributeFactory.DEFAULT_ATTRIBUTE_FACTORY);
+    }
+
+    /** Returns one term with this frequency. */
+    static Tokens counting(int frequency) {
+        Tokens tokens = new Tokens();
+        tokens.add(TermBytes.boundary());
+        tokens.addAttribute(TermFrequencyAttribute.class).setTermFrequency(frequency);
+        return tokens;
     }
 
     void add(BytesRef bytes) {

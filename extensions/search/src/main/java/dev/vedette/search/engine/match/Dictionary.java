@@ -4,145 +4,171 @@ import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
 
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.TermBytes;
-import dev.vedette.search.limits.Limits;
-import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Pattern;
+import dev.vedette.search.query.PatternMatcher;
 import dev.vedette.search.schema.Attribute;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import org.apache.lucene.index.IndexReader;
-import org.apache.lucene.index.MultiTerms;
+import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.DocIdSetBuilder;
 import org.apache.lucene.util.StringHelper;
+import org.apache.lucene.util.automaton.Automaton;
 import org.apache.lucene.util.automaton.CompiledAutomaton;
 import org.apache.lucene.util.automaton.LevenshteinAutomata;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the words and tags of the visible documents. Serves one query. */
+/** Finds the indexed words and tags that match patterns. */
 public final class Dictionary {
 
     /** Longer fuzzy patterns scan the dictionary, because their automata are large. */
     private static final int AUTOMATON_CHARS_MAX = 32;
 
-    private final IndexReader reader;
-    private final Visibility visibility;
-    private final Progress progress;
+    private static final int ENTRY_BYTES = 96;
+
+    private interface Visitor {
+        /** Returns whether to continue with the next term. */
+        boolean visit(TermsEnum term) throws IOException;
+    }
+
+    private final Searcher searcher;
     private @Nullable PostingsEnum reusable;
 
-    public Dictionary(IndexReader reader, Visibility visibility, Progress progress) {
-        this.reader = reader;
-        this.visibility = visibility;
-        this.progress = progress;
+    public Dictionary(Searcher searcher) {
+        this.searcher = searcher;
     }
 
-    /** Returns all tags, in the order of their UTF-8 bytes. No tag is long enough to be a digest. */
-    public List<String> values(Attribute field) throws IOException {
-        List<String> values = new ArrayList<>();
-        Terms terms = MultiTerms.getTerms(reader, FieldNames.indexed(field));
-        if (terms != null) {
-            scanPrefix(terms, "", _ -> true, values::add);
-        }
-        return values;
-    }
-
-    /**
-     * Returns the terms that the pattern matches in any of the fields.
-     *
-     * @throws SearchException if there are more than {@link Limits#EXPANSIONS_MAX}
-     */
-    Collection<BytesRef> expand(List<Attribute> fields, Pattern pattern) throws IOException {
-        if (pattern.kind() == Pattern.Kind.EXACT) {
-            return List.of(TermBytes.of(pattern.text()));
-        }
+    /** Returns the tags of the filter's documents, in the order of their UTF-8 bytes. No tag is long enough to be a digest. */
+    public List<String> values(Attribute field, Query filter) throws IOException {
         Set<BytesRef> found = new TreeSet<>();
-        Consumer<String> collect = text -> {
-            if (found.add(TermBytes.of(text)) && found.size() > Limits.EXPANSIONS_MAX) {
-                throw new SearchException("A pattern matches more than the limit of " + Limits.EXPANSIONS_MAX
-                        + " terms; make the pattern more specific");
-            }
-        };
-        PatternMatcher matcher = new PatternMatcher(pattern, progress);
-        CompiledAutomaton automaton = automaton(pattern, matcher.edits());
-        for (Attribute field : fields) {
-            Terms terms = MultiTerms.getTerms(reader, FieldNames.indexed(field));
-            if (terms == null) {
-                continue;
-            } else if (automaton == null) {
-                scanPrefix(terms, matcher.prefix(), matcher::matches, collect);
-                scanDigests(terms, matcher::matches, collect);
-                continue;
-            }
-            TermsEnum similar = automaton.getTermsEnum(terms);
-            while (similar.next() != null) {
-                offer(similar, matcher::matches, collect);
-            }
-        }
-        return found;
-    }
-
-    private static @Nullable CompiledAutomaton automaton(Pattern pattern, int edits) {
-        if (edits == 0
-                || edits > LevenshteinAutomata.MAXIMUM_SUPPORTED_DISTANCE
-                || pattern.text().length() > AUTOMATON_CHARS_MAX) {
-            return null;
-        }
-        return new CompiledAutomaton(new LevenshteinAutomata(pattern.text(), false).toAutomaton(edits), true, false);
-    }
-
-    private void scanPrefix(Terms terms, String prefix, Predicate<String> test, Consumer<String> found)
-            throws IOException {
-        TermsEnum cursor = terms.iterator();
-        BytesRef start = new BytesRef(prefix);
-        BytesRef term = cursor.seekCeil(start) == TermsEnum.SeekStatus.END ? null : cursor.term();
-        for (;
-                term != null && !TermBytes.isMarked(term) && StringHelper.startsWith(term, start);
-                term = cursor.next()) {
-            offer(cursor, test, found);
-        }
-    }
-
-    private void offer(TermsEnum cursor, Predicate<String> test, Consumer<String> found) throws IOException {
-        progress.step();
-        String text = cursor.term().utf8ToString();
-        if (test.test(text) && firstVisible(cursor) != NO_MORE_DOCS) {
-            found.accept(text);
-        }
-    }
-
-    private void scanDigests(Terms terms, Predicate<String> test, Consumer<String> found) throws IOException {
-        TermsEnum cursor = terms.iterator();
-        BytesRef term = cursor.seekCeil(TermBytes.firstDigest()) == TermsEnum.SeekStatus.END ? null : cursor.term();
-        for (; term != null && TermBytes.isDigest(term); term = cursor.next()) {
-            progress.check();
-            int doc = firstVisible(cursor);
-            if (doc == NO_MORE_DOCS) {
-                continue;
-            }
-            for (String text : reader.storedFields().document(doc).getValues(FieldNames.LONG_TERMS)) {
-                if (TermBytes.of(text).equals(term) && test.test(text)) {
-                    found.accept(text);
-                    break;
+        for (LeafReaderContext leaf : searcher.getLeafContexts()) {
+            Bits accepted = searcher.matches(filter, leaf);
+            TermsEnum cursor = terms(leaf, field).iterator();
+            while (cursor.next() != null) {
+                PostingsEnum docs = postings(cursor);
+                while (docs.nextDoc() != NO_MORE_DOCS) {
+                    if (accepted.get(docs.docID())) {
+                        add(cursor.term(), found);
+                        break;
+                    }
                 }
             }
         }
+        return found.stream().map(BytesRef::utf8ToString).toList();
     }
 
-    private int firstVisible(TermsEnum cursor) throws IOException {
-        PostingsEnum postings = cursor.postings(reusable, PostingsEnum.NONE);
-        reusable = postings;
-        int doc = postings.nextDoc();
-        while (doc != NO_MORE_DOCS && !visibility.isVisible(doc)) {
-            doc = postings.nextDoc();
+    /** Returns the terms that the pattern matches in any of the fields, sorted. Stops once it has more than {@code limit}. */
+    List<BytesRef> expand(List<Attribute> fields, Pattern pattern, int limit) throws IOException {
+        Set<BytesRef> found = new TreeSet<>();
+        Scan scan = new Scan(pattern);
+        for (Attribute field : fields) {
+            for (LeafReaderContext leaf : searcher.getLeafContexts()) {
+                if (found.size() <= limit) {
+                    scan.run(leaf, field, cursor -> {
+                        add(cursor.term(), found);
+                        return found.size() <= limit;
+                    });
+                }
+            }
         }
-        return doc;
+        return List.copyOf(found);
+    }
+
+    /** Matches any of the patterns. It needs one bit set, however many terms they match. */
+    Query matching(Attribute field, List<Pattern> patterns) {
+        searcher.reserveDocuments(Integer.MAX_VALUE);
+        return new SegmentQuery(leaf -> {
+            DocIdSetBuilder found = new DocIdSetBuilder(leaf.reader().maxDoc());
+            for (Pattern pattern : patterns) {
+                new Scan(pattern).run(leaf, field, cursor -> {
+                    found.add(postings(cursor));
+                    return true;
+                });
+            }
+            return found.build().iterator();
+        });
+    }
+
+    private void add(BytesRef term, Set<BytesRef> found) {
+        if (found.add(BytesRef.deepCopyOf(term))) {
+            searcher.reserve(ENTRY_BYTES + term.length);
+        }
+    }
+
+    private PostingsEnum postings(TermsEnum cursor) throws IOException {
+        reusable = cursor.postings(reusable, PostingsEnum.NONE);
+        return reusable;
+    }
+
+    private static Terms terms(LeafReaderContext leaf, Attribute field) throws IOException {
+        return Terms.getTerms(leaf.reader(), FieldNames.indexed(field));
+    }
+
+    /** Lucene's own pattern queries refuse long patterns and three edits, and would match stems and miss digests. */
+    private final class Scan {
+
+        private final Pattern pattern;
+        private final PatternMatcher matcher;
+        private @Nullable CompiledAutomaton similar;
+
+        Scan(Pattern pattern) {
+            this.pattern = pattern;
+            matcher = new PatternMatcher(pattern, searcher.progress());
+            if (matcher.edits() > 0
+                    && matcher.edits() <= LevenshteinAutomata.MAXIMUM_SUPPORTED_DISTANCE
+                    && pattern.text().length() <= AUTOMATON_CHARS_MAX) {
+                Automaton automaton = new LevenshteinAutomata(pattern.text(), false).toAutomaton(matcher.edits());
+                similar = new CompiledAutomaton(automaton, true, false);
+            }
+        }
+
+        void run(LeafReaderContext leaf, Attribute field, Visitor visitor) throws IOException {
+            searcher.progress().check();
+            TermsEnum cursor = terms(leaf, field).iterator();
+            if (pattern.kind() == Pattern.Kind.EXACT) {
+                if (cursor.seekExact(TermBytes.of(pattern.text()))) {
+                    visitor.visit(cursor);
+                }
+                return;
+            }
+            BytesRef prefix = new BytesRef(matcher.prefix());
+            TermsEnum words = similar == null ? cursor : similar.getTermsEnum(terms(leaf, field));
+            BytesRef term = similar == null ? ceiling(words, prefix) : words.next();
+            while (term != null && !TermBytes.isMarked(term) && StringHelper.startsWith(term, prefix)) {
+                if (matcher.matches(term.utf8ToString()) && !visitor.visit(words)) {
+                    return;
+                }
+                term = words.next();
+            }
+            term = ceiling(cursor, TermBytes.firstDigest());
+            while (term != null && TermBytes.isDigest(term)) {
+                if (matchesDigest(leaf, cursor) && !visitor.visit(cursor)) {
+                    return;
+                }
+                term = cursor.next();
+            }
+        }
+
+        private boolean matchesDigest(LeafReaderContext leaf, TermsEnum cursor) throws IOException {
+            searcher.progress().check();
+            int doc = postings(cursor).nextDoc();
+            for (String word : leaf.reader().storedFields().document(doc).getValues(FieldNames.LONG_TERMS)) {
+                if (TermBytes.of(word).equals(cursor.term())) {
+                    return matcher.matches(word);
+                }
+            }
+            return false;
+        }
+
+        private static @Nullable BytesRef ceiling(TermsEnum cursor, BytesRef term) throws IOException {
+            return cursor.seekCeil(term) == TermsEnum.SeekStatus.END ? null : cursor.term();
+        }
     }
 }

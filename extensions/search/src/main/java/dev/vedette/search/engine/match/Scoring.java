@@ -1,116 +1,84 @@
 package dev.vedette.search.engine.match;
 
-import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
-
 import dev.vedette.search.engine.fields.FieldNames;
+import dev.vedette.search.limits.Progress;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.Map;
-import java.util.WeakHashMap;
+import java.util.List;
+import java.util.function.DoubleBinaryOperator;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexReader;
-import org.apache.lucene.index.LeafReader;
-import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.index.MultiDocValues;
 import org.apache.lucene.index.NumericDocValues;
-import org.apache.lucene.util.Bits;
+import org.apache.lucene.queries.function.FunctionScoreQuery;
+import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.DoubleValuesSource;
+import org.apache.lucene.search.Query;
 
-/** Turns frequencies into scores. Statistics ignore deleted documents, so a score does not depend on merges. Serves one query. */
+/** Turns frequencies into scores. Lucene's statistics include deleted documents until their segment is merged. */
 final class Scoring {
 
     private static final double K1 = 1.2;
     private static final double B = 0.75;
 
-    /** The words in a segment's live documents. Lucene replaces a segment's reader when one of its documents is deleted. */
-    private static final Map<LeafReader, Long> WORD_COUNTS = Collections.synchronizedMap(new WeakHashMap<>());
-
     private final IndexReader reader;
+    private final Progress progress;
     private final Scorer scorer;
-    private double averageLength = -1;
 
-    Scoring(IndexReader reader, Scorer scorer) {
-        this.reader = reader;
+    Scoring(Searcher searcher, Scorer scorer) {
+        this.reader = searcher.getIndexReader();
+        this.progress = searcher.progress();
         this.scorer = scorer;
     }
 
-    boolean usesDocumentFrequency() {
-        return scorer == Scorer.BM25STD || scorer == Scorer.TFIDF;
+    boolean usesTerms() {
+        return scorer != Scorer.DOCSCORE;
     }
 
-    /** Returns a union that combines the scores of alternatives. */
-    Union newUnion() {
-        return scorer == Scorer.DISMAX ? new Union(Math::max) : new Union();
+    Query union(List<Query> alternatives) {
+        return scorer == Scorer.DISMAX ? Clauses.best(alternatives) : Clauses.any(alternatives);
     }
 
     /**
-     * Scores one term. Requires {@link #usesDocumentFrequency}.
+     * Scores one term.
      *
-     * @param frequencies weighted by attribute
-     * @param documentFrequency the number of live documents with the term
+     * @param frequencies a query whose score is the term's weighted frequency
+     * @param documents the number of documents with the term
      */
-    Matches score(Matches frequencies, int documentFrequency) throws IOException {
-        boolean bm25 = scorer == Scorer.BM25STD;
-        double documents = reader.numDocs();
-        double idf = bm25
-                ? Math.log(1 + (documents - documentFrequency + 0.5) / (documentFrequency + 0.5))
-                : Math.getExponent(1 + (documents + 1) / Math.max(1, documentFrequency));
-        NumericDocValues norms =
-                MultiDocValues.getNumericValues(reader, bm25 ? FieldNames.LENGTH : FieldNames.TOP_FREQUENCY);
-        Matches.Builder scores = new Matches.Builder();
-        for (int i = 0; i < frequencies.size(); i++) {
-            double frequency = frequencies.value(i);
-            double score = 0;
-            if (frequency > 0 && norms != null && norms.advanceExact(frequencies.doc(i))) {
-                score = bm25
-                        ? frequency * (K1 + 1) / (frequency + K1 * (1 - B + B * norms.longValue() / averageLength()))
-                        : frequency / Float.intBitsToFloat((int) norms.longValue());
-            }
-            scores.add(frequencies.doc(i), idf * score);
-        }
-        return scores.build();
+    Query term(Query frequencies, long documents, float weight) throws IOException {
+        DoubleBinaryOperator formula = formula(Math.max(1, Math.min(documents, reader.maxDoc())));
+        String normField = scorer == Scorer.TFIDF ? FieldNames.TOP_FREQUENCY : FieldNames.LENGTH;
+        return new FunctionScoreQuery(frequencies, new ComputedValues(true, (segment, frequency) -> {
+            NumericDocValues norms = DocValues.getNumeric(segment, normField);
+            return doc -> {
+                progress.step();
+                double norm = norms.advanceExact(doc) ? (double) norms.longValue() : 0;
+                return weight * formula.applyAsDouble(frequency.doubleValue(), norm);
+            };
+        }));
     }
 
-    /** Applies each document's own score to the scores of a whole query. */
-    Matches finish(Matches matches) throws IOException {
-        Matches base = scorer == Scorer.DOCSCORE ? matches.withValue(1) : matches;
-        NumericDocValues own =
-                scorer == Scorer.DISMAX ? null : MultiDocValues.getNumericValues(reader, FieldNames.SCORE);
-        if (own == null) {
-            return base;
-        }
-        Matches.Builder scores = new Matches.Builder();
-        for (int i = 0; i < base.size(); i++) {
-            double factor = own.advanceExact(base.doc(i)) ? Double.longBitsToDouble(own.longValue()) : 1;
-            scores.add(base.doc(i), base.value(i) * factor);
-        }
-        return scores.build();
+    private DoubleBinaryOperator formula(long documents) throws IOException {
+        double all = reader.maxDoc();
+        return switch (scorer) {
+            case BM25STD, BM25STD_TANH -> {
+                double idf = Math.log(1 + (all - documents + 0.5) / (documents + 0.5));
+                double perWord = B * all / Math.max(1, reader.getSumTotalTermFreq(FieldNames.LENGTH));
+                yield (frequency, length) -> idf * frequency * (K1 + 1) / (frequency + K1 * (1 - B + perWord * length));
+            }
+            case TFIDF, TFIDF_DOCNORM -> {
+                double idf = Math.getExponent(1 + (all + 1) / documents);
+                yield (frequency, norm) -> idf * frequency / Math.max(1, norm);
+            }
+            case DISMAX, DOCSCORE -> (frequency, _) -> frequency;
+        };
     }
 
-    private double averageLength() throws IOException {
-        if (averageLength < 0) {
-            double words = 0;
-            for (LeafReaderContext leaf : reader.leaves()) {
-                words += wordCount(leaf.reader());
-            }
-            averageLength = Math.max(1, words) / Math.max(1, reader.numDocs());
-        }
-        return averageLength;
-    }
-
-    private static long wordCount(LeafReader segment) throws IOException {
-        Long known = WORD_COUNTS.get(segment);
-        if (known != null) {
-            return known;
-        }
-        long words = 0;
-        Bits live = segment.getLiveDocs();
-        NumericDocValues lengths = DocValues.getNumeric(segment, FieldNames.LENGTH);
-        for (int doc = lengths.nextDoc(); doc != NO_MORE_DOCS; doc = lengths.nextDoc()) {
-            if (live == null || live.get(doc)) {
-                words += lengths.longValue();
-            }
-        }
-        WORD_COUNTS.put(segment, words);
-        return words;
+    /** Applies each document's own score to the score of a whole query. */
+    Query finish(Query query) {
+        Query base = usesTerms() ? query : new ConstantScoreQuery(query);
+        boolean hasOwnScores = reader.leaves().stream()
+                .anyMatch(leaf -> leaf.reader().getFieldInfos().fieldInfo(FieldNames.SCORE) != null);
+        return hasOwnScores && scorer != Scorer.DISMAX
+                ? FunctionScoreQuery.boostByValue(base, DoubleValuesSource.fromDoubleField(FieldNames.SCORE))
+                : base;
     }
 }

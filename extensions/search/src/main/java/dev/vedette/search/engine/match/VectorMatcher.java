@@ -1,28 +1,34 @@
 package dev.vedette.search.engine.match;
 
-import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
-
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.Vectors;
+import dev.vedette.search.limits.Progress;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.schema.Attribute;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
-import java.util.Arrays;
-import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.lucene.index.BinaryDocValues;
+import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.FloatVectorValues;
-import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.KnnVectorValues;
+import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.search.AcceptDocs;
+import org.apache.lucene.search.DocIdSet;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.search.DoubleValuesSource;
+import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.TopKnnCollector;
 import org.apache.lucene.search.knn.KnnSearchStrategy;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.DocIdSetBuilder;
+import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds documents by their distance to one vector. A document with several vectors has the distance of its nearest. */
@@ -40,64 +46,57 @@ final class VectorMatcher {
     /** Traverses documents that the filter rejects, which keeps the recall of a filtered search. */
     private static final KnnSearchStrategy STRATEGY = new KnnSearchStrategy.Hnsw(0);
 
-    private final IndexReader reader;
+    private final Searcher searcher;
     private final Progress progress;
     private final Attribute field;
     private final Attribute.Vector type;
     private final float[] query;
     private final boolean hugeQuery;
 
-    VectorMatcher(IndexReader reader, Progress progress, Attribute field, float[] vector) {
-        this.reader = reader;
-        this.progress = progress;
+    VectorMatcher(Searcher searcher, Attribute field, float[] vector) {
+        this.searcher = searcher;
+        this.progress = searcher.progress();
         this.field = field;
         this.type = Vectors.type(field);
         this.query = Vectors.prepare(field, vector);
         this.hugeQuery = Vectors.isHuge(query);
     }
 
-    /** Returns exactly the documents within the radius, with their distances. */
-    Matches range(Matches within, double radius) throws IOException {
-        Matches.Builder found = new Matches.Builder();
-        for (LeafReaderContext leaf : reader.leaves()) {
-            measure(leaf, within, null, (float) radius, found);
-        }
-        return found.build();
+    /** Returns the exact distances. A document without a vector within the radius has no value. */
+    DoubleValuesSource distances(float radius) {
+        return new ComputedValues(false, (segment, _) -> measure(segment, radius));
     }
 
-    /**
-     * Returns visible documents with their distances: at least K of each segment, if the filter matches that many.
-     *
-     * @param filter all documents of the reader, or only visible ones
-     */
-    Matches candidates(Node.Nearest nearest, Matches filter, Visibility visibility) throws IOException {
-        if (nearest.k() == 0) {
-            return Matches.NONE;
+    /** Matches documents that include the filter's K nearest in each segment. They may also include others, or all. */
+    Query candidates(Node.Nearest nearest, Query filter) throws IOException {
+        if (type.algorithm() != Attribute.Algorithm.HNSW || hugeQuery || nearest.k() == 0) {
+            return Clauses.ALL;
         }
         int ef = Math.max(nearest.k(), nearest.efRuntime() > 0 ? nearest.efRuntime() : type.efRuntime());
         long scanMax = Math.max(SCAN_ALWAYS_MAX, (long) ef * VISITS_PER_EF);
-        BitSet filterBits = null;
-        Matches.Builder found = new Matches.Builder();
-        for (LeafReaderContext leaf : reader.leaves()) {
+        searcher.reserveDocuments(Integer.MAX_VALUE);
+        Map<LeafReaderContext, @Nullable DocIdSet> found = new HashMap<>();
+        for (LeafReaderContext leaf : searcher.getLeafContexts()) {
             progress.check();
-            int size = leaf.reader().maxDoc();
-            int count = filter.ceiling(0, leaf.docBase + size) - filter.ceiling(0, leaf.docBase);
-            Bits accepted = visibility.of(leaf);
-            Matches near = null;
-            if (type.algorithm() == Attribute.Algorithm.HNSW && count > scanMax && !hugeQuery) {
-                if (count < size) {
-                    filterBits = filterBits == null ? toBits(filter) : filterBits;
-                    accepted = new SegmentBits(leaf, filterBits::get);
-                }
-                near = searchGraph(leaf, accepted, nearest.k(), new TopKnnCollector(ef, count, STRATEGY));
+            int count = leaf.reader().numDocs();
+            Bits accepted = leaf.reader().getLiveDocs();
+            if (count > scanMax && !filter.equals(Clauses.ALL)) {
+                FixedBitSet matches = searcher.matches(filter, leaf);
+                count = matches.cardinality();
+                accepted = matches;
             }
-            measure(leaf, near == null ? filter : near, accepted, Float.POSITIVE_INFINITY, found);
+            if (count > scanMax) {
+                found.put(leaf, searchGraph(leaf, accepted, nearest.k(), new TopKnnCollector(ef, count, STRATEGY)));
+            }
         }
-        return found.build();
+        return new SegmentQuery(leaf -> {
+            DocIdSet near = found.get(leaf);
+            return near == null ? DocIdSetIterator.all(leaf.reader().maxDoc()) : near.iterator();
+        });
     }
 
     /** Returns null if the search found fewer than K documents, could not rank them, or became more expensive than a scan. */
-    private @Nullable Matches searchGraph(
+    private @Nullable DocIdSet searchGraph(
             LeafReaderContext leaf, @Nullable Bits accepted, int k, TopKnnCollector collector) throws IOException {
         AcceptDocs accept = AcceptDocs.fromLiveDocs(accepted, leaf.reader().maxDoc());
         leaf.reader().searchNearestVectors(FieldNames.indexed(field), query, collector, accept);
@@ -108,49 +107,22 @@ final class VectorMatcher {
         if (type.metric() == Attribute.Metric.L2 && best[best.length - 1].score > PRECISE_L2_SCORE_MAX) {
             return null;
         }
-        int count = k;
-        while (count < best.length && best[count].score == best[k - 1].score) {
-            count++;
-        }
-        int[] docs = new int[count];
-        Arrays.setAll(docs, i -> leaf.docBase + best[i].doc);
-        Arrays.sort(docs);
-        Matches.Builder near = new Matches.Builder();
-        for (int doc : docs) {
-            near.add(doc, 0);
-        }
-        Union union = new Union();
-        union.add(near.build());
-        union.add(withFurtherVectors(leaf));
-        return union.result();
-    }
-
-    private Matches withFurtherVectors(LeafReaderContext leaf) throws IOException {
-        BinaryDocValues further = leaf.reader().getBinaryDocValues(FieldNames.furtherVectors(field));
-        if (further == null) {
-            return Matches.NONE;
-        }
-        Matches.Builder docs = new Matches.Builder();
-        while (further.nextDoc() != NO_MORE_DOCS) {
-            docs.add(leaf.docBase + further.docID(), 0);
-        }
-        return docs.build();
-    }
-
-    /** Adds the accepted documents of one segment that have a vector within the radius. */
-    private void measure(
-            LeafReaderContext leaf, Matches docs, @Nullable Bits accepted, float radius, Matches.Builder found)
-            throws IOException {
-        FloatVectorValues vectors = leaf.reader().getFloatVectorValues(FieldNames.indexed(field));
-        KnnVectorValues.DocIndexIterator cursor = vectors == null ? null : vectors.iterator();
-        BinaryDocValues further = leaf.reader().getBinaryDocValues(FieldNames.furtherVectors(field));
-        int end = docs.ceiling(0, leaf.docBase + leaf.reader().maxDoc());
-        for (int i = docs.ceiling(0, leaf.docBase); i < end; i++) {
-            progress.step();
-            int doc = docs.doc(i) - leaf.docBase;
-            if (accepted != null && !accepted.get(doc)) {
-                continue;
+        DocIdSetBuilder near = new DocIdSetBuilder(leaf.reader().maxDoc());
+        for (ScoreDoc hit : best) {
+            if (hit.score >= best[k - 1].score) {
+                near.grow(1).add(hit.doc);
             }
+        }
+        near.add(DocValues.getBinary(leaf.reader(), FieldNames.furtherVectors(field)));
+        return near.build();
+    }
+
+    private ComputedValues.PerDocument measure(LeafReader segment, float radius) throws IOException {
+        FloatVectorValues vectors = segment.getFloatVectorValues(FieldNames.indexed(field));
+        KnnVectorValues.DocIndexIterator cursor = vectors == null ? null : vectors.iterator();
+        BinaryDocValues further = segment.getBinaryDocValues(FieldNames.furtherVectors(field));
+        return doc -> {
+            progress.step();
             float distance = Float.NaN; // no vector, and so within no radius
             if (vectors != null
                     && cursor != null
@@ -164,10 +136,8 @@ final class VectorMatcher {
                 float smallest = smallestDistance(further.binaryValue());
                 distance = Float.isNaN(distance) ? smallest : Math.min(distance, smallest);
             }
-            if (distance <= radius) {
-                found.add(docs.doc(i), distance);
-            }
-        }
+            return distance <= radius ? distance : Double.NaN;
+        };
     }
 
     private float smallestDistance(BytesRef bytes) {
@@ -182,13 +152,5 @@ final class VectorMatcher {
             smallest = Math.min(smallest, Vectors.wideDistance(type.metric(), query, vector));
         }
         return smallest;
-    }
-
-    private static BitSet toBits(Matches matches) {
-        BitSet bits = new BitSet(matches.doc(matches.size() - 1) + 1);
-        for (int i = 0; i < matches.size(); i++) {
-            bits.set(matches.doc(i));
-        }
-        return bits;
     }
 }

@@ -1,7 +1,6 @@
 /**
- * Evaluates a query clause by clause on Lucene's postings, points and vectors. It does not use Lucene's queries, whose clause
- * limit is global and whose scores and slop differ from Redis's. Input: a query and a reader. Output: document numbers with
- * scores or distances. Thread: the query's own.
+ * Translates a parsed query to Lucene's queries, with Redis's scores. Input: a query and a reader. Output: a Lucene query, and the
+ * sources of its distances. Thread: the query's own.
  */
 @ApiStatus.Internal
 @NullMarked

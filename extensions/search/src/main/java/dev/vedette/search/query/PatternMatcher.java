@@ -1,10 +1,10 @@
-package dev.vedette.search.engine.match;
+package dev.vedette.search.query;
 
-import dev.vedette.search.query.Pattern;
+import dev.vedette.search.limits.Progress;
 import java.util.Arrays;
 
 /** Tests words against one pattern, by code points. Only an exact pattern matches the empty word. */
-final class PatternMatcher {
+public final class PatternMatcher {
 
     private static final int ANY_ONE = -1;
     private static final int ANY_RUN = -2;
@@ -15,7 +15,7 @@ final class PatternMatcher {
     /** Code points, and in a wildcard pattern also {@link #ANY_ONE} and {@link #ANY_RUN}. */
     private final int[] symbols;
 
-    PatternMatcher(Pattern pattern, Progress progress) {
+    public PatternMatcher(Pattern pattern, Progress progress) {
         this.pattern = pattern;
         this.progress = progress;
         int[] codePoints = codePoints(pattern.text());
@@ -23,7 +23,7 @@ final class PatternMatcher {
     }
 
     /** Returns the text with which every match starts. */
-    String prefix() {
+    public String prefix() {
         return switch (pattern.kind()) {
             case EXACT, PREFIX -> pattern.text();
             case WILDCARD ->
@@ -34,7 +34,7 @@ final class PatternMatcher {
     }
 
     /** Returns the Levenshtein distance of a fuzzy pattern, or else 0. */
-    int edits() {
+    public int edits() {
         return switch (pattern.kind()) {
             case FUZZY_1 -> 1;
             case FUZZY_2 -> 2;
@@ -43,7 +43,8 @@ final class PatternMatcher {
         };
     }
 
-    boolean matches(String word) {
+    public boolean matches(String word) {
+        progress.step();
         if (word.isEmpty() && pattern.kind() != Pattern.Kind.EXACT) {
             return false;
         }
