@@ -21,7 +21,7 @@ from fixture.writer import Writer
 
 from .steps import DIRECTIVES, reinstall, wait_until
 
-LATEST_FEATURE_LEVEL = "1"
+LATEST_FEATURE_LEVEL = "2"
 
 
 def run(*command: str | Path, text: str = "") -> str:

@@ -13,11 +13,21 @@ check_ready() {
   info=$(own INFO) || not_ready "${info:-no reply}"
   case $info in
     *sentinel_masters:*) check_sentinel ;;
+    *loading_indexes:1*) not_ready "the server is building its search indexes" ;;
     *cluster_joined:0*) not_ready "the node has not joined a cluster that has slots" ;;
     *master_link_down_since_seconds:-1*) not_ready "the replica has not synchronized since it started" ;;
     *quorum_status:waiting*) not_ready "the voters have not confirmed this server's role" ;;
     *quorum_in_sync_self:0*) not_ready "the server is not in the in-sync set" ;;
   esac
+}
+
+# Succeeds if one of this master's replicas is building its search indexes, which delays a failover.
+replica_loads_indexes() {
+  local host
+  for host in $(own INFO replication | sed -n 's/^slave[0-9]*:ip=\([^,]*\),.*/\1/p'); do
+    [[ $(query "$host" INFO persistence) != *loading_indexes:1* ]] || return 0
+  done
+  return 1
 }
 
 check_sentinel() {

@@ -384,7 +384,12 @@ public final class StoreServer {
             NodeFacts facts, OtherServers otherServers, ConfigSaver configSaver, SnapshotEnvironment threads) {
         Reload reload = new Reload(instance, dataset, clients.pauses, saving, loader, scripting);
         return List.of(
-                new ServerCommands(dataset, clients, this::flushedAll).family(),
+                new ServerCommands(
+                                dataset,
+                                clients,
+                                this::flushedAll,
+                                cluster == null ? _ -> {} : cluster.changes::flushed)
+                        .family(),
                 new ConfigCommands(instance, dataset, endpoints, users, configSaver).family(),
                 new InfoCommands(new InfoReport(
                                 instance,

@@ -423,6 +423,12 @@ public final class StoreVerticle extends VerticleBase {
         });
     }
 
+    /** Runs the task on the event loop once the loaded data's indexes are built. Call after {@link #ready}. Thread-safe. */
+    @ApiStatus.Internal
+    public void afterIndexLoad(Runnable task) {
+        context.runOnContext(_ -> server().dataset.extensions.indexLoad.afterwards(task));
+    }
+
     /** Returns why the server is not ready for clients, or an empty string if it is. Thread-safe. */
     public Future<String> unready() {
         if (context == null || server == null) {

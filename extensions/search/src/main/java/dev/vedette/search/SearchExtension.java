@@ -47,6 +47,11 @@ public final class SearchExtension implements Extension {
     }
 
     @Override
+    public boolean followsMap() {
+        return true;
+    }
+
+    @Override
     public boolean replaces(String library) {
         return library.matches("(redi|valkey[-_]?)?search([.-].*)?");
     }

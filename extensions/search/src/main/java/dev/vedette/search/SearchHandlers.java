@@ -48,28 +48,8 @@ final class SearchHandlers {
             case "ft.info" -> ReportHandlers.info(call);
             case "ft.tagvals" -> ReportHandlers.tagValues(call);
             case "_ft.shard" -> ShardHandler.serve(call, catalog.shardQueries());
-            case "_ft.define" -> catalog.clusterDefinitions().serve(call, SearchHandlers::define);
-            default -> {
-                if (catalog.host().shards() == null || call.fromMaster()) {
-                    define(call);
-                } else {
-                    catalog.clusterDefinitions().run(call, SearchHandlers::define);
-                }
-            }
-        }
-    }
-
-    /** Changes a definition in this server. */
-    private static void define(ModuleCall call) {
-        switch (call.commandName()) {
-            case "ft.create" -> DefinitionHandlers.create(call);
-            case "ft.alter" -> DefinitionHandlers.alter(call);
-            case "ft.dropindex" -> DefinitionHandlers.dropIndex(call);
-            case "ft.drop" -> DefinitionHandlers.drop(call);
-            case "ft.aliasadd" -> DefinitionHandlers.aliasAdd(call);
-            case "ft.aliasupdate" -> DefinitionHandlers.aliasUpdate(call);
-            case "ft.aliasdel" -> DefinitionHandlers.aliasDelete(call);
-            default -> throw new SearchException("ERR '" + call.commandName() + "' does not change a definition");
+            case "_ft.define" -> catalog.clusterDefinitions().serve(call, DefinitionHandlers::apply);
+            default -> DefinitionHandlers.define(call);
         }
     }
 }

@@ -184,7 +184,7 @@ public final class ServerNode {
         log.log(Level.INFO, "Ready to accept connections");
         NotifySocket supervisor = manager;
         if (supervisor != null) {
-            supervisor.ready();
+            store.afterIndexLoad(supervisor::ready);
         }
     }
 

@@ -82,6 +82,7 @@ final class LaterDirectives {
 
             // Redis's search module.
             integer("search-default-dialect", 1, 1, 4),
+            integer("search-ready-timeout", 600_000, 0, Integer.MAX_VALUE),
             integer("search-timeout", 30_000, 0, LONG_MAX),
 
             // Specific to Vedette, but only needed with TLS and therefore hidden.

@@ -13,6 +13,8 @@ public final class Handover {
         IDLE,
         /** Writes continue while the successor is contacted. A slow one may finish its proof in the next states. */
         PROBING,
+        /** Writes continue until the successor is ready. Entered only by {@link #postpone}. */
+        POSTPONED,
         /** Workers get no new job, and can still record their last one. Celery drops a job if that write fails. */
         STOPPING_POPS,
         /** Writes are paused until the successor is reachable and current. */
@@ -93,10 +95,20 @@ public final class Handover {
         }
     }
 
+    /** Resumes the clients until the successor is reachable, and aborts after the limit. Not allowed during the switch. */
+    public void postpone(long limitMs) {
+        if (state != State.POSTPONED) {
+            enter(State.POSTPONED, limitMs);
+            clients.resume();
+        }
+    }
+
     /** Takes the steps that are due. Call when the successor has made progress. */
     public void advance() {
         boolean expired = remainingMs <= 0;
-        if (state == State.PROBING && (expired || successor.isReachable())) {
+        if (state == State.POSTPONED && expired) {
+            abort("The target is still building its search indexes");
+        } else if ((state == State.PROBING || state == State.POSTPONED) && (expired || successor.isReachable())) {
             boolean workers = limits.catchUpMs > 2 * WORKERS_MS && clients.pausePops();
             enter(workers ? State.STOPPING_POPS : State.CATCHING_UP, workers ? WORKERS_MS : limits.catchUpMs);
         } else if (state == State.STOPPING_POPS && expired) {

@@ -29,7 +29,8 @@ public record ClusterMap(
         List<SlotMark> marks,
         List<Migration> migrations,
         List<String> voters,
-        int featureLevel) {
+        int featureLevel,
+        @Nullable Definitions definitions) {
 
     /** The fewest voters that can lose one and keep a majority. */
     public static final int MIN_VOTERS = 3;
@@ -48,6 +49,7 @@ public record ClusterMap(
         marks = List.copyOf(marks);
         migrations = List.copyOf(migrations);
         voters = List.copyOf(voters);
+        definitions = Objects.requireNonNullElse(definitions, Definitions.NONE);
         for (Node node : nodes.values()) {
             if (!shards.containsKey(node.shardId())) {
                 throw new IllegalArgumentException("Node " + node.id() + " belongs to an unknown shard");
@@ -94,7 +96,7 @@ public record ClusterMap(
                 Map.of(leader.nodeId(), Node.registered(leader.nodeId(), endpoint, shard.id(), leader.startId(), 1));
         var shards = Map.of(shard.id(), shard);
         return new ClusterMap(
-                clusterId, 1, shard.epoch(), sharded, quorum, nodes, shards, List.of(), List.of(), List.of(), 0);
+                clusterId, 1, shard.epoch(), sharded, quorum, nodes, shards, List.of(), List.of(), List.of(), 0, null);
     }
 
     /**
@@ -111,6 +113,12 @@ public record ClusterMap(
         draft.migrations.clear();
         draft.voters = List.of();
         return draft.toMap();
+    }
+
+    /** Never null, although a map of an earlier version lacks the field. */
+    @Override
+    public Definitions definitions() {
+        return Objects.requireNonNull(definitions);
     }
 
     /** Returns the map after a change, or this map if the change is refused or has no effect. */

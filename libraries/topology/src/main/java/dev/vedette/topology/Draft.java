@@ -24,6 +24,7 @@ final class Draft {
     WriteQuorum writeQuorum;
     List<String> voters;
     int featureLevel;
+    Definitions definitions;
     long currentEpoch;
 
     Draft(ClusterMap base, long version) {
@@ -36,6 +37,7 @@ final class Draft {
         writeQuorum = base.writeQuorum();
         voters = base.voters();
         featureLevel = base.featureLevel();
+        definitions = base.definitions();
         currentEpoch = base.currentEpoch();
     }
 
@@ -109,6 +111,7 @@ final class Draft {
                 && migrations.equals(base.migrations())
                 && writeQuorum.equals(base.writeQuorum())
                 && voters.equals(base.voters())
+                && definitions.equals(base.definitions())
                 && featureLevel == base.featureLevel();
         return same ? base : toMap();
     }
@@ -127,6 +130,7 @@ final class Draft {
                 marks,
                 migrations,
                 voters,
-                featureLevel);
+                featureLevel,
+                definitions);
     }
 }

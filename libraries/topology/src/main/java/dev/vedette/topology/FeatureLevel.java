@@ -8,8 +8,11 @@ public final class FeatureLevel {
     /** Adds {@code ReplaceCopy} and {@code TransferSlots}, and the start id in a replica's handshake. */
     public static final int COPY_SUCCESSION = 1;
 
+    /** Adds {@code Define} and {@code ClearDefinitions}. */
+    public static final int DEFINITIONS = 2;
+
     /** The highest level that this version supports. */
-    public static final int LATEST = COPY_SUCCESSION;
+    public static final int LATEST = DEFINITIONS;
 
     private FeatureLevel() {}
 }

@@ -1,6 +1,7 @@
 package dev.vedette.topology;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A change of the map. The simple name of each record is its type in the Raft log, so do not rename one.
@@ -92,4 +93,9 @@ public sealed interface MapChange {
     record CommitMigration(String id, long targetOffset) implements MapChange {}
 
     record AbortMigration(String id) implements MapChange {}
+
+    /** Applies the patch if the expected entries are current. An empty text stands for a missing entry. */
+    record Define(Map<String, String> expected, Definitions patch) implements MapChange {}
+
+    record ClearDefinitions() implements MapChange {}
 }

@@ -3,12 +3,14 @@ package dev.vedette.topology;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between two versions of a map. Its size depends on what has changed, not on the size of the cluster.
  *
  * @param nodes the added and changed nodes
  * @param shards the added and changed shards
+ * @param definitions a patch, or null if they are unchanged
  */
 public record MapDelta(
         String clusterId,
@@ -23,7 +25,8 @@ public record MapDelta(
         List<SlotMark> marks,
         List<Migration> migrations,
         List<String> voters,
-        int featureLevel) {
+        int featureLevel,
+        @Nullable Definitions definitions) {
 
     public static MapDelta between(ClusterMap base, ClusterMap next) {
         return new MapDelta(
@@ -39,7 +42,8 @@ public record MapDelta(
                 next.marks(),
                 next.migrations(),
                 next.voters(),
-                next.featureLevel());
+                next.featureLevel(),
+                base.definitions().patchTo(next.definitions()));
     }
 
     public boolean appliesTo(ClusterMap map) {
@@ -62,16 +66,17 @@ public record MapDelta(
                 marks,
                 migrations,
                 voters,
-                featureLevel);
+                featureLevel,
+                definitions == null ? base.definitions() : base.definitions().patched(definitions));
     }
 
-    private static <T> Map<String, T> changed(Map<String, T> base, Map<String, T> next) {
+    static <T> Map<String, T> changed(Map<String, T> base, Map<String, T> next) {
         Map<String, T> changed = new TreeMap<>(next);
         changed.entrySet().removeIf(entry -> entry.getValue().equals(base.get(entry.getKey())));
         return changed;
     }
 
-    private static List<String> removed(Map<String, ?> base, Map<String, ?> next) {
+    static List<String> removed(Map<String, ?> base, Map<String, ?> next) {
         return base.keySet().stream().filter(id -> !next.containsKey(id)).toList();
     }
 

@@ -2,6 +2,8 @@ package dev.vedette.topology;
 
 import static dev.vedette.topology.Draft.require;
 
+import java.util.Map;
+
 /** The only way in which a map changes. Every voter applies the same changes in the same order. */
 public final class MapRules {
 
@@ -47,6 +49,9 @@ public final class MapRules {
             case MapChange.BeginMigration begin -> SlotRules.begin(draft, begin);
             case MapChange.CommitMigration commit -> SlotRules.commit(draft, commit);
             case MapChange.AbortMigration abort -> SlotRules.end(draft, abort.id());
+            case MapChange.Define define -> Definitions.define(draft, define);
+            case MapChange.ClearDefinitions _ ->
+                draft.definitions = new Definitions(Map.of(), draft.definitions.followers());
         }
         return draft;
     }

@@ -1,6 +1,6 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.bus.local.ToStore;
+import dev.vedette.bus.local.ToStore.FailoverPrepared;
 import dev.vedette.controller.HostPort;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
@@ -16,6 +16,8 @@ final class PreparedLink implements MasterSocket.Listener {
 
     /** A replica can announce any number as its port. */
     private static final int PORT_MAX = 65535;
+
+    private static final long PROBE_INTERVAL_MILLIS = 250;
 
     final MasterSocket socket;
     final Handshake handshake;
@@ -65,17 +67,17 @@ final class PreparedLink implements MasterSocket.Listener {
     private boolean step(String line) {
         handshake.repliedAt(node.nowMillis());
         if (probing && (line.contains("replid must match") || line.contains("role comes from the map"))) {
-            ready = true;
-            node.store().tell(new ToStore.FailoverPrepared(target, null));
+            ready = !line.endsWith(FailoverPrepared.LOADING_INDEXES);
+            node.store().tell(new FailoverPrepared(target, ready ? null : FailoverPrepared.LOADING_INDEXES));
+            if (!ready) {
+                node.vertx().setTimer(PROBE_INTERVAL_MILLIS, _ -> probe());
+            }
             return true;
         }
         switch (handshake.line(line)) {
             case Handshake.Step.Wait _ -> {}
             case Handshake.Step.Send(Buffer bytes) -> socket.send(bytes);
-            case Handshake.Step.AskPosition _ -> {
-                probing = true;
-                socket.send(Handshake.command("PSYNC", "probe", "0", "FAILOVER"));
-            }
+            case Handshake.Step.AskPosition _ -> probe();
             default -> {
                 return false;
             }
@@ -83,11 +85,16 @@ final class PreparedLink implements MasterSocket.Listener {
         return true;
     }
 
+    private void probe() {
+        probing = true;
+        socket.send(Handshake.command("PSYNC", "probe", "0", "FAILOVER"));
+    }
+
     @Override
     public void notConnected(String reason) {
         ready = false;
         socket.close();
-        node.store().tell(new ToStore.FailoverPrepared(target, reason));
+        node.store().tell(new FailoverPrepared(target, reason));
     }
 
     @Override

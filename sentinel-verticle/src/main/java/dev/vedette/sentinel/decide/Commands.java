@@ -123,9 +123,7 @@ final class Commands {
             t.reply(event.requestId(), new Outcome.Failed("NOGOODSLAVE No suitable replica to promote"));
         } else {
             t.log("Executing user requested FAILOVER of '" + master.name() + "'");
-            Master started =
-                    view == null ? Election.start(t, master, true) : QuorumFailover.start(t, master, view, true);
-            t.put(started.with(started.failover().coordinated(event.coordinated())));
+            t.put(HandOverSteps.request(t, master, event.coordinated()));
             t.reply(event.requestId(), OK);
         }
     }

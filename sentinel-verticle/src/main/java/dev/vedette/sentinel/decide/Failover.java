@@ -47,6 +47,8 @@ public record Failover(
     public enum HandOver {
         /** FAILOVER was not sent: the master is down, or no replica has been selected yet. */
         NOT_ASKED,
+        /** No failover is in progress, but a requested one starts when the replica has built its search indexes. */
+        POSTPONED,
         /** FAILOVER was sent, or was already running. */
         ASKED,
         /** The master does not offer FAILOVER, so the replica is promoted with SLAVEOF NO ONE, as in Redis. */

@@ -26,7 +26,7 @@ final class FailoverSteps {
         do {
             state = master.failover().state();
             master = switch (state) {
-                case NONE -> master;
+                case NONE -> HandOverSteps.resume(t, master);
                 case WAIT_START -> waitStart(t, master);
                 case SELECT_SLAVE -> selectSlave(t, master);
                 case SEND_SLAVEOF_NOONE -> sendSlaveOfNoOne(t, master);

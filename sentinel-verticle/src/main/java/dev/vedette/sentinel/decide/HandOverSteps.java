@@ -25,6 +25,39 @@ final class HandOverSteps {
 
     private HandOverSteps() {}
 
+    /** Starts a requested failover, or postpones it. It waits before the election, so that it delays no automatic failover. */
+    static Master request(StepContext t, Master master, boolean coordinated) {
+        Replica chosen =
+                FailoverSteps.candidate(t, master.with(master.failover().ordered()));
+        if (chosen != null && chosen.node().persistence().loadingIndexes() && FailoverSteps.isAvailable(master)) {
+            return postpone(t, master, chosen, coordinated);
+        }
+        QuorumView view = master.quorum();
+        Master started = view == null ? Election.start(t, master, true) : QuorumFailover.start(t, master, view, true);
+        return started.with(started.failover().coordinated(coordinated));
+    }
+
+    private static Master postpone(StepContext t, Master master, Replica chosen, boolean coordinated) {
+        if (master.failover().handOver() != HandOver.POSTPONED) {
+            t.log("The failover waits until " + chosen.address() + " has built its search indexes");
+        }
+        return master.with(master.failover().handingOver(HandOver.POSTPONED).coordinated(coordinated));
+    }
+
+    /** Repeats a postponed request. It is dropped if the master fails, because it would promote without a majority. */
+    static Master resume(StepContext t, Master master) {
+        if (master.failover().handOver() != HandOver.POSTPONED) {
+            return master;
+        }
+        if (master.node().health().down() || t.state.unsaved() != null) {
+            t.warn("-failover-abort-no-handover", master);
+            return master.with(master.failover().handingOver(HandOver.NOT_ASKED));
+        }
+        return FailoverSteps.isAvailable(master)
+                ? request(t, master, master.failover().coordinated())
+                : master;
+    }
+
     /** Returns true if the master cannot take part in the failover, so that only a direct promotion remains. */
     static boolean isImpossible(StepContext t, Master master, Replica chosen) {
         if (master.failover().handOver() == HandOver.REFUSED || isUnreachable(t, master)) {
@@ -55,7 +88,7 @@ final class HandOverSteps {
         return false;
     }
 
-    /** Waits for current INFO from the master, then sends FAILOVER or joins the one that is running. */
+    /** Waits for current INFO from both nodes, then sends FAILOVER or joins the one that is running. */
     static Master start(StepContext t, Master master, Replica chosen) {
         DataNode node = master.node();
         Info info = node.info();
@@ -65,6 +98,17 @@ final class HandOverSteps {
             return master;
         }
         if (!info.handingOver()) {
+            if (chosen.node().infoMs() < master.failover().startedMs()
+                    && t.at.since(master.failover().startedMs()) < REPLY_MS) {
+                return master;
+            }
+            if (chosen.node().persistence().loadingIndexes()) {
+                return postpone(
+                        t,
+                        FailoverSteps.abort(t, master, 0, 0),
+                        chosen,
+                        master.failover().coordinated());
+            }
             int listed = info.replicas().indexOf(chosen.address());
             if (listed < 0 || info.role() == Role.REPLICA) {
                 return refused(t, master, chosen.address() + " is not its connected replica");

@@ -6,11 +6,12 @@ package dev.vedette.sentinel.decide;
  * @param loading true while the node is loading its dataset and rejects commands
  * @param failing true if its last snapshot or its last AOF write failed
  * @param lastSave the time of its last successful snapshot, in seconds on its own clock; 0 if INFO omits it
+ * @param loadingIndexes true, for a bounded time after a load, while it builds its search indexes
  */
-public record Persistence(boolean loading, boolean failing, long lastSave) {
+public record Persistence(boolean loading, boolean failing, long lastSave, boolean loadingIndexes) {
 
     /** The value before the node's first INFO reply. */
-    public static final Persistence UNKNOWN = new Persistence(false, false, 0);
+    public static final Persistence UNKNOWN = new Persistence(false, false, 0, false);
 
     /** Returns true if a snapshot has succeeded since the same process reported {@code before}. */
     boolean savedSince(Persistence before) {

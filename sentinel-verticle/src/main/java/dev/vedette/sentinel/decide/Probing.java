@@ -89,6 +89,7 @@ final class Probing {
             return Math.min(EAGER_INFO_MS, normal);
         }
         boolean urgent = master.node().health().down()
+                || replica.node().persistence().loadingIndexes()
                 || master.restart() != null
                 || master.down().down()
                 || master.failover().inProgress()

@@ -107,6 +107,10 @@ final class Selection {
         if (a.reported().priority() != b.reported().priority()) {
             return a.reported().priority() < b.reported().priority();
         }
+        boolean loadingIndexes = b.node().persistence().loadingIndexes();
+        if (planned && a.node().persistence().loadingIndexes() != loadingIndexes) {
+            return loadingIndexes;
+        }
         if (offset(master, a) != offset(master, b)) {
             return offset(master, a) > offset(master, b);
         }

@@ -41,6 +41,7 @@ final class InfoReader implements InfoFields.Visitor {
     private long loadedExpired;
     private boolean appendOnly;
     private boolean asyncLoading;
+    private boolean loadingIndexes;
     private boolean saveFailed;
     private boolean appendFailed;
     private long lastSave;
@@ -72,7 +73,11 @@ final class InfoReader implements InfoFields.Visitor {
                 info.announced,
                 info.replicas,
                 info.contents(),
-                new Persistence(info.loading || info.asyncLoading, info.saveFailed || info.appendFailed, info.lastSave),
+                new Persistence(
+                        info.loading || info.asyncLoading,
+                        info.saveFailed || info.appendFailed,
+                        info.lastSave,
+                        info.loadingIndexes),
                 info.handingOver,
                 info.vedette);
     }
@@ -114,6 +119,7 @@ final class InfoReader implements InfoFields.Visitor {
             case "master_replid2" -> replid2 = value;
             case "second_repl_offset" -> secondOffset = number(value);
             case "loading" -> loading = number(value) != 0;
+            case "loading_indexes" -> loadingIndexes = number(value) != 0;
             case "async_loading" -> asyncLoading = number(value) != 0;
             case "rdb_last_bgsave_status" -> saveFailed = value.equals("err");
             case "aof_last_write_status" -> appendFailed |= value.equals("err");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.sentinel.decide.Event;
+import dev.vedette.sentinel.decide.Failover;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,27 @@ class PlannedFailoverTest {
         cluster.sentinel(1)
                 .feed(at -> new Event.HandOverRefused(at, cluster.master(1).linkTo(master.address), error));
         cluster.run(1000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 11_000})
+    void itWaitsForAReplicaThatHasItsIndexes(long knownForMs) {
+        cluster.world.nodes.forEach(node -> node.loadingIndexes = true);
+        cluster.run(knownForMs);
+        request(1).run(30_000).assertMaster(master);
+        cluster.node(6381).loadingIndexes = false;
+        cluster.run(3000).assertMaster(cluster.node(6381));
+    }
+
+    @Test
+    void anAutomaticFailoverDoesNotWaitForIndexesAndEndsTheRequest() {
+        cluster.node(6381).crash();
+        replica.loadingIndexes = true;
+        cluster.run(11_000);
+        request(1).run(1000);
+        master.crash();
+        cluster.run(cluster.master(1).settings().downAfterMs() + 3000).assertMaster(replica);
+        assertEquals(Failover.HandOver.NOT_ASKED, cluster.master(1).failover().handOver());
     }
 
     @Test

@@ -39,6 +39,8 @@ final class SimNode {
     /** Whether the replication stream is delayed, although the link is up. */
     boolean lags;
 
+    boolean loadingIndexes;
+
     /** False for a Redis server. */
     boolean vedette = true;
 
@@ -275,7 +277,7 @@ final class SimNode {
                 announced,
                 replicas,
                 contents,
-                new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000),
+                new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000, loadingIndexes),
                 handover.isRunning(),
                 vedette);
     }

@@ -22,6 +22,7 @@ import dev.vedette.store.state.stats.ServerStats;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -300,12 +301,23 @@ public final class Call extends Request {
 
     @Override
     public boolean mayAccessPrefix(byte[] prefix, boolean write) {
-        return fromMaster() || dispatcher.accessControl().allowsPrefix(session, command(), args, prefix, write);
+        return fromMaster() || checkPrefix(session, command(), args, prefix, write);
     }
 
     @Override
-    public void logDeniedPrefix(byte[] prefix) {
-        dispatcher.accessControl().logDeniedPrefix(session, prefix);
+    public BiPredicate<byte[], Boolean> prefixAccess() {
+        Session client = session;
+        Command called = command();
+        Args copy = args.copy();
+        return (prefix, write) -> checkPrefix(client, called, copy, prefix, write);
+    }
+
+    private boolean checkPrefix(Session client, Command called, Args arguments, byte[] prefix, boolean write) {
+        boolean allowed = dispatcher.accessControl().allowsPrefix(client, called, arguments, prefix, write);
+        if (!allowed) {
+            dispatcher.accessControl().logDeniedPrefix(client, prefix);
+        }
+        return allowed;
     }
 
     // ------------------------------------------------------------------ reading keys

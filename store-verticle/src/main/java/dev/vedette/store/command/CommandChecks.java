@@ -195,6 +195,9 @@ public final class CommandChecks {
         if (dataset.persistence.load.isBlocking()) {
             return "The server is loading its data.";
         }
+        if (dataset.extensions.indexLoad.isInProgress()) {
+            return "The server is building the search indexes of its data.";
+        }
         if (!dataset.control.hasJoined()) {
             return "The node has not joined a cluster that has slots.";
         }

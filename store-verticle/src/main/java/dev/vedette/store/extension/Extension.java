@@ -29,6 +29,11 @@ public interface Extension {
         throw new UnsupportedOperationException(name() + " keeps no state");
     }
 
+    /** Returns whether this is the one extension that uses {@link Shards#definitions}. Its state is created when there are any. */
+    default boolean followsMap() {
+        return false;
+    }
+
     /** Returns the reason why this extension would refuse a definition, or null. Ignores others' commands. Thread-safe. */
     default @Nullable String definitionError(Args command, JsonDocument.PathSyntax paths) {
         return null;

@@ -4,6 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.Value;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,11 +117,11 @@ public interface ModuleCall {
     @Nullable
     Object progress();
 
-    /** Returns whether the client may read, or modify, every key of database 0 that starts with the prefix. */
+    /** Returns whether the client may read, or modify, every key of database 0 that starts with the prefix. A denial enters the ACL LOG. */
     boolean mayAccessPrefix(byte[] prefix, boolean write);
 
-    /** Records in the ACL LOG that the command is refused because of {@link #mayAccessPrefix}. */
-    void logDeniedPrefix(byte[] prefix);
+    /** Returns {@link #mayAccessPrefix} in a form that stays valid while the reply is deferred. */
+    BiPredicate<byte[], Boolean> prefixAccess();
 
     /** Reports a change of the {@link ExtensionState#definitions}. Counts towards the save points and propagates the command. */
     void definitionsChanged();

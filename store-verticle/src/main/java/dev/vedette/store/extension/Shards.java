@@ -1,12 +1,18 @@
 package dev.vedette.store.extension;
 
+import dev.vedette.topology.Definitions;
 import dev.vedette.wire.resp.Reply;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The shards of a cluster, for commands that cover all of them. Thread: the event loop. */
 public interface Shards {
+
+    /** The refusal of {@link #define} if an expected entry is not current. */
+    String CONFLICT = Definitions.CONFLICT;
 
     /**
      * One shard of the current map.
@@ -26,4 +32,25 @@ public interface Shards {
 
     /** Sends a command to a shard's master. A failure or a timeout gives an error reply. */
     void send(Shard shard, List<byte[]> command, long timeoutMillis, Consumer<Reply> reply);
+
+    /**
+     * The definitions in one version of the map. A flush of any master that has slots removes them all.
+     *
+     * @param entries ASCII text by name. The text {@code @name} refers to another entry, and is removed with it.
+     * @param followed whether this shard has contributed the definitions that it had before
+     */
+    record Committed(long version, Map<String, String> entries, boolean followed) {}
+
+    /** Returns null if the feature level is too low, or if the cluster has one shard and has never committed any. */
+    @Nullable
+    Committed definitions();
+
+    /**
+     * Changes entries if the expected ones are current. An empty text stands for a missing entry. Together they must be below 500 KB.
+     *
+     * @param follow sets {@link Committed#followed}
+     * @param done receives the refusal or null, once this node's map shows the outcome
+     */
+    void define(
+            Map<String, String> expected, Map<String, String> changed, boolean follow, Consumer<@Nullable String> done);
 }

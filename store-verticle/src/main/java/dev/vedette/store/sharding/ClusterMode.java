@@ -90,7 +90,10 @@ public final class ClusterMode {
                 new PeerRequests(instance, nodeId -> PeerRequests.reachable(state, nodeId), dialer, betweenCommands);
         agent.onMap(map -> requests.mapChanged());
         return new ClusterShards(
-                state, heldSlots, () -> !dataset.replication.isReplica() && !dataset.persistence.isLoading(), requests);
+                changes,
+                heldSlots,
+                () -> !dataset.replication.isReplica() && !dataset.persistence.isLoading(),
+                requests);
     }
 
     private void check() {
@@ -106,6 +109,9 @@ public final class ClusterMode {
         SlotLayout before = state.layout();
         state.setLayout(new SlotLayout(map, agent.nodeId()));
         journal.replay();
+        if (!map.definitions().entries().isEmpty()) {
+            betweenCommands.execute(dataset.extensions::followMap);
+        }
         lostSlots.redirectBlockedClients();
         lostSlots.endSubscriptions(state.layout());
         relay.links().retain(map.nodes().keySet());

@@ -3,24 +3,32 @@ package dev.vedette.store.sharding;
 import dev.vedette.store.extension.Shards;
 import dev.vedette.store.state.client.HeldSlots;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Definitions;
+import dev.vedette.topology.FeatureLevel;
+import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.wire.resp.Reply;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Presents the current map to extensions. */
 final class ClusterShards implements Shards {
 
     private final ClusterState state;
+    private final MapChanges changes;
     private final HeldSlots heldSlots;
     private final BooleanSupplier hasMasterData;
     private final PeerRequests requests;
 
     /** @param hasMasterData returns false while this node replicates another one or loads its data */
-    ClusterShards(ClusterState state, HeldSlots heldSlots, BooleanSupplier hasMasterData, PeerRequests requests) {
-        this.state = state;
+    ClusterShards(MapChanges changes, HeldSlots heldSlots, BooleanSupplier hasMasterData, PeerRequests requests) {
+        this.changes = changes;
+        state = changes.state();
         this.heldSlots = heldSlots;
         this.hasMasterData = hasMasterData;
         this.requests = requests;
@@ -62,5 +70,33 @@ final class ClusterShards implements Shards {
     @Override
     public void send(Shard shard, List<byte[]> command, long timeoutMillis, Consumer<Reply> reply) {
         requests.send(shard.masterId(), command.toArray(byte[][]::new), timeoutMillis, reply);
+    }
+
+    @Override
+    public @Nullable Committed definitions() {
+        ClusterMap map = state.layout().map();
+        Set<String> followers = map.definitions().followers();
+        if (map.featureLevel() < FeatureLevel.DEFINITIONS || map.shards().size() == 1 && followers.isEmpty()) {
+            return null;
+        }
+        boolean flushed = changes.agent().isPending(MapChange.ClearDefinitions.class);
+        return new Committed(
+                map.version(), flushed ? Map.of() : map.definitions().entries(), followers.contains(shardId()));
+    }
+
+    @Override
+    public void define(
+            Map<String, String> expected,
+            Map<String, String> changed,
+            boolean follow,
+            Consumer<@Nullable String> done) {
+        MapChange change =
+                new MapChange.Define(expected, new Definitions(changed, follow ? Set.of(shardId()) : Set.of()));
+        changes.agent().submit(change, refusal -> changes.betweenCommands().execute(() -> done.accept(refusal)));
+    }
+
+    private String shardId() {
+        var own = state.layout().shard();
+        return own == null ? "" : own.id();
     }
 }

@@ -13,6 +13,7 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Outcome;
+import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +69,21 @@ public record MapChanges(
                 call.waitFor(request);
             }
             betweenCommands.execute(() -> request.submit(0));
+        }
+    }
+
+    /** Drops the cluster's search indexes if the call has flushed a master that has slots, and holds its reply until then. */
+    public void flushed(Call call) {
+        SlotLayout layout = state.layout();
+        Shard own = layout.shard();
+        boolean hasSlots = layout.isMaster() && own != null && !own.slots().isEmpty();
+        if (hasSlots
+                && !call.fromMaster()
+                && !layout.map().definitions().entries().isEmpty()) {
+            Request request = new Request(call, timeoutMillis());
+            request.changes.add(new MapChange.ClearDefinitions());
+            request.holdOutput(call);
+            request.submit(0);
         }
     }
 

@@ -93,6 +93,7 @@ class FiguresRedisIT {
             "mem_search_indexes",
             "mem_search_total",
             "search_failed_indexes",
+            "loading_indexes",
             "jvm_gc_pause_seconds",
             "jvm_gc_pauses",
             "jvm_heap_committed",

@@ -11,6 +11,8 @@
  *   console/                               users, audit log, failovers, chart data, alerts and events
  *   quorum/, cluster/, cluster-backup/     stopped deployments with the keys k1 to k300; directories are named by port
  * </pre>
+ *
+ * <p>The archive of d3358ee has only search indexes: a dump, an AOF, and a cluster whose first shard has missed some changes.
  */
 @NullMarked
 package dev.vedette.system.released;

@@ -176,6 +176,40 @@ class SearchClusterIT {
         assertEquals(DOCUMENTS, size(cluster.replicas()));
     }
 
+    @Test
+    void concurrentChangesHaveOneOrder() throws IOException {
+        List<String> allOk = List.of("OK", "OK", "OK");
+        assertEquals(
+                List.of("Index already exists", "Index already exists", "OK"),
+                race("FT.CREATE raced PREFIX 1 r#: SCHEMA a TAG").stream()
+                        .sorted()
+                        .toList());
+        assertEquals(allOk, race("FT.ALTER raced SCHEMA ADD f# TAG"));
+        assertEquals(allOk, race("FT.CREATE own# PREFIX 1 own: SCHEMA a TAG"));
+        assertEquals(allOk, race("FT.ALIASUPDATE live own#"));
+
+        assertEquals(List.of("[0]", "[0]", "[0]"), race("FT.SEARCH raced @f0:{x}|@f1:{x}|@f2:{x} DIALECT 2"));
+        List<String> targets = race("FT.INFO live").stream()
+                .map(info -> info.split(", ", -1)[1])
+                .toList();
+        assertEquals(1, Set.copyOf(targets).size(), targets::toString);
+        assertEquals(allOk, race("FT.DROPINDEX own#"));
+        assertEquals("OK", run(1, "FT.DROPINDEX raced"));
+        assertEquals(List.of("[idx]", "[idx]", "[idx]"), race("FT._LIST"));
+    }
+
+    @Test
+    void aChangeNeedsPermissionsAndMustFitIntoTheMap() {
+        assertEquals("OK", run(2, "ACL SETUSER tenant on >pw ~tenant:* %R~doc:* +@all"));
+        assertContains("NOPERM", run(2, "AUTH tenant pw", "FT.CREATE all SCHEMA a TAG"));
+        assertContains("NOPERM", run(2, "AUTH tenant pw", "FT.DROPINDEX idx DD"));
+        assertEquals("OK", run(2, "AUTH tenant pw", "FT.CREATE @tén+ PREFIX 1 tenant: SCHEMA a TAG"));
+        assertEquals("OK", run(0, "FT.ALTER @tén+ SCHEMA ADD " + "b".repeat(110_000) + " TAG"));
+        assertContains("a cluster's limit", run(1, "FT.ALTER @tén+ SCHEMA ADD " + "c".repeat(20_000) + " TAG"));
+        assertEquals("OK", run(2, "AUTH tenant pw", "FT.DROPINDEX @tén+ DD"));
+        assertEquals(ALL, run(0, COUNT));
+    }
+
     /** Jedis 6 and 7 send these commands to every master. */
     @Test
     void aCommandThatIsSentToEveryMasterSucceedsOnEachOnce() {
@@ -212,7 +246,7 @@ class SearchClusterIT {
 
     @Test
     @Order(Order.DEFAULT + 2)
-    void queriesStayCompleteWhileSlotsMoveToAShardWithoutTheIndex() {
+    void queriesStayCompleteWhileSlotsMoveToAFlushedShard() {
         assertEquals("OK", run(0, "FT.ALIASADD moved idx"));
         String expected = run(0, "FT.SEARCH idx * NOCONTENT SORTBY n LIMIT 0 1000");
         AtomicBoolean moving = new AtomicBoolean(true);
@@ -235,7 +269,7 @@ class SearchClusterIT {
                     .replaceAll("(?s).*myself[^\n]* (\\d+)-(\\d+)\n.*", "$1 $2");
             migrate(slots, 2, 1);
             assertEquals("OK", run(2, "FLUSHALL"));
-            assertEquals("[]", run(2, "FT._LIST"));
+            Eventually.equal("the index of a shard without slots", "[idx]", () -> run(2, "FT._LIST"));
             assertEquals("OK", run(0, "FT.ALIASUPDATE moved idx"));
             migrate(slots, 1, 2);
         } finally {
@@ -248,34 +282,63 @@ class SearchClusterIT {
 
     @Test
     @Order(Order.DEFAULT + 3)
-    void aFlushedShardFailsQueriesUntilTheIndexIsCreatedAgain() {
+    void aFlushOfOneShardDropsTheIndexesOfAll() {
         assertEquals("OK", run(2, "FLUSHALL"));
-        assertContains(masters.get(2).address() + " (" + id(2) + "): it lacks the index idx", run(0, COUNT));
-
-        // On this shard the name now stands for the user's own keys, but on the others it does not.
-        assertEquals("OK", run(2, "ACL SETUSER tenant on >pw ~tenant:* +@all"));
-        assertContains(
-                "its definition differs", run(2, "AUTH tenant pw", "FT.CREATE idx PREFIX 1 tenant: SCHEMA a TAG"));
-        assertContains("another definition", run(2, "AUTH tenant pw", COUNT));
-        assertContains("NOPERM", run(2, "AUTH tenant pw", "FT.DROPINDEX idx DD"));
-
+        cluster.servers().forEach(node -> Eventually.equal("no index", "[]", () -> run(node, "FT._LIST")));
         assertEquals("OK", run(0, CREATE));
-        assertEquals("[" + size(masters) + "]", run(2, COUNT));
+
+        masters.forEach(master -> assertEquals("OK", run(master, "FLUSHALL")));
+        assertEquals("OK", run(0, CREATE));
+        IntStream.range(0, 20).forEach(i -> jedis.hset("doc:" + i, "n", "1"));
+        assertEquals("[20]", run(2, COUNT));
         assertEquals("Index already exists", run(0, CREATE));
     }
 
     @Test
     @Order(Order.DEFAULT + 4)
-    void aStoppedShardIsNamedAndARepeatedCommandReachesIt() {
-        String create = "FT.CREATE late PREFIX 1 late: SCHEMA a TAG";
+    void aStoppedShardIsNamedAndCatchesUpAfterAFailover() {
+        assertEquals("OK", run(0, "FT.CREATE early PREFIX 1 early: SCHEMA a TAG"));
+        cluster.awaitReplication();
         VedetteNode stopped = masters.get(2);
+        VedetteNode successor = cluster.replicas().stream()
+                .filter(node -> run(node, "ROLE").contains(", " + stopped.port() + ", connected"))
+                .findAny()
+                .orElseThrow();
         stopped.kill();
         assertContains("TRYAGAIN Cannot search shard " + stopped.address(), run(0, COUNT));
-        assertContains("ERR The change has not reached shard " + stopped.address(), run(0, create));
+        assertContains("ERR The change has not reached shard " + stopped.address(), run(0, "FT.DROPINDEX early DD"));
+        // The stopped node may have led the voters.
+        Eventually.equal("a commit", "OK", () -> run(0, "FT.ALIASUPDATE current early"));
+        for (String change :
+                List.of("FT.DROPINDEX early", "FT.CREATE late PREFIX 1 late: SCHEMA a TAG", "FT.ALIASADD early late")) {
+            assertEquals("OK", run(0, change));
+        }
 
+        Eventually.holds(
+                LIMIT,
+                "the failover",
+                () -> assertContains("master", run(successor, "CLUSTER FAILOVER FORCE", "ROLE")));
         stopped.restart();
-        Eventually.holds(LIMIT, "the repeated command", () -> assertEquals("OK", run(0, create)));
-        Eventually.holds(LIMIT, "a query", () -> assertEquals("[0]", run(1, "FT.SEARCH late *")));
+        for (VedetteNode node : cluster.servers()) {
+            Eventually.equal("the indexes", "[idx, late]", () -> run(node, "FT._LIST"));
+            Eventually.holds(LIMIT, "the alias", () -> assertContains("index_name, late", run(node, "FT.INFO early")));
+        }
+    }
+
+    /** Sends one command to each master before it reads any reply. The master's number replaces each {@code #}. */
+    private List<String> race(String command) throws IOException {
+        try (TestClient first = new TestClient(masters.get(0).port());
+                TestClient second = new TestClient(masters.get(1).port());
+                TestClient third = new TestClient(masters.get(2).port())) {
+            List<TestClient> clients = List.of(first, second, third);
+            for (TestClient client : clients) {
+                client.call("AUTH", PASSWORD);
+            }
+            for (int i = 0; i < clients.size(); i++) {
+                clients.get(i).send(command.replace("#", Integer.toString(i)).split(" "));
+            }
+            return List.of(show(first.read()), show(second.read()), show(third.read()));
+        }
     }
 
     private void migrate(String slots, int source, int target) {

@@ -126,6 +126,9 @@ final class StatusCommand extends SeededTool {
         if (!node.isMaster() && !info.text("master_link_status").equals("up")) {
             return problem("not in sync", node + " is not synchronized with its master");
         }
+        if (info.number("loading_indexes", 0) == 1) {
+            return problem("indexing", node + " is building its search indexes");
+        }
         if (!info.text("quorum_blocked_reason").isEmpty()) {
             return problem("no quorum", node + " refuses writes. " + info.text("quorum_blocked_advice"));
         }

@@ -25,6 +25,7 @@ final class FailoverPlan {
 
     private static final long CATCH_UP_MILLIS = 5000;
     private static final long PROMOTION_MILLIS = 15_000;
+    private static final long INDEXES_MILLIS = 60_000;
 
     /** Longer than the two waits during the pause. The pause expires if the console fails to end it. */
     private static final long PAUSE_MILLIS = CATCH_UP_MILLIS + PROMOTION_MILLIS + 10_000;
@@ -56,6 +57,14 @@ final class FailoverPlan {
         }
         plan.effect(Message.of("effect.catch-up", "node", target));
         plan.effect(Message.of("effect.promotion", "node", target, "master", master));
+        if (target.info().number("loading_indexes", 0) == 1) {
+            plan.then(new Step.Await(
+                    target.id(),
+                    Message.of("wait.indexes"),
+                    INDEXES_MILLIS,
+                    nodes -> nodes.with(target.id(), NodeSession::info)
+                            .map(info -> info.number("loading_indexes", 0) == 0)));
+        }
         if (target.isClusterNode()) {
             plan.then(Step.send(target.id(), "CLUSTER", "FAILOVER"));
             awaitPromotion();

@@ -77,6 +77,7 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
         require(master.isActive(), master, "is the master, but is paused or not running");
         Map<String, String> info = Queries.replication(master);
         require("master".equals(info.get("role")), master, "is a replica");
+        requireIndexes(master);
         for (DeployedNode replica : peersOf(master, servers)) {
             Map<String, String> link = Queries.replication(replica);
             require(
@@ -88,8 +89,13 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
                     number(link, "slave_repl_offset") >= number(info, "master_repl_offset"),
                     replica,
                     "lags behind the master");
+            requireIndexes(replica);
         }
         return info;
+    }
+
+    private static void requireIndexes(DeployedNode server) throws IOException {
+        require(number(Queries.info(server, "persistence"), "loading_indexes") != 1, server, "is building its indexes");
     }
 
     private static boolean isOnline(Map<String, String> masterInfo, DeployedNode replica) {

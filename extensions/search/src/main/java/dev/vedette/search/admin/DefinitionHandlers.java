@@ -1,28 +1,17 @@
 package dev.vedette.search.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.vedette.commands.Args;
 import dev.vedette.search.index.Catalog;
 import dev.vedette.search.limits.SearchException;
+import dev.vedette.search.schema.DefinitionChange;
 import dev.vedette.search.schema.DefinitionParser;
-import dev.vedette.search.schema.DefinitionWriter;
-import dev.vedette.search.schema.IndexDefinition;
+import dev.vedette.search.schema.DefinitionRules;
 import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.ModuleCall;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands that change indexes and aliases in this server. A handler that throws {@link SearchException} has changed
- * nothing.
- *
- * <p>Commands from the master or the AOF are idempotent, because a slot migration sends definitions that may exist already.
- */
+/** The commands that change indexes and aliases. A handler that throws {@link SearchException} has changed nothing. */
 public final class DefinitionHandlers {
-
-    /** Client libraries match this text, including its case. */
-    static final String UNKNOWN_INDEX = "Unknown index name";
 
     private DefinitionHandlers() {}
 
@@ -42,155 +31,38 @@ public final class DefinitionHandlers {
         }
     }
 
-    /** FT.CREATE. */
-    public static void create(ModuleCall call) {
-        if (call.databaseNumber() != 0 && !call.fromMaster()) {
+    /** Handles FT.CREATE, FT.ALTER, FT.DROPINDEX, FT.DROP and the alias commands. */
+    public static void define(ModuleCall call) {
+        if (call.commandName().equals("ft.create") && call.databaseNumber() != 0 && !call.fromMaster()) {
             throw new SearchException("Cannot create index on db != 0");
         }
         Catalog catalog = Catalog.of(call);
-        String name = call.args().text(1);
-        IndexDefinition existing = catalog.find(name);
-        if (existing != null && !call.fromMaster()) {
-            throw new SearchException(
-                    existing.name().equals(name)
-                            ? "Index already exists"
-                            : "Index name conflicts with an existing alias");
-        }
-        IndexDefinition definition = DefinitionParser.create(call.args(), catalog.host()::jsonPathError);
-        if (!Catalog.permits(call, definition, false)) {
+        if (!call.fromMaster() && catalog.clusterDefinitions().areShared()) {
+            catalog.clusterDefinitions().run(call);
             return;
         }
-        catalog.removeAlias(name);
-        if (existing == null || !same(existing, definition)) {
-            catalog.put(definition);
+        var rules = new DefinitionRules(
+                catalog::find, call::mayAccessPrefix, catalog.host()::jsonPathError, call.fromMaster());
+        DefinitionChange change = rules.decide(call.commandName(), call.args());
+        if (change == null) {
+            call.out().ok();
+        } else {
+            apply(call, change);
         }
-        changed(call);
     }
 
-    /** FT.ALTER. */
-    public static void alter(ModuleCall call) {
+    /** Applies and propagates a change in this server, and replies. */
+    public static void apply(ModuleCall call, DefinitionChange change) {
         Catalog catalog = Catalog.of(call);
-        IndexDefinition old = catalog.find(call.args().text(1));
-        if (old == null) {
-            rejectOrSkip(call, UNKNOWN_INDEX);
-        } else if (Catalog.permits(call, old, false)) {
-            IndexDefinition altered =
-                    DefinitionParser.alter(old, call.args(), call.fromMaster(), catalog.host()::jsonPathError);
-            if (!same(old, altered)) {
-                catalog.put(altered);
-            }
-            changed(call);
-        }
-    }
-
-    /** FT.DROPINDEX, which deletes the documents only with DD. */
-    public static void dropIndex(ModuleCall call) {
-        remove(call, hasOption(call.args(), "dd"));
-    }
-
-    /** FT.DROP, which deletes the documents unless KEEPDOCS is given. */
-    public static void drop(ModuleCall call) {
-        remove(call, !hasOption(call.args(), "keepdocs"));
-    }
-
-    private static boolean hasOption(Args args, String option) {
-        if (args.count() > 3) {
-            throw new SearchException("ERR wrong number of arguments for '" + args.text(0) + "' command");
-        }
-        // Some clients send an empty argument in place of the option.
-        if (args.count() == 2 || args.length(2) == 0) {
-            return false;
-        }
-        if (!args.is(2, option)) {
-            throw new SearchException("Unknown argument");
-        }
-        return true;
-    }
-
-    private static void remove(ModuleCall call, boolean deletesDocuments) {
-        Catalog catalog = Catalog.of(call);
-        IndexDefinition definition = catalog.find(call.args().text(1));
-        if (definition == null) {
-            rejectOrSkip(call, UNKNOWN_INDEX);
+        if (change.deletesDocuments() && !catalog.deleteDocuments(call, change.name())) {
             return;
         }
-        if (!Catalog.permits(call, definition, false)
-                || (deletesDocuments && !Catalog.permits(call, definition, true))) {
-            return;
-        }
-        if (deletesDocuments && !catalog.deleteDocuments(call, definition.name())) {
-            return;
-        }
-        catalog.drop(definition.name());
+        catalog.clusterDefinitions().changedLocally();
         // A replica's index may still be building, so it gets one DEL per key instead of DD.
-        call.propagate("FT.DROPINDEX".getBytes(UTF_8), definition.name().getBytes(UTF_8));
-        changed(call);
-    }
-
-    /** FT.ALIASADD. */
-    public static void aliasAdd(ModuleCall call) {
-        setAlias(call, call.fromMaster());
-    }
-
-    /** FT.ALIASUPDATE. */
-    public static void aliasUpdate(ModuleCall call) {
-        setAlias(call, true);
-    }
-
-    private static void setAlias(ModuleCall call, boolean replaces) {
-        if (call.args().length(1)
-                > DefinitionParser.DEFINITION_BYTES_MAX - call.args().length(2)) {
-            throw new SearchException(
-                    "An alias and its index name are limited to " + DefinitionParser.DEFINITION_BYTES_MAX + " bytes");
+        if (change.index() == null || call.commandName().equals("_ft.define")) {
+            call.propagate(change.command(catalog.find(change.name())));
         }
-        Catalog catalog = Catalog.of(call);
-        String alias = call.args().text(1);
-        String name = call.args().text(2);
-        IndexDefinition target = catalog.find(name);
-        if (target == null || !target.name().equals(name)) {
-            rejectOrSkip(call, UNKNOWN_INDEX + " (or name is an alias itself)");
-            return;
-        }
-        IndexDefinition previous = catalog.find(alias);
-        if (previous != null && previous.name().equals(alias)) {
-            rejectOrSkip(call, "Alias conflicts with an existing index name");
-            return;
-        }
-        if (previous != null && !replaces) {
-            throw new SearchException("Alias already exists");
-        }
-        if (Catalog.permits(call, target, false) && (previous == null || Catalog.permits(call, previous, false))) {
-            catalog.setAlias(alias, name);
-            changed(call);
-        }
-    }
-
-    /** FT.ALIASDEL. */
-    public static void aliasDelete(ModuleCall call) {
-        Catalog catalog = Catalog.of(call);
-        String alias = call.args().text(1);
-        IndexDefinition target = catalog.aliases().containsKey(alias) ? catalog.find(alias) : null;
-        if (target == null) {
-            rejectOrSkip(call, "Alias does not exist");
-        } else if (Catalog.permits(call, target, false)) {
-            catalog.removeAlias(alias);
-            changed(call);
-        }
-    }
-
-    private static boolean same(IndexDefinition one, IndexDefinition other) {
-        return Arrays.deepEquals(DefinitionWriter.command(one), DefinitionWriter.command(other));
-    }
-
-    /** Rejects a client's command, and makes the master's command a no-op. */
-    private static void rejectOrSkip(ModuleCall call, String error) {
-        if (!call.fromMaster()) {
-            throw new SearchException(error);
-        }
-        call.out().ok();
-    }
-
-    private static void changed(ModuleCall call) {
+        change.applyTo(catalog);
         call.definitionsChanged();
         call.out().ok();
     }

@@ -3,6 +3,7 @@ package dev.vedette.search.admin;
 import dev.vedette.search.index.Catalog;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.Attribute;
+import dev.vedette.search.schema.DefinitionRules;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.wire.resp.Reply;
@@ -56,7 +57,7 @@ public final class ReportHandlers {
     private static IndexDefinition index(ModuleCall call) {
         IndexDefinition definition = Catalog.of(call).find(call.args().text(1));
         if (definition == null) {
-            throw new SearchException(DefinitionHandlers.UNKNOWN_INDEX);
+            throw new SearchException(DefinitionRules.UNKNOWN_INDEX);
         }
         return definition;
     }

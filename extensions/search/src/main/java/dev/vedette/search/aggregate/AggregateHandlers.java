@@ -70,12 +70,7 @@ public final class AggregateHandlers {
         if (cursor == null) {
             throw new SearchException(missing);
         }
-        for (byte[] prefix : cursor.index().prefixes()) {
-            if (!call.mayAccessPrefix(prefix, false)) {
-                call.logDeniedPrefix(prefix);
-                throw new SearchException("NOPERM User does not have the required permissions to query the index");
-            }
-        }
+        cursor.index().requireAccess(call::mayAccessPrefix, false);
         return cursor;
     }
 }

@@ -138,8 +138,8 @@ final class FanOut {
         if (ShardErrors.isRefusal(error)) {
             throw new SearchException("ERR " + prefix + ShardErrors.cause(error));
         }
-        if (Repetitions.isUnknownIndex(error)) {
-            throw new SearchException("ERR " + prefix + "it lacks the index " + index.name() + "; repeat FT.CREATE");
+        if (error.startsWith("No such index")) {
+            return "TRYAGAIN " + prefix + "it lacks the index " + index.name() + ShardErrors.DIFFERENCE_REMEDY;
         }
         // An error of the query itself keeps its text, which clients match.
         throw new SearchException(error);

@@ -1,9 +1,9 @@
 package dev.vedette.search.cluster;
 
-import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.syntax.ByteText;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * The key prefixes that a client is known to have access to. They accompany a forwarded command, which runs as the replication
@@ -16,9 +16,9 @@ final class Grants {
 
     private final Set<Grant> grants = new LinkedHashSet<>();
 
-    /** Returns whether the call's client has the access, and records it if so. */
-    boolean check(ModuleCall call, byte[] prefix, boolean write) {
-        boolean permitted = call.mayAccessPrefix(prefix, write);
+    /** Returns whether the client has the access, and records it if so. */
+    boolean check(BiPredicate<byte[], Boolean> access, byte[] prefix, boolean write) {
+        boolean permitted = access.test(prefix, write);
         if (permitted) {
             grants.add(new Grant(ByteText.of(prefix), write));
         }

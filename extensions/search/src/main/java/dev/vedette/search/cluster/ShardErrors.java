@@ -6,6 +6,9 @@ import java.util.Set;
 /** Classifies the error replies of other shards, and describes them to the client. */
 final class ShardErrors {
 
+    static final String DIFFERENCE_REMEDY =
+            "; if this lasts, check its log and that cluster_feature_level is at least 2";
+
     private static final String TRY_AGAIN = "TRYAGAIN ";
     private static final Set<String> TEMPORARY =
             Set.of("TRYAGAIN", "LOADING", "BUSY", "CLUSTERDOWN", "MASTERDOWN", "READONLY");

@@ -12,8 +12,8 @@ public final class ShardHandler {
     static final String COMMAND = "_FT.SHARD";
 
     /** The sender retries, because an FT.ALTER may be in progress. */
-    static final String OTHER_DEFINITION = "TRYAGAIN it has another definition of the index;"
-            + " repeat the last FT.ALTER, or drop the index and create it again";
+    static final String OTHER_DEFINITION =
+            "TRYAGAIN it has another definition of the index" + ShardErrors.DIFFERENCE_REMEDY;
 
     private ShardHandler() {}
 

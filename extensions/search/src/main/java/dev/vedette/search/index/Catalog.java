@@ -15,6 +15,7 @@ import dev.vedette.search.rows.ShardQueries;
 import dev.vedette.search.schema.DefinitionParser;
 import dev.vedette.search.schema.DefinitionWriter;
 import dev.vedette.search.schema.IndexDefinition;
+import dev.vedette.search.schema.LocalDefinitions;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
 import dev.vedette.store.extension.ModuleCall;
@@ -24,7 +25,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** All of search's state in one server: indexes, aliases, cursors and running queries. Thread: the event loop. */
-public final class Catalog implements ExtensionState {
+public final class Catalog implements ExtensionState, LocalDefinitions {
 
     /** The name in MODULE LIST. */
     public static final String EXTENSION = "search";
@@ -42,16 +43,11 @@ public final class Catalog implements ExtensionState {
         indexes = new Indexes(host, scheduler, budget, this::advanced);
         queries = new Queries(host, indexes, scheduler, budget);
         cursors = new Cursors(host, new QueryMemory(budget));
-        clusterDefinitions = new ClusterDefinitions(host);
+        clusterDefinitions = new ClusterDefinitions(host, this);
     }
 
     public static Catalog of(ModuleCall call) {
         return (Catalog) call.state(EXTENSION);
-    }
-
-    /** Returns whether the client may access every key that the index covers. Otherwise fails the call. */
-    public static boolean permits(ModuleCall call, IndexDefinition definition, boolean write) {
-        return IndexAccess.permits(call, definition, write);
     }
 
     private void advanced(LiveIndex index) {
@@ -74,12 +70,14 @@ public final class Catalog implements ExtensionState {
         return indexes.all().stream().map(index -> index.definition().name()).toList();
     }
 
+    @Override
     public @Nullable IndexDefinition find(String nameOrAlias) {
         LiveIndex index = indexes.find(nameOrAlias);
         return index == null ? null : index.definition();
     }
 
     /** Creates an index, or replaces and rebuilds the one of the same name. */
+    @Override
     public void put(IndexDefinition definition) {
         IndexDefinition old = find(definition.name());
         boolean replaces = old != null && old.name().equals(definition.name());
@@ -87,6 +85,7 @@ public final class Catalog implements ExtensionState {
     }
 
     /** Removes an index with its aliases and cursors. */
+    @Override
     public void drop(String name) {
         // Queries that arrived earlier, perhaps through an alias that has moved since, still get their results.
         queries.advance(name, true);
@@ -107,10 +106,12 @@ public final class Catalog implements ExtensionState {
         return indexes.aliases();
     }
 
+    @Override
     public void setAlias(String alias, String index) {
         indexes.setAlias(alias, index);
     }
 
+    @Override
     public void removeAlias(String alias) {
         indexes.removeAlias(alias);
     }
@@ -151,6 +152,7 @@ public final class Catalog implements ExtensionState {
     /** Recreates every valid definition before it throws for an invalid one. */
     @Override
     public void reset(List<byte[][]> definitions) {
+        clusterDefinitions.changedLocally();
         dropAll();
         List<String> invalid = new ArrayList<>();
         for (byte[][] definition : definitions) {

@@ -77,20 +77,19 @@ final class Queries {
             runHere(call, name, null, timeoutMillis, onlyStatus, query);
         } else if (call.mayBlock()) {
             LiveIndex index = indexes.require(name);
-            if (IndexAccess.permits(call, index.definition(), false)) {
-                DeferredReply reply = call.defer();
-                Deadline deadline = deadline(timeoutMillis, reply);
-                RowSource source = new ClusterRowSource(host, index.definition(), deadline);
-                Line line = enter(index, onlyStatus);
-                line.coordinators.execute(() -> {
-                    Consumer<ReplyWriter> result = compute(query, source);
-                    host.later(() -> {
-                        source.memory().close();
-                        line.unfinished--;
-                        reply.complete(result);
-                    });
+            index.definition().requireAccess(call::mayAccessPrefix, false);
+            DeferredReply reply = call.defer();
+            Deadline deadline = deadline(timeoutMillis, reply);
+            RowSource source = new ClusterRowSource(host, index.definition(), deadline);
+            Line line = enter(index, onlyStatus);
+            line.coordinators.execute(() -> {
+                Consumer<ReplyWriter> result = compute(query, source);
+                host.later(() -> {
+                    source.memory().close();
+                    line.unfinished--;
+                    reply.complete(result);
                 });
-            }
+            });
         } else if (shards.all().stream()
                 .allMatch(shard -> shard.local() || shard.slots().isEmpty())) {
             runHere(call, name, ownSlots(shards), timeoutMillis, onlyStatus, query);
@@ -109,9 +108,7 @@ final class Queries {
     void runHere(
             ModuleCall call, String name, @Nullable BitSet slots, long timeoutMillis, boolean onlyStatus, Query query) {
         LiveIndex index = indexes.require(name);
-        if (!IndexAccess.permits(call, index.definition(), false)) {
-            return;
-        }
+        index.definition().requireAccess(call::mayAccessPrefix, false);
         PendingQuery pending = new PendingQuery(host, indexes, index, slots, onlyStatus);
         if (call.mayBlock()) {
             DeferredReply reply = call.defer();

@@ -1,7 +1,9 @@
 package dev.vedette.search.schema;
 
+import dev.vedette.search.limits.SearchException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,5 +60,13 @@ public record IndexDefinition(
                         .filter(field -> field.identifier().equals(source))
                         .findFirst()
                         .orElse(null);
+    }
+
+    /** An index reveals its keys, so this throws unless the client may read, or modify, all of its prefixes. */
+    public void requireAccess(BiPredicate<byte[], Boolean> access, boolean write) {
+        if (!prefixes.stream().allMatch(prefix -> access.test(prefix, write))) {
+            throw new SearchException("NOPERM User does not have the required permissions to "
+                    + (write ? "modify the keys of" : "query") + " the index");
+        }
     }
 }

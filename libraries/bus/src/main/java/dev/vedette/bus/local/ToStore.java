@@ -259,7 +259,10 @@ public sealed interface ToStore {
     record Traffic(long receivedBytes, long sentBytes) implements ToStore {}
 
     /** Reports that a target of {@link ToReplication.PrepareFailover} would accept its promotion, or why it would not. */
-    record FailoverPrepared(HostPort target, @Nullable String refusal) implements ToStore {}
+    record FailoverPrepared(HostPort target, @Nullable String refusal) implements ToStore {
+        /** A temporary refusal, after which the target is probed again. The target appends it to its reply. */
+        public static final String LOADING_INDEXES = " The search indexes are still being built.";
+    }
 
     /** Reports the other node's reply to {@code PSYNC ... FAILOVER}. */
     record FailoverAnswered(long term, boolean accepted, String answer) implements ToStore {}

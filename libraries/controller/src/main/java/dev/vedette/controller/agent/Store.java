@@ -109,6 +109,9 @@ public interface Store {
 
         /** Returns the impairments that a few more writes could cause. */
         Set<Impairment> shortages();
+
+        /** Returns true, for a bounded time after a load, while searches would have to wait. */
+        boolean isLoadingIndexes();
     }
 
     Resources resources();

@@ -103,7 +103,7 @@ final class ManualFailover implements Handover.Successor {
     public void entered(Handover.State state) {
         switch (state) {
             case PROBING -> released = Promise.promise();
-            case STOPPING_POPS -> {}
+            case POSTPONED, STOPPING_POPS -> {}
             case CATCHING_UP -> {
                 drained = node.agent().drain(DRAIN_MS);
                 drained.onSuccess(_ -> handover.advance());
@@ -144,7 +144,10 @@ final class ManualFailover implements Handover.Successor {
             return Future.failedFuture("This replica has write-quorum-member no, so it cannot be promoted");
         }
         Attempt attempt = new Attempt(mode, shard);
-        if (mode == FailoverMode.DEFAULT) {
+        if (mode == FailoverMode.DEFAULT && node.agent().store().resources().isLoadingIndexes()) {
+            node.platform().info("Manual failover waits until this replica has built its search indexes.");
+            attempt.awaitIndexes();
+        } else if (mode == FailoverMode.DEFAULT) {
             node.platform().info("Manual failover user request accepted.");
             node.transport()
                     .request(
@@ -177,6 +180,19 @@ final class ManualFailover implements Handover.Successor {
         Attempt(FailoverMode mode, Shard before) {
             this.mode = mode;
             this.before = before;
+        }
+
+        /** Starts again once the indexes are built, unless another request or failover comes first. */
+        void awaitIndexes() {
+            Shard shard = node.agent().state().shard();
+            if (number != attempts || shard == null || shard.epoch() != before.epoch()) {
+                return;
+            }
+            if (node.agent().store().resources().isLoadingIndexes()) {
+                node.platform().after(RETRY_MS, this::awaitIndexes);
+            } else {
+                start(mode).onFailure(refusal -> aborted(String.valueOf(refusal.getMessage())));
+            }
         }
 
         void advance(long masterOffset) {

@@ -324,6 +324,11 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     @Override
+    public boolean isLoadingIndexes() {
+        return false;
+    }
+
+    @Override
     public Impairment overload() {
         return overload;
     }

@@ -200,7 +200,8 @@ final class Simulation {
                         map.marks(),
                         before.migrations(),
                         map.voters(),
-                        0);
+                        0,
+                        null);
             }
         }
         promises.check(map, nodes);

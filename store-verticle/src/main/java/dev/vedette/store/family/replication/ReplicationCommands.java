@@ -14,6 +14,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore.FailoverPrepared;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.commands.Args;
@@ -317,8 +318,10 @@ public final class ReplicationCommands {
 
     private boolean promoteForFailover(Call call, String replid) {
         ReplicationState state = dataset.replication;
+        // A master probes its successor by provoking one of the errors that have this suffix.
+        String readiness = dataset.extensions.indexLoad.isInProgress() ? FailoverPrepared.LOADING_INDEXES : "";
         if (dataset.control.isManaged()) {
-            call.fail("ERR PSYNC FAILOVER is not allowed, because this server's role comes from the map.");
+            call.fail("ERR PSYNC FAILOVER is not allowed, because this server's role comes from the map." + readiness);
             return false;
         }
         if (!state.isReplica()) {
@@ -326,7 +329,7 @@ public final class ReplicationCommands {
             return false;
         }
         if (!replid.equalsIgnoreCase(state.replid())) {
-            call.fail("ERR PSYNC FAILOVER replid must match my replid.");
+            call.fail("ERR PSYNC FAILOVER replid must match my replid." + readiness);
             return false;
         }
         log.log(Level.WARNING, "Failover request received for replid " + replid + ".");

@@ -353,6 +353,7 @@ public final class InfoReport {
         long now = instance.clock.nowMillis();
         field("loading", state.load.isBlocking() && !state.load.isAsync());
         field("async_loading", state.load.isAsync());
+        field("loading_indexes", dataset.extensions.indexLoad.isInProgress());
         snapshot(state);
         field("rdb_changes_since_last_save", state.dirty());
         field("rdb_bgsave_in_progress", state.isSnapshotInProgress());

@@ -23,6 +23,7 @@ import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** DBSIZE, FLUSHDB, FLUSHALL, SWAPDB, TIME and LOLWUT. */
 public final class ServerCommands {
@@ -32,12 +33,15 @@ public final class ServerCommands {
     private final Dataset dataset;
     private final ClientState clients;
     private final Runnable afterFlushAll;
+    private final Consumer<Call> afterIndexFlush;
 
     /** Creates the commands. {@code afterFlushAll} runs after FLUSHALL has emptied all databases. */
-    public ServerCommands(Dataset dataset, ClientState clients, Runnable afterFlushAll) {
+    public ServerCommands(
+            Dataset dataset, ClientState clients, Runnable afterFlushAll, Consumer<Call> afterIndexFlush) {
         this.dataset = dataset;
         this.clients = clients;
         this.afterFlushAll = afterFlushAll;
+        this.afterIndexFlush = afterIndexFlush;
     }
 
     /** Returns the command declarations. */
@@ -139,6 +143,7 @@ public final class ServerCommands {
         if (database.number() == 0) {
             call.addChanges(dataset.extensions.definitions().size());
             dataset.extensions.flushed();
+            afterIndexFlush.accept(call);
         }
         return removed;
     }

@@ -226,8 +226,10 @@ record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
         } else if (!replica && call.db().size() > 0) {
             call.fail("ERR CLUSTER RESET can't be called with master nodes containing keys");
         } else {
+            // The next cluster would otherwise adopt the indexes of this one.
+            boolean flushes = replica || !layout().map().definitions().entries().isEmpty();
             cluster.agent.becomeLone(hard);
-            if (replica) {
+            if (flushes) {
                 dataset.keyChanges.emptied(call.db());
                 call.addChanges(call.db().size() + 1);
                 call.db().clear();

@@ -52,6 +52,11 @@ final class ServerResources implements Store.Resources {
     }
 
     @Override
+    public boolean isLoadingIndexes() {
+        return dataset.extensions.indexLoad.isInProgress();
+    }
+
+    @Override
     public Set<Impairment> shortages() {
         Set<Impairment> shortages = EnumSet.noneOf(Impairment.class);
         if (memory.usedBytes() > MAX_MEMORY_SHARE * memory.limitBytes()) {

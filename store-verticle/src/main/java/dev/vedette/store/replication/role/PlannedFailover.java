@@ -1,6 +1,7 @@
 package dev.vedette.store.replication.role;
 
 import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore.FailoverPrepared;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.controller.Handover;
@@ -49,6 +50,8 @@ public final class PlannedFailover implements Handover.Successor {
     private @Nullable Promoter promoter;
     private boolean throughMap;
     private long attempt;
+    private boolean forced;
+    private long readyTimeoutMillis;
     private String name = "";
     private @Nullable Runnable reply;
 
@@ -108,6 +111,9 @@ public final class PlannedFailover implements Handover.Successor {
         instance.log.log(Level.INFO, "FAILOVER requested to " + name + ".");
         long longestMillis = instance.config.getLong("repl-timeout") * 1000;
         long psyncMillis = force ? longestMillis : Handover.SWITCH_MS;
+        forced = force;
+        readyTimeoutMillis =
+                timeoutMillis == 0 ? dataset.extensions.indexLoad.timeoutMillis() + longestMillis : timeoutMillis;
         handover.begin(new Handover.Limits(
                 afterProbe == null ? 0 : PROBE_MILLIS,
                 timeoutMillis == 0 ? longestMillis : timeoutMillis,
@@ -124,12 +130,19 @@ public final class PlannedFailover implements Handover.Successor {
         if (handover.state() == State.SWITCHING || !candidates.contains(target)) {
             return;
         }
-        if (refusal == null) {
+        boolean loading = FailoverPrepared.LOADING_INDEXES.equals(refusal);
+        if (refusal == null || loading && forced) {
             proven.add(target);
             handover.advance();
             return;
         }
         proven.remove(target);
+        if (loading) {
+            if (proven.isEmpty()) {
+                handover.postpone(readyTimeoutMillis);
+            }
+            return;
+        }
         candidates.remove(target);
         if (candidates.isEmpty()) {
             rejected(refusal);
@@ -181,7 +194,7 @@ public final class PlannedFailover implements Handover.Successor {
         dataset.replication.failoverEntered(
                 switch (state) {
                     case IDLE -> "no-failover";
-                    case PROBING, STOPPING_POPS, CATCHING_UP -> "waiting-for-sync";
+                    case PROBING, POSTPONED, STOPPING_POPS, CATCHING_UP -> "waiting-for-sync";
                     case SWITCHING -> "failover-in-progress";
                 });
         if (state == State.IDLE) {
@@ -191,6 +204,8 @@ public final class PlannedFailover implements Handover.Successor {
         }
         if (state == State.SWITCHING) {
             promote();
+        } else if (state == State.POSTPONED) {
+            instance.log.log(Level.INFO, "FAILOVER waits until " + name + " has built its search indexes.");
         } else if (state == State.PROBING || state == State.IDLE) {
             outbox.tell(new ToReplication.PrepareFailover(List.copyOf(candidates)));
         }

@@ -142,8 +142,14 @@ final class SlotExport {
         });
     }
 
-    /** A new shard needs the search indexes before their keys. Later changes of the indexes go to every master anyway. */
+    /** Gives a new shard the search indexes, unless they are in the map. */
     private void sendDefinitions() {
+        if (!Objects.requireNonNull(host.agent().map())
+                .definitions()
+                .followers()
+                .isEmpty()) {
+            return;
+        }
         for (byte[][] definition : host.dataset().persistence.definitions.current()) {
             definitionsInFlight++;
             sendData(RespEncoder.commandBytes(definition), () -> definitionsInFlight--);

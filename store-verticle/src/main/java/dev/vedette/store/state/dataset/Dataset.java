@@ -37,7 +37,7 @@ public final class Dataset {
         ackRequests = new AckRequests(replication, changes);
         keyChanges = new KeyChanges(clients, changes, instance, stats);
         keyspace.setListener(keyChanges);
-        extensions = new ExtensionStates(instance, keyspace.database(0), clients.pauses);
+        extensions = new ExtensionStates(instance, keyspace.database(0), clients.pauses, persistence::isLoading);
         persistence.definitions.setOwner(extensions);
     }
 

@@ -18,11 +18,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link ExtensionState}s of one server. Each is created when it is first needed. Thread: the store's event loop. */
 public final class ExtensionStates implements ExtensionDefinitions.Owner {
+
+    public final IndexLoad indexLoad;
 
     private final Instance instance;
     private final Database database;
@@ -38,10 +41,11 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
     private boolean closed;
 
     /** @param database database 0 */
-    public ExtensionStates(Instance instance, Database database, Pauses pauses) {
+    public ExtensionStates(Instance instance, Database database, Pauses pauses, BooleanSupplier loadingKeys) {
         this.instance = instance;
         this.database = database;
         this.pauses = pauses;
+        indexLoad = new IndexLoad(instance, loadingKeys, this::isBuilding);
     }
 
     /** Must be called before the first state is created. */
@@ -68,6 +72,13 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         throw new IllegalArgumentException("extension not installed: " + name);
     }
 
+    /** Creates the state that applies the definitions in the cluster's map. */
+    public void followMap() {
+        if (!closed) {
+            installed.stream().filter(Extension::followsMap).forEach(extension -> state(extension.name()));
+        }
+    }
+
     private Host create(Extension extension) {
         if (closed) {
             throw new IllegalStateException("the server has stopped");
@@ -84,6 +95,8 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         hosts = Arrays.copyOf(hosts, hosts.length + 1);
         hosts[hosts.length - 1] = host;
         updateObserver();
+        // The AOF creates its indexes by commands.
+        indexLoad.begin();
         return host;
     }
 
@@ -112,6 +125,13 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
     /** Resets every state. A definition that cannot be restored is logged and skipped, so that the keys are still served. */
     @Override
     public void loaded(List<byte[][]> definitions) {
+        resetAll(definitions);
+        if (hosts.length > 0) {
+            indexLoad.begin();
+        }
+    }
+
+    private void resetAll(List<byte[][]> definitions) {
         if (closed) {
             return;
         }
@@ -180,7 +200,7 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
 
     /** Rebuilds all states from their definitions. Call after database 0 was swapped. */
     public void swapped() {
-        loaded(definitions());
+        resetAll(definitions());
     }
 
     // ------------------------------------------------------------------ changes and backpressure

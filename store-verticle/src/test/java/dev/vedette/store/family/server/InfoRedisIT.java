@@ -31,6 +31,7 @@ class InfoRedisIT {
             "mem_search_indexes",
             "mem_search_total",
             "search_failed_indexes",
+            "loading_indexes",
             "maxmemory_effective",
             "process_memory_limit",
             "jvm_heap_used",

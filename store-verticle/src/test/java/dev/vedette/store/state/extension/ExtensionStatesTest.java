@@ -59,6 +59,34 @@ class ExtensionStatesTest {
                 assertInstanceOf(Reply.Bulk.class, send("INFO " + section)).bytes());
     }
 
+    private boolean isReady() {
+        boolean ready = server.store.dispatcher.checks().notReadyReason() == null;
+        assertEquals(ready, info("persistence").contains("loading_indexes:0"));
+        return ready;
+    }
+
+    @Test
+    void onlyTheBuildAfterALoadMakesTheServerUnreadyAndOnlyUntilTheTimeout() {
+        send("CONFIG SET search-ready-timeout 5000");
+        send("PROBE.WATCH a:");
+        probe.building = true;
+        send("SWAPDB 0 1");
+        assertTrue(isReady());
+
+        dataset.extensions.loaded(probe.definitions());
+        assertFalse(isReady());
+        probe.building = false;
+        server.advance(200);
+        probe.building = true;
+        assertTrue(isReady(), "a later build");
+
+        dataset.extensions.loaded(probe.definitions());
+        server.advance(4900);
+        assertFalse(isReady());
+        server.advance(200);
+        assertTrue(isReady());
+    }
+
     @Test
     void aLoadCreatesTheStateOnlyForItsDefinitions() {
         dataset.persistence.definitions.loaded(List.<byte[][]>of(words("UNKNOWN.CREATE x")));

@@ -30,6 +30,7 @@ public final class ProbeExtension implements Extension, ExtensionState {
     Consumer<ModuleCall> handler = call -> deferred.add(call.defer());
 
     public boolean backedUp;
+    boolean building;
     long bytes;
     int resets;
     int closes;
@@ -154,6 +155,11 @@ public final class ProbeExtension implements Extension, ExtensionState {
     @Override
     public int failedParts() {
         return 0;
+    }
+
+    @Override
+    public boolean isBuilding() {
+        return building;
     }
 
     @Override
