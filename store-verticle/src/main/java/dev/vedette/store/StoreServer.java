@@ -339,6 +339,8 @@ public final class StoreServer {
                 eviction::freeMemory,
                 eviction::evictForExtension,
                 memory.headroom::temporaryLeftBytes,
+                memory.usage::usedBytes,
+                dataset.persistence,
                 () -> shards));
         InstalledExtensions.all().forEach(dataset.extensions::install);
         commands.add(DataTypes.commands());

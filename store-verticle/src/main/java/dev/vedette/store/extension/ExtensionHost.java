@@ -62,6 +62,11 @@ public interface ExtensionHost {
     @Nullable
     String jsonPathError(String path);
 
+    /** Returns whether the keys are incomplete, because the dataset is being loaded. */
+    boolean isLoading();
+
+    CacheSpace cacheSpace();
+
     /** Returns null outside cluster mode. */
     @Nullable
     Shards shards();

@@ -51,6 +51,9 @@ public interface ExtensionState {
     /** Returns the number of parts, such as indexes, that have failed or do not fit in memory. */
     int failedParts();
 
+    /** Writes the files of its {@link CacheSpace}, after the final save of a shutdown. May block for a few seconds. */
+    default void saveCaches() {}
+
     /** Stops all threads and frees all memory, because the server is stopping. */
     void close();
 }

@@ -24,6 +24,7 @@ public final class IndexEngine implements AutoCloseable {
     public record Load(long bytes, long micros, boolean buildBackedUp, boolean writesBackedUp) {}
 
     private final String name;
+    private final @Nullable IndexCache cache;
     private final Runnable progressed;
     private final Consumer<Throwable> failed;
     private final MemoryEstimate memory;
@@ -34,16 +35,18 @@ public final class IndexEngine implements AutoCloseable {
     /** @param progressed called after each slice of indexing. Both callbacks run on the scheduler's threads. */
     public IndexEngine(
             IndexDefinition definition,
+            @Nullable IndexCache cache,
             Scheduler scheduler,
             MemoryBudget budget,
             Runnable progressed,
             Consumer<Throwable> failed) {
         this.name = definition.name();
+        this.cache = cache;
         this.progressed = progressed;
         this.failed = failed;
         this.memory = new MemoryEstimate(budget);
         this.queue = new TaskQueue(definition, budget, () -> scheduler.index(0, this::index));
-        this.indexer = new Indexer(definition, scheduler, budget, queue, memory, failures, this::fail);
+        this.indexer = new Indexer(definition, cache, scheduler, budget, queue, memory, failures, this::fail);
     }
 
     /** Replaces the key's document. If the new one is invalid or FILTER excludes it, this only removes the old one. */
@@ -74,6 +77,9 @@ public final class IndexEngine implements AutoCloseable {
     /** Runs the task, on any thread, once all earlier changes are searchable. Does not open Lucene for an empty index. */
     public void whenApplied(Runnable task) {
         if (unpublishedKeys().isEmpty()) {
+            if (cache != null) {
+                cache.skipLoad();
+            }
             task.run();
         } else {
             var _ = snapshot().thenAccept(IndexSnapshot::close).thenRun(task);

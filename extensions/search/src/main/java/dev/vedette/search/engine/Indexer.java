@@ -28,6 +28,7 @@ final class Indexer {
     private static final int DOCUMENTS_PER_BUFFERED_REMOVAL = 16;
 
     private final IndexDefinition definition;
+    private final @Nullable IndexCache cache;
     private final Scheduler scheduler;
     private final MemoryBudget budget;
     private final TaskQueue queue;
@@ -36,6 +37,7 @@ final class Indexer {
     private final Consumer<Throwable> failed;
     private @Nullable LuceneIndex lucene;
     private volatile @Nullable Merges merges;
+    private long unpublishedChanges;
     private boolean idleCheckScheduled;
     private boolean busySinceIdleCheck;
 
@@ -47,6 +49,7 @@ final class Indexer {
     /** @param failed must stop the queue; called on any thread */
     Indexer(
             IndexDefinition definition,
+            @Nullable IndexCache cache,
             Scheduler scheduler,
             MemoryBudget budget,
             TaskQueue queue,
@@ -54,6 +57,7 @@ final class Indexer {
             Failures failures,
             Consumer<Throwable> failed) {
         this.definition = definition;
+        this.cache = cache;
         this.scheduler = scheduler;
         this.budget = budget;
         this.queue = queue;
@@ -77,7 +81,8 @@ final class Indexer {
             if (lucene == null) {
                 merges = new Merges(
                         definition, scheduler, budget, completed -> queue.add(new Task.Merged(completed)), failed);
-                lucene = new LuceneIndex(definition, merges, budget);
+                lucene = new LuceneIndex(definition, cache, merges, budget);
+                lucene.loadCache(budget.freeOffHeapBytes());
             }
             long start = System.nanoTime();
             for (Task task = queue.peek();
@@ -116,7 +121,8 @@ final class Indexer {
                 long buffered = index.bufferBytes() + keyBytes;
                 memory.buffered(buffered);
                 long allowed = budget.workingBytes();
-                if (buffered > budget.bufferBytesMax()
+                if (index.needsRefresh()
+                        || buffered > budget.bufferBytesMax()
                         || budget.bytes(Use.BUFFERS) > allowed && buffered > allowed / 4) {
                     refresh(index);
                 }
@@ -128,6 +134,7 @@ final class Indexer {
                 }
             }
             case Task.Barrier barrier -> {
+                index.removeUnconfirmed();
                 IndexSnapshot snapshot = refresh(index).share();
                 if (!barrier.snapshot().complete(snapshot)) {
                     snapshot.close();
@@ -163,11 +170,17 @@ final class Indexer {
         index.remove(raw.key());
     }
 
-    /** Returns the queue's new snapshot, which stays open until the next refresh. */
+    /** Returns the queue's new snapshot, which stays open until the next refresh. One with unconfirmed documents is closed instead. */
     private ReaderSnapshot refresh(LuceneIndex index) throws IOException {
         ReaderSnapshot snapshot = index.refresh();
         memory.refreshed(index.segmentBytes(), index.documents(), index.segments(), removals);
-        queue.publish(snapshot, puts + removals);
+        unpublishedChanges += puts + removals;
+        if (index.hasUnconfirmed()) {
+            snapshot.close();
+        } else {
+            queue.publish(snapshot, unpublishedChanges);
+            unpublishedChanges = 0;
+        }
         puts = 0;
         removals = 0;
         keyBytes = 0;

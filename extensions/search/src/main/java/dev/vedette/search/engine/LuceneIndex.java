@@ -5,6 +5,7 @@ import dev.vedette.search.document.RawDocument;
 import dev.vedette.search.engine.fields.DocumentFields;
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.TermBytes;
+import dev.vedette.search.engine.fields.VectorFields;
 import dev.vedette.search.engine.storage.CompactingMergePolicy;
 import dev.vedette.search.engine.storage.Merges;
 import dev.vedette.search.engine.storage.Writers;
@@ -20,37 +21,77 @@ import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Lucene's writer and its latest reader. Thread: the indexing thread. */
 final class LuceneIndex implements Closeable {
 
     private final IndexDefinition definition;
+    private final @Nullable IndexCache cache;
     private final CompactingMergePolicy mergePolicy;
     private final IndexWriter writer;
     private DirectoryReader reader;
     private IndexedDigests digests;
+    private VectorFields vectorFields;
+    private @Nullable UnconfirmedDocuments unconfirmed;
     private IndexSizes.Bytes readerBytes = new IndexSizes.Bytes(0, 0, 0, 0, 0);
 
     /** Merged segments are freed only after a {@link #refresh}. */
-    LuceneIndex(IndexDefinition definition, Merges merges, MemoryBudget budget) throws IOException {
+    LuceneIndex(IndexDefinition definition, @Nullable IndexCache cache, Merges merges, MemoryBudget budget)
+            throws IOException {
         Writers.silenceLucene();
         this.definition = definition;
+        this.cache = cache;
         this.mergePolicy = new CompactingMergePolicy(budget);
         this.writer = Writers.open(definition, mergePolicy, merges, budget);
-        this.reader = DirectoryReader.open(writer);
+        this.reader = DirectoryReader.open(writer, true, cache != null);
         this.digests = new IndexedDigests(reader);
+        this.vectorFields = new VectorFields(reader);
+    }
+
+    /** Adds the cached documents to this new index. Each is unconfirmed until {@link #isCurrent} is called for its key. */
+    void loadCache(long bytesMax) throws IOException {
+        if (cache != null) {
+            cache.load(writer, bytesMax);
+            refresh().close();
+            unconfirmed = reader.numDocs() == 0 ? null : new UnconfirmedDocuments(reader);
+        }
+    }
+
+    boolean hasUnconfirmed() {
+        return unconfirmed != null;
+    }
+
+    void removeUnconfirmed() throws IOException {
+        try (UnconfirmedDocuments stale = unconfirmed) {
+            unconfirmed = null;
+            if (stale != null) {
+                stale.forEachKey(this::remove);
+            }
+        }
     }
 
     /** Returns whether the key's document already has these values. */
     boolean isCurrent(RawDocument document) throws IOException {
-        return new BytesRef(document.digest()).equals(digests.get(term(document.key())));
+        Term key = term(document.key());
+        if (unconfirmed != null) {
+            unconfirmed.confirm(key);
+        }
+        return new BytesRef(document.digest()).equals(digests.get(key));
     }
 
     void put(Document document) throws IOException {
         Term key = term(document.key());
         digests.set(key, new BytesRef(document.digest()));
-        writer.updateDocument(key, DocumentFields.of(definition, document));
+        writer.updateDocument(key, DocumentFields.of(definition, document, vectorFields));
         mergePolicy.countWrite();
+        if (cache != null) {
+            cache.noteWrite();
+        }
+    }
+
+    boolean needsRefresh() {
+        return vectorFields.isSaturated();
     }
 
     void remove(byte[] key) throws IOException {
@@ -68,6 +109,10 @@ final class LuceneIndex implements Closeable {
             DirectoryReader older = reader;
             reader = newer;
             digests = new IndexedDigests(newer);
+            vectorFields = new VectorFields(newer);
+            if (cache != null) {
+                cache.offer(newer);
+            }
             older.decRef();
             readerBytes = fileBytes();
         }
@@ -103,7 +148,7 @@ final class LuceneIndex implements Closeable {
     }
 
     long bufferBytes() {
-        return writer.ramBytesUsed() + digests.memoryBytes();
+        return writer.ramBytesUsed() + digests.memoryBytes() + vectorFields.memoryBytes();
     }
 
     /** Returns the live documents' share of the segments, as of the last refresh. */
@@ -113,12 +158,12 @@ final class LuceneIndex implements Closeable {
             SegmentReader segment = (SegmentReader) leaf.reader();
             bytes += (double) segment.getSegmentInfo().sizeInBytes() * segment.numDocs() / segment.maxDoc();
         }
-        return (long) bytes;
+        return (long) (bytes * documents() / Math.max(1, reader.numDocs()));
     }
 
-    /** As of the last refresh. */
+    /** As of the last refresh. Unconfirmed documents do not count, so that a stale cache causes no eviction. */
     int documents() {
-        return reader.numDocs();
+        return Math.max(0, reader.numDocs() - (unconfirmed == null ? 0 : unconfirmed.count()));
     }
 
     int segments() {
@@ -128,7 +173,10 @@ final class LuceneIndex implements Closeable {
     /** Aborts the merges and waits for their threads. Open snapshots stay usable. */
     @Override
     public void close() throws IOException {
-        IOUtils.close(reader::decRef, writer::rollback, writer.getDirectory());
+        if (cache != null) {
+            cache.offer(null);
+        }
+        IOUtils.close(unconfirmed, reader::decRef, writer::rollback, writer.getDirectory());
     }
 
     private static Term term(byte[] key) {

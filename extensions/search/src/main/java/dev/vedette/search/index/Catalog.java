@@ -236,9 +236,15 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
     }
 
     @Override
+    public void saveCaches() {
+        indexes.caches().saveBeforeShutdown();
+    }
+
+    @Override
     public void close() {
         queries.close();
         indexes.all().forEach(index -> index.close("ERR The server is stopping"));
+        indexes.caches().close();
         scheduler.close();
     }
 }

@@ -184,7 +184,8 @@ final class Feeder {
 
     private boolean feedBuild(LiveIndex index) {
         boolean fed = feed(index::queueScanned);
-        if (index.isBuildQueued() && finishing.add(index)) {
+        // The barrier would remove the cached documents whose keys the AOF has yet to load.
+        if (index.isBuildQueued() && !host.isLoading() && finishing.add(index)) {
             onAdvanced.accept(index);
             index.engine()
                     .whenApplied(() -> host.later(() -> {

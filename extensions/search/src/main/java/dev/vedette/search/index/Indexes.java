@@ -1,5 +1,6 @@
 package dev.vedette.search.index;
 
+import dev.vedette.search.engine.IndexCache;
 import dev.vedette.search.engine.IndexEngine;
 import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.limits.Scheduler;
@@ -23,6 +24,7 @@ final class Indexes {
     private final Prefixes prefixes = new Prefixes();
     private final Feeder feeder;
     private final Supervisor supervisor;
+    private final IndexCaches caches;
     private final Map<String, LiveIndex> byName = new TreeMap<>();
     private final Map<String, String> aliases = new TreeMap<>();
 
@@ -30,6 +32,7 @@ final class Indexes {
         this.host = host;
         this.scheduler = scheduler;
         this.budget = budget;
+        caches = new IndexCaches(host);
         feeder = new Feeder(
                 host, budget, prefixes, onAdvanced, index -> supervisor().checkBuild(index));
         supervisor = new Supervisor(host, budget, this, feeder);
@@ -37,6 +40,10 @@ final class Indexes {
 
     Feeder feeder() {
         return feeder;
+    }
+
+    IndexCaches caches() {
+        return caches;
     }
 
     Supervisor supervisor() {
@@ -85,8 +92,16 @@ final class Indexes {
     }
 
     private IndexEngine newEngine(LiveIndex index) {
+        IndexCache cache = caches.open(index.definition());
+        // A failed index is rebuilt without its cache, which may have caused the failure.
+        if (cache != null
+                && (index.skipsOldKeys()
+                        || byName.containsKey(index.definition().name()))) {
+            cache.skipLoad();
+        }
         return new IndexEngine(
                 index.definition(),
+                cache,
                 scheduler,
                 budget,
                 feeder::engineProgressed,
@@ -98,6 +113,7 @@ final class Indexes {
         LiveIndex old = byName.remove(name);
         if (old != null) {
             close(old);
+            caches.remove(name);
             aliases.values().removeIf(name::equals);
             host.watchKeys(!byName.isEmpty());
         }

@@ -55,6 +55,10 @@ public record Attribute(String identifier, String name, Type type, Set<Option> o
         COSINE
     }
 
+    public boolean hasGraph() {
+        return type instanceof Vector vector && vector.algorithm() == Algorithm.HNSW;
+    }
+
     public boolean has(Option option) {
         return options.contains(option);
     }

@@ -42,7 +42,7 @@ final class TestIndex implements AutoCloseable {
 
     TestIndex(IndexDefinition definition) {
         this.definition = definition;
-        this.engine = new IndexEngine(definition, scheduler, budget, () -> {}, failure::complete);
+        this.engine = new IndexEngine(definition, null, scheduler, budget, () -> {}, failure::complete);
     }
 
     static IndexDefinition define(String options, String... attributes) {

@@ -130,6 +130,55 @@ class VectorsTest {
         }
     }
 
+    @Test
+    void manyCopiesOfAVectorKeepTheRecallAndAreAllFound() {
+        Random random = new Random(7);
+        float[][] vectors = new float[2400][];
+        try (TestIndex index = index("HNSW", "L2", 20)) {
+            for (int i = 0; i < vectors.length; i++) {
+                vectors[i] = i >= 8 && i % 2 == 0 ? vectors[i % 8] : vector(random);
+                index.put("" + i, "v", vectors[i], "n", i);
+            }
+            assertRecall(index, vectors, random);
+            assertEquals(
+                    scan(vectors, i -> i >= 1000, vectors[0]),
+                    keys(index.search(nearest(index, "@n:[1000 inf]", 10, vectors[0]))));
+            for (int i = 0; i < 2392; i += 8) {
+                index.remove("" + i);
+            }
+            assertEquals(List.of("2392"), keys(index.search(nearest(index, "*", 1, vectors[0]))));
+        }
+    }
+
+    @Test
+    void rewritesBesideAnUnchangedVectorKeepTheRecall() {
+        Random random = new Random(7);
+        float[][] vectors = new float[1500][];
+        try (TestIndex index = index("HNSW", "L2", 20)) {
+            for (int i = 0; i < vectors.length; i++) {
+                vectors[i] = vector(random);
+                index.put("" + i, "v", vectors[i]);
+            }
+            for (int i = 0; i < 1000; i++) {
+                index.put("" + i % 10, "v", vectors[i % 10], "n", i);
+            }
+            assertRecall(index, vectors, random);
+        }
+    }
+
+    /** Queries for the first vectors, and for random ones. */
+    private static void assertRecall(TestIndex index, float[][] vectors, Random random) {
+        long found = 0;
+        for (int i = 0; i < 50; i++) {
+            float[] query = i < 10 ? vectors[i] : vector(random);
+            List<String> exact = scan(vectors, _ -> true, query);
+            found += keys(index.search(nearest(index, "*", 10, query))).stream()
+                    .filter(exact::contains)
+                    .count();
+        }
+        assertTrue(found >= 475, found + " of 500");
+    }
+
     private static float[] tinyVector(Random random) {
         float[] vector = vector(random);
         for (int i = 0; i < vector.length; i++) {

@@ -236,6 +236,7 @@ public final class Shutdown implements Handover.Successor {
             return;
         }
         completed = true;
+        dataset.extensions.saveCaches();
         onSaved.run();
         port.end();
     }

@@ -100,6 +100,12 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         return host;
     }
 
+    public void saveCaches() {
+        for (Host host : hosts) {
+            host.state().saveCaches();
+        }
+    }
+
     /** Closes all states, because the server is stopping. Idempotent. */
     public void close() {
         closed = true;

@@ -4,6 +4,8 @@ import static java.lang.System.Logger.Level.ERROR;
 
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.extension.CacheSpace;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
@@ -152,6 +154,27 @@ final class Host implements ExtensionHost {
     @Override
     public @Nullable String jsonPathError(String path) {
         return paths.pathError(path);
+    }
+
+    @Override
+    public boolean isLoading() {
+        return services.persistence().load.isBlocking()
+                && !services.persistence().load.isAsync();
+    }
+
+    /** Servers that share a directory differ in the name of a data file. */
+    @Override
+    public CacheSpace cacheSpace() {
+        ServerConfig config = instance.config;
+        int dataFiles = Objects.hash(
+                config.getString("dbfilename"), config.getString("appenddirname"), config.getString("appendfilename"));
+        boolean persistent = config.getBool("appendonly")
+                || !config.savePoints().isEmpty()
+                || services.persistence().bgsave.runs() > 0;
+        return new CacheSpace(
+                config.resolve(extension.name() + "-cache-" + Integer.toHexString(dataFiles)),
+                persistent,
+                2 * services.usedBytes().getAsLong());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.FreeMemory;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.store.extension.Shards;
+import dev.vedette.store.state.disk.PersistenceState;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -26,6 +27,8 @@ public record HostServices(
         Supplier<FreeMemory> freeMemory,
         BooleanSupplier evict,
         LongSupplier freeBytes,
+        LongSupplier usedBytes,
+        PersistenceState persistence,
         Supplier<@Nullable Shards> shards) {
 
     /** Adapts a value for extensions. */

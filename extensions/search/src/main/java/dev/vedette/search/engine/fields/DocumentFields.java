@@ -7,15 +7,13 @@ import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.Attribute.Option;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.wire.resp.HashSlot;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.DoubleDocValuesField;
 import org.apache.lucene.document.Field;
-import org.apache.lucene.document.KnnFloatVectorField;
 import org.apache.lucene.document.LatLonPoint;
 import org.apache.lucene.document.LongPoint;
 import org.apache.lucene.document.StringField;
@@ -26,20 +24,23 @@ public final class DocumentFields {
 
     private final IndexDefinition definition;
     private final Document document;
+    private final VectorFields vectorFields;
     private final List<Field> fields = new ArrayList<>();
     private final TextFields textFields;
 
-    private DocumentFields(IndexDefinition definition, Document document) {
+    private DocumentFields(IndexDefinition definition, Document document, VectorFields vectorFields) {
         this.definition = definition;
         this.document = document;
+        this.vectorFields = vectorFields;
         this.textFields = new TextFields(definition.stopWords(), document.language());
     }
 
-    public static List<Field> of(IndexDefinition definition, Document document) {
-        return new DocumentFields(definition, document).convert();
+    public static List<Field> of(IndexDefinition definition, Document document, VectorFields vectorFields)
+            throws IOException {
+        return new DocumentFields(definition, document, vectorFields).convert();
     }
 
-    private List<Field> convert() {
+    private List<Field> convert() throws IOException {
         addTerm(FieldNames.KEY, TermBytes.of(document.key()));
         fields.add(new BinaryDocValuesField(FieldNames.KEY, new BytesRef(document.key())));
         fields.add(new LongPoint(FieldNames.SLOT, HashSlot.of(document.key())));
@@ -62,7 +63,7 @@ public final class DocumentFields {
         return fields;
     }
 
-    private void index(Attribute attribute, Document.Values values) {
+    private void index(Attribute attribute, Document.Values values) throws IOException {
         String name = FieldNames.indexed(attribute);
         switch (values) {
             case Document.Texts(List<String> texts) -> textFields.add(attribute, texts);
@@ -77,24 +78,7 @@ public final class DocumentFields {
                 numbers.forEach(number -> fields.add(new LongPoint(name, SortableNumbers.toLong(number))));
             case Document.Points(List<Document.Point> points) ->
                 points.forEach(point -> fields.add(new LatLonPoint(name, point.latitude(), point.longitude())));
-            case Document.Vectors(List<float[]> vectors) -> addVectors(attribute, vectors);
-        }
-    }
-
-    /** Lucene indexes one vector per field and document, and no huge one. Queries scan the others. */
-    private void addVectors(Attribute attribute, List<float[]> vectors) {
-        Attribute.Vector type = Vectors.type(attribute);
-        List<float[]> further = new ArrayList<>();
-        vectors.forEach(vector -> further.add(Vectors.prepare(attribute, vector)));
-        if (!further.isEmpty() && !Vectors.isHuge(further.getFirst())) {
-            fields.add(new KnnFloatVectorField(
-                    FieldNames.indexed(attribute), further.removeFirst(), Vectors.similarity(type.metric())));
-        }
-        if (!further.isEmpty()) {
-            byte[] bytes = new byte[Math.multiplyExact(further.size(), type.dimensions() * Float.BYTES)];
-            further.forEach(
-                    ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer()::put);
-            fields.add(new BinaryDocValuesField(FieldNames.furtherVectors(attribute), new BytesRef(bytes)));
+            case Document.Vectors(List<float[]> vectors) -> vectorFields.add(attribute, vectors, fields);
         }
     }
 

@@ -5,6 +5,9 @@ import dev.vedette.search.schema.Attribute;
 /** The names of Lucene's fields. Only those of attributes contain a colon, so names never collide. */
 public final class FieldNames {
 
+    /** Increase this whenever equal values are indexed differently, so that servers ignore their cached indexes. */
+    public static final int VERSION = 1;
+
     /** A term, and a binary value. */
     public static final String KEY = "key";
 
@@ -44,7 +47,12 @@ public final class FieldNames {
         return "s:" + attribute.name();
     }
 
-    /** A binary value with the vectors that Lucene does not index, as FLOAT32. */
+    /** A term: the digest of the vector that is in a graph. */
+    public static String graphVectors(Attribute attribute) {
+        return "g:" + attribute.name();
+    }
+
+    /** A binary value with the vectors that Lucene does not index, as FLOAT32, and a term with its digest. */
     public static String furtherVectors(Attribute attribute) {
         return "v:" + attribute.name();
     }

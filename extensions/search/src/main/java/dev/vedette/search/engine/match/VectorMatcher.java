@@ -1,5 +1,7 @@
 package dev.vedette.search.engine.match;
 
+import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
+
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.Vectors;
 import dev.vedette.search.limits.Progress;
@@ -17,6 +19,9 @@ import org.apache.lucene.index.FloatVectorValues;
 import org.apache.lucene.index.KnnVectorValues;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.AcceptDocs;
 import org.apache.lucene.search.DocIdSet;
 import org.apache.lucene.search.DocIdSetIterator;
@@ -86,13 +91,20 @@ final class VectorMatcher {
                 accepted = matches;
             }
             if (count > scanMax) {
-                found.put(leaf, searchGraph(leaf, accepted, nearest.k(), new TopKnnCollector(ef, count, STRATEGY)));
+                int width = (int) Math.min(count, Math.round(ef * averageCopies(leaf.reader())));
+                found.put(leaf, searchGraph(leaf, accepted, nearest.k(), new TopKnnCollector(width, count, STRATEGY)));
             }
         }
         return new SegmentQuery(leaf -> {
             DocIdSet near = found.get(leaf);
             return near == null ? DocIdSetIterator.all(leaf.reader().maxDoc()) : near.iterator();
         });
+    }
+
+    /** Copies take up a search's candidates without leading anywhere else, so EF is multiplied by their number. */
+    private double averageCopies(LeafReader segment) throws IOException {
+        Terms vectors = segment.terms(FieldNames.graphVectors(field));
+        return vectors == null ? 1 : (double) vectors.getSumDocFreq() / vectors.size();
     }
 
     /** Returns null if the search found fewer than K documents, could not rank them, or became more expensive than a scan. */
@@ -113,8 +125,40 @@ final class VectorMatcher {
                 near.grow(1).add(hit.doc);
             }
         }
-        near.add(DocValues.getBinary(leaf.reader(), FieldNames.furtherVectors(field)));
+        addFurther(leaf.reader(), accepted, k, best[k - 1].doc, near);
         return near.build();
+    }
+
+    /** Adds the documents whose vectors outside the graph can compete with its Kth hit. Measures equal vectors only once. */
+    private void addFurther(LeafReader segment, @Nullable Bits accepted, int k, int kthDoc, DocIdSetBuilder near)
+            throws IOException {
+        String name = FieldNames.furtherVectors(field);
+        FloatVectorValues vectors = segment.getFloatVectorValues(FieldNames.indexed(field));
+        KnnVectorValues.DocIndexIterator cursor = vectors.iterator();
+        cursor.advance(kthDoc);
+        float radius = distance(vectors.vectorValue(cursor.index()), false);
+        TermsEnum digests = Terms.getTerms(segment, name).iterator();
+        PostingsEnum docs = null;
+        while (digests.next() != null) {
+            progress.step();
+            docs = digests.postings(docs, PostingsEnum.NONE);
+            int doc = nextAccepted(docs, accepted);
+            BinaryDocValues values = DocValues.getBinary(segment, name);
+            if (doc != NO_MORE_DOCS && values.advanceExact(doc) && smallestDistance(values.binaryValue()) <= radius) {
+                for (int left = Math.max(k, SCAN_ALWAYS_MAX); left > 0 && doc != NO_MORE_DOCS; left--) {
+                    near.grow(1).add(doc);
+                    doc = nextAccepted(docs, accepted);
+                }
+            }
+        }
+    }
+
+    private static int nextAccepted(DocIdSetIterator docs, @Nullable Bits accepted) throws IOException {
+        int doc = docs.nextDoc();
+        while (doc != NO_MORE_DOCS && accepted != null && !accepted.get(doc)) {
+            doc = docs.nextDoc();
+        }
+        return doc;
     }
 
     private ComputedValues.PerDocument measure(LeafReader segment, float radius) throws IOException {
@@ -127,10 +171,7 @@ final class VectorMatcher {
             if (vectors != null
                     && cursor != null
                     && (cursor.docID() < doc ? cursor.advance(doc) : cursor.docID()) == doc) {
-                float[] vector = vectors.vectorValue(cursor.index());
-                distance = hugeQuery
-                        ? Vectors.wideDistance(type.metric(), query, vector)
-                        : Vectors.distance(type.metric(), query, vector);
+                distance = distance(vectors.vectorValue(cursor.index()), false);
             }
             if (further != null && further.advanceExact(doc)) {
                 float smallest = smallestDistance(further.binaryValue());
@@ -138,6 +179,12 @@ final class VectorMatcher {
             }
             return distance <= radius ? distance : Double.NaN;
         };
+    }
+
+    private float distance(float[] vector, boolean huge) {
+        return huge || hugeQuery
+                ? Vectors.wideDistance(type.metric(), query, vector)
+                : Vectors.distance(type.metric(), query, vector);
     }
 
     private float smallestDistance(BytesRef bytes) {
@@ -149,7 +196,8 @@ final class VectorMatcher {
         while (vectors.hasRemaining()) {
             progress.step();
             vectors.get(vector);
-            smallest = Math.min(smallest, Vectors.wideDistance(type.metric(), query, vector));
+            smallest = Math.min(
+                    smallest, distance(vector, type.metric() != Attribute.Metric.COSINE && Vectors.isHuge(vector)));
         }
         return smallest;
     }

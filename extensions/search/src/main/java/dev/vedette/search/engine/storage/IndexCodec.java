@@ -45,8 +45,9 @@ final class IndexCodec extends Lucene104Codec {
                     Lucene99HnswVectorsFormat.DEFAULT_BEAM_WIDTH,
                     Integer.MAX_VALUE);
         }
+        // HNSW is undefined for M 1, which stored definitions may have.
         return new Lucene99HnswVectorsFormat(
-                Math.clamp(vector.m(), 1, Lucene99HnswVectorsFormat.MAXIMUM_MAX_CONN),
+                Math.clamp(vector.m(), 2, Lucene99HnswVectorsFormat.MAXIMUM_MAX_CONN),
                 Math.clamp(vector.efConstruction(), 1, Lucene99HnswVectorsFormat.MAXIMUM_BEAM_WIDTH));
     }
 

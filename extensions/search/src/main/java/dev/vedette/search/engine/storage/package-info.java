@@ -1,5 +1,5 @@
 /**
- * Lucene's files in memory, their format and their merges. Input: an index definition. Output: an index writer. Thread: the
+ * Lucene's files in memory and on disk, their format and their merges. Input: an index definition. Output: an index writer. Thread: the
  * indexing thread and merge threads; queries read the files.
  */
 @ApiStatus.Internal
