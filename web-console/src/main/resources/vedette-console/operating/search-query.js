@@ -42,7 +42,7 @@ function Results({node, index, vectors, place, move, keyLink}) {
       place.similar && !keysOnly && [t('search.distance'), (/** @type {Row} */ {distance}) => String(Number(Number(distance).toPrecision(4)))],
       rows.some((/** @type {Row} */ {matches}) => matches.length > 0) && [t('search.matching-text'), excerpts],
       !keysOnly && [t('ui.fields'), content],
-      vectors.length > 0 && [t('search.vector'), findSimilar],
+      vectors.length > 0 && [t('search.vector'), findSimilar, 'num'],
     ], t('ui.nothing-matches')),
   ];
 }

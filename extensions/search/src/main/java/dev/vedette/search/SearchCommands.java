@@ -50,6 +50,9 @@ final class SearchCommands {
             reads("ft.hybrid", "Combines the rankings of a text query and a vector query.", -7)
                     .since("8.4.0")
                     .syntax("index SEARCH=query clause+"),
+            reads("ft.profile", "Runs a query, and reports its times and counts.", -5)
+                    .since("2.2.0")
+                    .syntax("index type [LIMITED] QUERY query+"),
             search("ft.cursor", "A container for the cursors of aggregations.", -2)
                     .since("1.1.0")
                     .syntax("")

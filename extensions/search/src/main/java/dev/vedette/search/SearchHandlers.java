@@ -1,6 +1,7 @@
 package dev.vedette.search;
 
 import dev.vedette.search.admin.DefinitionHandlers;
+import dev.vedette.search.admin.Profile;
 import dev.vedette.search.admin.ReportHandlers;
 import dev.vedette.search.aggregate.AggregateHandlers;
 import dev.vedette.search.cluster.ShardHandler;
@@ -37,13 +38,14 @@ final class SearchHandlers {
 
     private static void route(ModuleCall call, Catalog catalog) {
         switch (call.commandName()) {
-            case "ft.search" -> SearchHandler.search(call, catalog.queries());
-            case "ft.aggregate" -> AggregateHandlers.aggregate(call, catalog.queries(), catalog.cursors());
-            case "ft.hybrid" -> AggregateHandlers.hybrid(call, call.args(), catalog.queries());
+            case "ft.search" -> SearchHandler.search(call, call.args(), catalog.queries());
+            case "ft.aggregate" -> AggregateHandlers.aggregate(call, call.args(), catalog.queries(), catalog.cursors());
+            case "ft.hybrid" -> AggregateHandlers.hybrid(call, call.args(), catalog.queries(), false);
             case "ft.cursor|read" -> AggregateHandlers.readCursor(call, catalog.cursors());
             case "ft.cursor|del" -> AggregateHandlers.deleteCursor(call, catalog.cursors());
             case "ft.explain" -> Explanation.explain(call, catalog.reports(), false);
             case "ft.explaincli" -> Explanation.explain(call, catalog.reports(), true);
+            case "ft.profile" -> Profile.profile(call, catalog.queries());
             case "ft._list" -> ReportHandlers.list(call);
             case "ft.info" -> ReportHandlers.info(call);
             case "ft.tagvals" -> ReportHandlers.tagValues(call);

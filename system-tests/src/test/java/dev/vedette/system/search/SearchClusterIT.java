@@ -124,6 +124,8 @@ class SearchClusterIT {
 
     @Test
     void anAggregationGroupsTheRowsOfAllShards() {
+        assertContains("Counter, " + DOCUMENTS, run(1, "FT.PROFILE idx AGGREGATE QUERY * GROUPBY 1 @color"));
+        assertContains("<WILDCARD>", run(1, "FT.EXPLAIN idx *"));
         assertEquals(
                 "[2, [color, blue, count, 200], [color, red, count, 100]]",
                 run(1, "FT.AGGREGATE idx * GROUPBY 1 @color REDUCE COUNT 0 AS count SORTBY 2 @color ASC"));

@@ -110,12 +110,15 @@ record InfoReport(
     }
 
     /** In RESP2 the flags follow the pairs in one array. In RESP3 they are the value of {@code flags}. */
-    private static Object attribute(Attribute attribute, int protocol) {
+    private Object attribute(Attribute attribute, int protocol) {
         Map<String, Object> pairs = new LinkedHashMap<>();
         pairs.put("identifier", attribute.identifier());
         pairs.put("attribute", attribute.name());
         putType(pairs, attribute.type());
-        List<Attribute.Option> flags = FLAGS.stream().filter(attribute::has).toList();
+        List<Attribute.Option> flags = FLAGS.stream()
+                .filter(flag ->
+                        flag == Attribute.Option.UNF ? definition.sortsUnchanged(attribute) : attribute.has(flag))
+                .toList();
         if (protocol == 3) {
             pairs.put("flags", flags);
             return pairs;
@@ -182,7 +185,7 @@ record InfoReport(
         }
     }
 
-    private static void write(Object value, ReplyWriter out) {
+    static void write(Object value, ReplyWriter out) {
         switch (value) {
             case Map<?, ?> pairs -> {
                 out.map(pairs.size());

@@ -6,33 +6,37 @@ import dev.vedette.search.arguments.ArgumentReader;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner;
 import dev.vedette.store.extension.ModuleCall;
+import org.jspecify.annotations.Nullable;
 
 /** FT.AGGREGATE, FT.HYBRID and FT.CURSOR. The handlers throw {@link SearchException} before they write a reply. Thread: the event loop. */
 public final class AggregateHandlers {
 
     private AggregateHandlers() {}
 
-    public static void aggregate(ModuleCall call, QueryRunner queries, Cursors cursors) {
-        String index = call.args().text(1);
-        Aggregation aggregation =
-                AggregationParser.parse(call.args(), (int) call.integerDirective("search-default-dialect"));
+    /** @param cursors null for FT.PROFILE */
+    public static void aggregate(ModuleCall call, Args args, QueryRunner queries, @Nullable Cursors cursors) {
+        String index = args.text(1);
+        Aggregation aggregation = AggregationParser.parse(args, (int) call.integerDirective("search-default-dialect"));
         queries.run(call, index, aggregation.timeoutMillis(), source -> {
             Result result = Pipeline.run(aggregation, source);
             CursorOptions options = aggregation.cursor();
             if (options == null) {
                 return out -> result.write(out, 0, result.rows().size());
             }
+            if (cursors == null) {
+                throw new SearchException("FT.PROFILE does not support cursor");
+            }
             Cursor cursor = new Cursor(source.definition(), index, result, options);
             return out -> cursors.start(cursor, out);
         });
     }
 
-    public static void hybrid(ModuleCall call, Args args, QueryRunner queries) {
+    public static void hybrid(ModuleCall call, Args args, QueryRunner queries, boolean profiled) {
         long startNanos = System.nanoTime();
         Hybrid hybrid = new Hybrid(args, (int) call.integerDirective("search-default-dialect"));
         queries.run(call, args.text(1), hybrid.timeoutMillis(), source -> {
             Result result = hybrid.run(source);
-            return out -> result.writeHybrid(out, (System.nanoTime() - startNanos) / 1e6);
+            return out -> result.writeHybrid(out, (System.nanoTime() - startNanos) / 1e6, profiled);
         });
     }
 

@@ -76,8 +76,12 @@ record Result(long total, List<List<Object>> rows, long bytes) {
     }
 
     /** Writes all rows as a reply of FT.HYBRID. */
-    void writeHybrid(ReplyWriter out, double elapsedMillis) {
-        out.map(4);
+    void writeHybrid(ReplyWriter out, double elapsedMillis, boolean profileFollows) {
+        if (profileFollows && out.protocol() == 2) {
+            out.array(9); // The profile has no name in RESP2.
+        } else {
+            out.map(profileFollows ? 5 : 4);
+        }
         out.simple("total_results");
         out.integer(total);
         out.simple("results");

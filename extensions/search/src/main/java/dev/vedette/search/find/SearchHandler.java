@@ -1,5 +1,6 @@
 package dev.vedette.search.find;
 
+import dev.vedette.commands.Args;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
 import dev.vedette.search.query.QueryText;
@@ -15,10 +16,9 @@ public final class SearchHandler {
     private SearchHandler() {}
 
     /** Throws {@code SearchException} for an invalid option, before any reply is written. */
-    public static void search(ModuleCall call, QueryRunner runner) {
-        SearchArguments arguments =
-                new SearchArguments(call.args(), (int) call.integerDirective("search-default-dialect"));
-        runner.run(call, call.args().text(1), arguments.timeoutMillis(), source -> find(arguments, source)::write);
+    public static void search(ModuleCall call, Args args, QueryRunner runner) {
+        SearchArguments arguments = new SearchArguments(args, (int) call.integerDirective("search-default-dialect"));
+        runner.run(call, args.text(1), arguments.timeoutMillis(), source -> find(arguments, source)::write);
     }
 
     private static SearchReply find(SearchArguments arguments, RowSource source) {

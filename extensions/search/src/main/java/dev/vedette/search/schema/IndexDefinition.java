@@ -41,6 +41,15 @@ public record IndexDefinition(
         SKIPINITIALSCAN
     }
 
+    /** Returns whether UNF applies. As in Redis, SORTABLE implies it for JSON, numbers and case-sensitive tags. */
+    public boolean sortsUnchanged(Attribute attribute) {
+        return attribute.has(Attribute.Option.SORTABLE)
+                && (attribute.has(Attribute.Option.UNF)
+                        || keyType == KeyType.JSON
+                        || attribute.type() instanceof Attribute.Numeric
+                        || attribute.has(Attribute.Option.CASESENSITIVE));
+    }
+
     /** Returns the attribute with this name, or null. */
     public @Nullable Attribute attribute(String attributeName) {
         for (Attribute attribute : attributes) {

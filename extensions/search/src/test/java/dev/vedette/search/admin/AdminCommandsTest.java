@@ -164,6 +164,15 @@ class AdminCommandsTest {
     }
 
     @Test
+    void sortableJsonTextKeepsItsCase() {
+        expect("OK", "FT.CREATE json ON JSON SCHEMA $.t AS t TEXT SORTABLE");
+        redis.run("JSON.SET lower $ {\"t\":\"apple\"}");
+        redis.run("JSON.SET upper $ {\"t\":\"Pear\"}");
+        expect("2 upper lower", "FT.SEARCH json * NOCONTENT SORTBY t");
+        assertTrue(redis.run("FT.INFO json").contains("SORTABLE UNF"));
+    }
+
+    @Test
     void infoDescribesTheIndexAndItsFailures() {
         expectInfo("key_type HASH prefixes d: default_language english default_score 1", "index_definition");
         expectInfo(

@@ -103,8 +103,9 @@ public final class DocumentFields {
         }
     }
 
-    private static BytesRef sortText(Attribute attribute, String text) {
-        return new BytesRef((attribute.has(Option.UNF) ? text : text.toLowerCase(Locale.ROOT)).getBytes(UTF_8));
+    private BytesRef sortText(Attribute attribute, String text) {
+        return new BytesRef(
+                (definition.sortsUnchanged(attribute) ? text : text.toLowerCase(Locale.ROOT)).getBytes(UTF_8));
     }
 
     private void addTerm(String field, BytesRef term) {
