@@ -135,9 +135,12 @@ class SearchClusterIT {
     @Test
     void aLargeAggregationReadsEachSlotOnce() {
         assertEquals("OK", run(0, "FT.CREATE large PREFIX 1 large: SCHEMA n NUMERIC"));
-        jedis.eval("for i = 1, 8200 do redis.call('HSET', KEYS[1] .. i, 'n', 1000) end", 1, "large:{hot}");
+        jedis.eval(
+                "for i = 1, 600 do redis.call('HSET', KEYS[1] .. i, 'n', 1000, 'pad', string.rep('x', 10000)) end",
+                1,
+                "large:{hot}");
         IntStream.range(0, 100).forEach(i -> jedis.hset("large:" + i, "n", "1"));
-        assertEquals("[1, [sum, 8200100]]", run(1, "FT.AGGREGATE large * GROUPBY 0 REDUCE SUM 1 @n AS sum"));
+        assertEquals("[1, [sum, 600100]]", run(1, "FT.AGGREGATE large * LOAD * GROUPBY 0 REDUCE SUM 1 @n AS sum"));
         assertEquals("OK", run(0, "FT.DROPINDEX large DD"));
     }
 

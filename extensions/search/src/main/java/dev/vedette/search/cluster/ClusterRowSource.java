@@ -17,8 +17,10 @@ import java.util.List;
 /** An index in all shards. Its methods wait for the event loop, so they must not be called on it. */
 public final class ClusterRowSource implements RowSource {
 
-    /** The rows that a scan requests from a shard at once. */
-    private static final int BATCH_ROWS = 8192;
+    /** A scan starts with this many rows of each shard, which show the number and the size of the matches. */
+    private static final int FIRST_BATCH_ROWS = 256;
+
+    private static final int BATCH_BYTES = 4 << 20;
 
     private final ExtensionHost host;
     private final IndexDefinition definition;
@@ -65,20 +67,23 @@ public final class ClusterRowSource implements RowSource {
             found.rows().forEach(row -> visitor.visit(row, List.of()));
             return found.total();
         }
-        return scan(request, 0, ShardRequest.SLOTS, visitor);
+        return scan(request.page(0, FIRST_BATCH_ROWS), 0, ShardRequest.SLOTS, visitor);
     }
 
     /** Splits a range of slots until its matches fit one batch. The shards keep no state between the requests. */
     private long scan(RowRequest request, int firstSlot, int endSlot, Visitor visitor) {
         int slots = endSlot - firstSlot;
-        RowRequest batch = request.page(0, slots == 1 ? Limits.RESULTS_MAX : BATCH_ROWS);
+        RowRequest batch = slots == 1 ? request.page(0, Limits.RESULTS_MAX) : request;
         FanOut range = new FanOut(host, definition, deadline, firstSlot, endSlot);
         List<Rows> shards = range.run(new ShardRequest.Fetch(batch), this::decode);
         long total = shards.stream().mapToLong(Rows::total).sum();
         boolean complete = shards.stream().allMatch(shard -> shard.total() <= batch.count());
+        long rowBytes = 1;
         for (Rows shard : shards) {
             if (complete) {
                 shard.rows().forEach(row -> visitor.visit(row, List.of()));
+            } else if (shard.total() > batch.count()) {
+                rowBytes = Math.max(rowBytes, bytes(shard) / batch.count());
             }
             memory().giveBack(bytes(shard));
             shard.rows().clear();
@@ -89,11 +94,12 @@ public final class ClusterRowSource implements RowSource {
             throw new SearchException("Slot " + firstSlot + " has more than the limit of " + Limits.RESULTS_MAX
                     + " matches; narrow the query or use more hash tags");
         }
+        int rows = Math.clamp(BATCH_BYTES / rowBytes, 2, Limits.RESULTS_MAX);
         // Aim at three quarters of a batch, because the matches are not spread evenly.
-        int step = (int) Math.max(1, slots / Math.ceilDiv(total, BATCH_ROWS * 3 / 4));
+        int step = (int) Math.max(1, slots / Math.ceilDiv(total, rows * 3 / 4));
         long visited = 0;
         for (int slot = firstSlot; slot < endSlot; slot += step) {
-            visited += scan(request, slot, Math.min(slot + step, endSlot), visitor);
+            visited += scan(request.page(0, rows), slot, Math.min(slot + step, endSlot), visitor);
         }
         return visited;
     }
