@@ -8,6 +8,9 @@ public final class NativeBlocks {
 
     private static final int CACHE_LINE_BYTES = 64;
 
+    /** Blocks from this size are mapped, because malloc would keep them resident after they are freed. */
+    public static final int MAPPED_BYTES_MIN = 1 << 20;
+
     private NativeBlocks() {}
 
     /**
@@ -16,7 +19,7 @@ public final class NativeBlocks {
      */
     @SuppressWarnings("restricted")
     public static MemorySegment allocate(Arena arena, long bytes) {
-        NativeMemory memory = bytes < NativeMemory.HUGE_PAGE_BYTES ? null : NativeMemory.map(bytes, bytes);
+        NativeMemory memory = bytes < MAPPED_BYTES_MIN ? null : NativeMemory.map(bytes, bytes);
         if (memory == null) {
             return arena.allocate(bytes, CACHE_LINE_BYTES);
         }

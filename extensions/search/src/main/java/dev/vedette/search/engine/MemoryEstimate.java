@@ -10,8 +10,8 @@ import dev.vedette.search.limits.MemoryBudget.Use;
 final class MemoryEstimate {
 
     // The heap objects that Lucene does not report.
-    private static final int WRITER_BYTES = 12 << 10;
-    private static final int SEGMENT_BYTES = 16 << 10;
+    private static final int WRITER_BYTES = 16 << 10;
+    private static final int SEGMENT_BYTES = 20 << 10;
     private static final int BUFFER_BYTES = 128 << 10;
 
     private final MemoryBudget.Share documents;

@@ -17,16 +17,17 @@ final class BlockingQueries {
     /** Waits end this much earlier, so that an index that is behind does not fail the queries of others. */
     private static final long EXECUTION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The first search loads Lucene's classes. A nearly empty server, as in an application's tests, allows for that. */
+    /** The first queries load Lucene's classes. A nearly empty server, as in an application's tests, allows for that. */
     private static final long FIRST_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
+    private static final int FIRST_QUERIES = 3;
     private static final int FIRST_KEYS_MAX = 1000;
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final ExtensionHost host;
     private final Feeder feeder;
     private long spentNanos;
-    private boolean first = true;
+    private long queries;
 
     BlockingQueries(ExtensionHost host, Feeder feeder) {
         this.host = host;
@@ -35,8 +36,10 @@ final class BlockingQueries {
 
     Consumer<ReplyWriter> run(PendingQuery pending, Deadline timeout, Query query) {
         long start = System.nanoTime();
-        boolean loads = first && host.keyCount() < FIRST_KEYS_MAX;
-        long end = start + (loads ? FIRST_NANOS_MAX : NANOS_MAX) - spentNanos;
+        boolean loads = queries++ < FIRST_QUERIES
+                && host.keyCount() < FIRST_KEYS_MAX
+                && !pending.index().holdsWriters();
+        long end = start + (loads ? FIRST_NANOS_MAX : NANOS_MAX - spentNanos);
         Deadline deadline = timeout.notAfter(end);
         Deadline waits = timeout.notAfter(end - EXECUTION_NANOS);
         try (LocalRowSource source = open(pending, deadline, waits)) {
@@ -44,18 +47,16 @@ final class BlockingQueries {
             return query.run(source);
         } catch (SearchException refused) {
             if (waits.hasPassed() && !timeout.hasPassed()) {
+                queries = FIRST_QUERIES;
                 throw new SearchException(
                         "TRYAGAIN Searches inside MULTI or a script may take 0.5 s in total, including the wait for indexing; search outside the transaction");
             }
             throw refused;
         } finally {
             if (spentNanos == 0) {
-                host.later(() -> {
-                    spentNanos = 0;
-                    first &= pending.index().engine().documents() == 0;
-                });
+                host.later(() -> spentNanos = 0);
             }
-            spentNanos += System.nanoTime() - start;
+            spentNanos += loads ? 0 : System.nanoTime() - start;
         }
     }
 

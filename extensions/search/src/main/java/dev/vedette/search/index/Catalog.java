@@ -232,7 +232,7 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
 
     @Override
     public long offHeapBytes() {
-        return budget.bytes(Use.OFF_HEAP);
+        return budget.offHeapBytes();
     }
 
     @Override

@@ -21,8 +21,8 @@ final class Feeder {
     private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
     private static final int KEYS_PER_TURN = 16;
 
-    /** More builds at a time would only lengthen the wait of other indexes for a thread. */
-    private static final int BUILDS_MAX = 2 * Scheduler.INDEXING_THREADS;
+    /** Builds leave a thread for the writers of other indexes. */
+    private static final int BUILDS_MAX = Scheduler.INDEXING_THREADS - 1;
 
     private final ExtensionHost host;
     private final MemoryBudget budget;

@@ -2,6 +2,7 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.limits.MemoryBudget.Use;
+import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.FreeMemory;
@@ -88,14 +89,18 @@ final class Supervisor {
         feeder.rotate();
     }
 
-    /** Gives up as soon as even half of the rest cannot fit, which is usually before the store has to reject writes. */
+    /** Gives up as soon as the rest clearly cannot fit, which is usually before the store has to reject writes. */
     void checkBuild(LiveIndex index) {
         long bytes = index.engine().memoryBytes();
         if (bytes < SAMPLE_BYTES) {
             return;
         }
+        // Merges can halve the size of text, but hardly shrink vectors.
+        boolean vectors =
+                index.definition().attributes().stream().anyMatch(each -> each.type() instanceof Attribute.Vector);
+        long restMin = index.remainingBytes() * (vectors ? 7 : 4) / 8;
         // Eviction frees memory as the index grows, and shortens the rest.
-        if (host.evict() ? budget.freeDocumentBytes() < 0 : freeBytes() < index.remainingBytes() / 2) {
+        if (host.evict() ? budget.freeDocumentBytes() < 0 : freeBytes() < restMin) {
             doesNotFit(index, bytes + index.remainingBytes());
         }
     }
@@ -111,7 +116,9 @@ final class Supervisor {
         boolean wasteful =
                 budget.bytes(Use.OFF_HEAP) > budget.bytes(Use.DOCUMENTS) * 3 / 2 + MemoryBudget.RESERVE_BYTES;
         long missing = -budget.freeBytes() - (wasteful ? 0 : MemoryBudget.RESERVE_BYTES);
-        shortageChecks = missing > 0 ? shortageChecks + 1 : 0;
+        // A shortage that keeps growing cannot wait that long.
+        int weight = missing > MemoryBudget.RESERVE_BYTES ? SHORTAGE_CHECKS_MAX / 2 : 1;
+        shortageChecks = missing > 0 ? shortageChecks + weight : 0;
         if (shortageChecks < SHORTAGE_CHECKS_MAX) {
             return;
         }
@@ -148,7 +155,7 @@ final class Supervisor {
     }
 
     private void retry() {
-        long free = Math.max(0, Math.min(freeBytes(), budget.freeOffHeapBytes() + MemoryBudget.RESERVE_BYTES));
+        long free = Math.max(0, Math.min(freeBytes(), budget.freeForRebuildBytes()));
         for (Map.Entry<LiveIndex, Retry> entry : Map.copyOf(failed).entrySet()) {
             Retry retry = entry.getValue();
             double keysLeft = Math.min(1, (double) host.keyCount() / Math.max(1, retry.keyCount()));

@@ -26,6 +26,7 @@ public final class MemoryBudget {
     public static final long RESERVE_BYTES = HEAP_BYTES / 32;
 
     private static final long MB = 1 << 20;
+    private static final long RUNTIME_BYTES_MAX = 96 * MB;
 
     private final AtomicLongArray used = new AtomicLongArray(Use.values().length);
     private volatile long heapLimitBytes = HEAP_BYTES;
@@ -76,9 +77,18 @@ public final class MemoryBudget {
                 + bytes(Use.OTHER_HEAP);
     }
 
+    public long offHeapBytes() {
+        return bytes(Use.OFF_HEAP) + runtimeBytes();
+    }
+
+    /** Allows for Lucene's compiled code and garbage. It grows with the indexes, so that small ones fit on small machines. */
+    private long runtimeBytes() {
+        return Math.min(2 * bytes(Use.DOCUMENTS), RUNTIME_BYTES_MAX);
+    }
+
     /** As in the store's bounds, heap objects cost the machine a quarter more. */
     private long machineBytes() {
-        return heapBytes() * 5 / 4 + bytes(Use.OFF_HEAP);
+        return heapBytes() * 5 / 4 + offHeapBytes();
     }
 
     /** Derives the limits from a measurement that includes the current uses. */
@@ -99,7 +109,13 @@ public final class MemoryBudget {
 
     /** Returns the machine's memory for more documents, once all temporary uses have ended. */
     public long freeDocumentBytes() {
-        return machineLimitBytes + RESERVE_BYTES - bytes(Use.DOCUMENTS);
+        return machineLimitBytes + RESERVE_BYTES - bytes(Use.DOCUMENTS) - runtimeBytes();
+    }
+
+    /** Returns the size of the documents that would fit now, together with their {@link #runtimeBytes}. */
+    public long freeForRebuildBytes() {
+        long free = freeOffHeapBytes() + RESERVE_BYTES;
+        return Math.max(free / 3, free - RUNTIME_BYTES_MAX + runtimeBytes());
     }
 
     /** Returns the size that all queues together should not exceed. The same applies to all buffers. */

@@ -15,7 +15,8 @@ public final class Scheduler implements AutoCloseable {
 
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
-    public static final int INDEXING_THREADS = Math.clamp(CORES / 2, 2, 8);
+    /** Several even on one core, because a slice cannot interrupt a refresh or the start of a graph. */
+    public static final int INDEXING_THREADS = Math.clamp(CORES / 2, 4, 8);
 
     /** Half of the query threads. */
     public static final int QUERIES_PER_INDEX = Math.clamp(CORES, 4, 16);

@@ -75,7 +75,7 @@ class SupervisorTest {
         write(500);
         assertEquals("500", store.run(COUNT));
         Catalog catalog = store.catalog();
-        assertTrue(catalog.offHeapBytes() > 4 << 20);
+        assertTrue(catalog.budget().bytes(Use.OFF_HEAP) > 4 << 20);
         assertTrue(catalog.heapBytes() < 4 << 20);
         store.run("FT.DROPINDEX i");
         store.server.await(() -> catalog.heapBytes() == 0 && catalog.offHeapBytes() == 0);

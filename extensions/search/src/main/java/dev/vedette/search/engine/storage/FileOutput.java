@@ -47,7 +47,8 @@ final class FileOutput extends OutputStream {
             if (freeInLastChunk == 0) {
                 Arena arena = Arena.ofShared();
                 chunkArenas.add(arena);
-                chunks.add(NativeBlocks.allocate(arena, Math.min(length, CHUNK_BYTES_MAX)));
+                chunks.add(NativeBlocks.allocate(
+                        arena, Math.clamp(length, NativeBlocks.MAPPED_BYTES_MIN, CHUNK_BYTES_MAX)));
                 freeInLastChunk = chunks.getLast().byteSize();
             }
             MemorySegment chunk = chunks.getLast();
