@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class VectorClause {
 
     /** The name of the distance, and of the parameter that holds the vector. */
-    static final String DISTANCE = "__hybrid_vector";
+    static final String DISTANCE = QueryText.HYBRID_VECTOR;
 
     private final String field;
     private final String vector;
@@ -95,7 +95,7 @@ final class VectorClause {
         return withText(search, start + text + "=>{$YIELD_DISTANCE_AS: " + DISTANCE + "}", parameters);
     }
 
-    private static QueryText withText(QueryText base, String text, Map<String, byte[]> parameters) {
+    static QueryText withText(QueryText base, String text, Map<String, byte[]> parameters) {
         return new QueryText(text, base.dialect(), parameters, base.verbatim(), false, List.of(), -1, false);
     }
 

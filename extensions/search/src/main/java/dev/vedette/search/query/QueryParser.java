@@ -30,6 +30,7 @@ public final class QueryParser {
     private final RangeClauses ranges;
     private final VectorClauses vectors;
     private final Proximity proximity;
+    private final boolean scoresTags;
     private int depth;
 
     /** The position of the arrow before KNN, or else the end of the text. */
@@ -44,6 +45,8 @@ public final class QueryParser {
         if (query.text().length() > Limits.QUERY_BYTES_MAX / 3) {
             checkLength(query.text().getBytes(StandardCharsets.UTF_8).length);
         }
+        // As in Redis, tags only filter in FT.HYBRID.
+        scoresTags = !query.parameters().containsKey(QueryText.HYBRID_VECTOR);
         in = new QueryScanner(query);
         fields = new Fields(in, index, query.inFields());
         texts = new TextClauses(in, query.keepsStopWords() ? Set.of() : index.stopWords(), !query.verbatim());
@@ -212,7 +215,8 @@ public final class QueryParser {
         in.expect(':');
         in.skipSpace();
         if (names.size() == 1 && in.take('{')) {
-            return TagClauses.read(in, fields.find(name, Attribute.Tag.class));
+            Node tags = TagClauses.read(in, fields.find(name, Attribute.Tag.class));
+            return scoresTags ? tags : new Node.Weighted(tags, 0);
         }
         if (names.size() == 1 && in.take('[')) {
             return bracketed(name);

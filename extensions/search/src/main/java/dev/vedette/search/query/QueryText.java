@@ -17,4 +17,8 @@ public record QueryText(
         boolean keepsStopWords,
         List<String> inFields,
         int slop,
-        boolean inOrder) {}
+        boolean inOrder) {
+
+    /** The parameter that holds the vector of FT.HYBRID. It also marks that command's queries, in a way that older shards ignore. */
+    public static final String HYBRID_VECTOR = "__hybrid_vector";
+}

@@ -52,6 +52,11 @@ class HybridTest {
     }
 
     @Test
+    void tagsDoNotScore() {
+        assertEquals("3 __key a __score 1", hybrid("@g:{x}", "COMBINE LINEAR 4 ALPHA 1 BETA 1 LIMIT 0 1"));
+    }
+
+    @Test
     void theFirstFilterRestrictsTheVectorsAndTheSecondIsAStep() {
         assertEquals("2 __key a __key b", hybrid("none", "RANGE 2 RADIUS 1 FILTER * LOAD 1 @__key"));
         assertEquals("1 __key b", hybrid("none", "RANGE 2 RADIUS 1 FILTER @g:{y} LOAD 1 @__key"));
