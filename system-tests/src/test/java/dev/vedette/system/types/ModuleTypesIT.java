@@ -113,7 +113,7 @@ class ModuleTypesIT {
         assertTrue(info.contains("\r\nmodule:name=ReJSON,ver=8") && info.contains("\r\nmodule:name=bf,ver=8"), info);
         server.awaitLog("* Module /opt/redis/rejson.so is not needed");
         createAll(client, "");
-        String report = Tools.expect(0, "keys: 6", new CheckCommand(), "--source", "127.0.0.1:" + server.port());
+        String report = Tools.expect(0, "keys: 7", new CheckCommand(), "--source", "127.0.0.1:" + server.port());
         assertFalse(report.contains("module"), report);
     }
 
@@ -282,7 +282,7 @@ class ModuleTypesIT {
                 changeAll(local, "", 400);
                 succeed(local, "BF.ADD", "large", "item");
             }
-            Tools.expect(1, "7 different", new CheckCommand(), "--replicas", "127.0.0.1:" + server.port());
+            Tools.expect(1, "8 different", new CheckCommand(), "--replicas", "127.0.0.1:" + server.port());
         }
     }
 
@@ -295,7 +295,7 @@ class ModuleTypesIT {
         Path converted = directory.resolve("converted.rdb");
         Tools.expect(0, "", new BackupCommand(), "-p", server.port(), backup);
         Tools.expect(0, "", new CheckCommand(), backup);
-        Tools.expect(0, "Wrote 6 keys", new ConvertCommand(), "--to", "redis-8.8", backup, converted);
+        Tools.expect(0, "Wrote 7 keys", new ConvertCommand(), "--to", "redis-8.8", backup, converted);
         changeAll(client, "", 200);
 
         Tools.expect(0, "", new RestoreCommand(), converted, "--yes", "--backup-dir", directory, "-p", server.port());

@@ -6,6 +6,7 @@ import dev.vedette.search.query.QueryParser;
 import dev.vedette.search.rows.QueryRunner;
 import dev.vedette.search.rows.RowSource;
 import dev.vedette.search.schema.Attribute;
+import dev.vedette.search.text.Phonetics;
 import dev.vedette.search.text.Stemmer;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.syntax.ByteText;
@@ -92,9 +93,15 @@ public final class Explanation {
                 ? ""
                 : text.fields().stream().map(Attribute::name).collect(Collectors.joining("|", "@", ":"));
         String word = term(text.pattern());
+        List<String> variants = new ArrayList<>(List.of(word));
         if (text.stemmed() && !text.fields().stream().allMatch(field -> field.has(Attribute.Option.NOSTEM))) {
-            String stem = "+" + Stemmer.stem(word, language) + "(expanded)";
-            block(scope + "UNION {", List.of(scope + word, scope + stem), this::line);
+            variants.add("+" + Stemmer.stem(word, language) + "(expanded)");
+        }
+        if (text.phonetic()) {
+            variants.add("<" + Phonetics.code(word) + "(expanded)");
+        }
+        if (variants.size() > 1) {
+            block(scope + "UNION {", variants, variant -> line(scope + variant));
         } else {
             line(scope + word);
         }

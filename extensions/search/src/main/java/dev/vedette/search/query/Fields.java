@@ -70,27 +70,26 @@ final class Fields {
 
     /** Returns the TEXT attributes that a word without a field modifier searches. */
     List<Attribute> allText() {
-        return index.attributes().stream()
-                .filter(field -> field.type() instanceof Attribute.Text && !field.has(Attribute.Option.NOINDEX))
-                .filter(this::isInFields)
-                .toList();
+        return index.attributes().stream().filter(this::isSearchedText).toList();
     }
 
-    /** Returns the TEXT attributes that a field modifier selects. */
+    /** Returns the TEXT attributes that a field modifier selects, and ignores other names. */
     List<Attribute> text(List<Name> names) {
         Set<String> seen = new HashSet<>();
         return names.stream()
                 .filter(name -> seen.add(name.text()))
                 .<Attribute>mapMulti((name, found) -> {
-                    Attribute field = find(name, Attribute.Text.class);
-                    if (field != null && isInFields(field)) {
+                    Attribute field = byName.get(name.text());
+                    if (field != null && isSearchedText(field)) {
                         found.accept(field);
                     }
                 })
                 .toList();
     }
 
-    private boolean isInFields(Attribute field) {
-        return inFields.isEmpty() || inFields.contains(field.name());
+    private boolean isSearchedText(Attribute field) {
+        return field.type() instanceof Attribute.Text
+                && !field.has(Attribute.Option.NOINDEX)
+                && (inFields.isEmpty() || inFields.contains(field.name()));
     }
 }

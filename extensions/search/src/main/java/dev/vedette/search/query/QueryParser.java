@@ -224,6 +224,8 @@ public final class QueryParser {
         Scope selected = new Scope(fields.text(names), true);
         descend();
         Node node = in.isDialect1() ? union(selected) : clause(selected);
+        // As in Redis, a syntax error in the clause takes precedence over an invalid field.
+        names.forEach(each -> fields.find(each, Attribute.Text.class));
         depth--;
         return node;
     }
