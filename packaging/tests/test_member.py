@@ -54,6 +54,15 @@ class MemberTest(unittest.TestCase):
         self.assertIn("NOAUTH", self.ask("", "PING"))
         return [password for password in ("first", "second") if self.ask("", "AUTH", password) == "OK"]
 
+    def test_the_probe_and_the_handover_wait_for_search_indexes(self) -> None:
+        script = f""". '{PROGRAMS}/member/ready.sh'; loading=$1
+            note() {{ :; }}
+            own() {{ [ "$1" = PING ] && echo PONG || printf 'loading_indexes:%s\\nslave0:ip=replica,port=1\\n' "$loading"; }}
+            query() {{ [ "$1" = replica ] && own INFO; }}
+            (check_ready) && echo ready
+            replica_loads_indexes && echo waits"""
+        self.assertEqual(["ready", "waits"], [attempt("bash", "-c", script, "test", loading).stdout.strip() for loading in "01"])
+
     def test_the_password_survives_an_acl_file_through_a_rotation(self) -> None:
         config = f"aclfile {self.write('users.acl', 'user app on >app ~* +@all')}"
         server = self.start(config, MEMBER, "standalone")
