@@ -11,12 +11,15 @@ import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.shards.RestoreCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
@@ -301,6 +306,26 @@ class SearchClusterIT {
 
     @Test
     @Order(Order.DEFAULT + 4)
+    void aRestoreReplacesTheIndexesOfAllShards(@TempDir Path directory) {
+        String backup = directory.resolve("backup").toString();
+        VedetteNode seed = masters.getFirst();
+        assertEquals("OK", run(0, "FT.ALIASADD saved idx"));
+        assertEquals(
+                0, new CommandLine(new ClusterCommand()).execute("backup", seed.address(), backup, "-a", PASSWORD));
+        assertEquals("OK", run(1, "FT.DROPINDEX idx DD", "FT.CREATE newer SCHEMA a TAG"));
+
+        assertEquals(
+                0,
+                new CommandLine(new RestoreCommand())
+                        .execute(backup, "--port=" + seed.port(), "-a", PASSWORD, "--yes", "--no-backup"));
+        for (VedetteNode master : masters) {
+            assertEquals("[idx]", run(master, "FT._LIST"));
+            assertEquals("[20]", run(master, "FT.SEARCH saved * LIMIT 0 0"));
+        }
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 5)
     void aStoppedShardIsNamedAndCatchesUpAfterAFailover() {
         assertEquals("OK", run(0, "FT.CREATE early PREFIX 1 early: SCHEMA a TAG"));
         cluster.awaitReplication();
