@@ -11,6 +11,9 @@ public final class Limits {
     /** The levels of parentheses and prefix operators in a query. Redis's parser allows slightly fewer. */
     public static final int QUERY_NESTING_MAX = 256;
 
+    /** The levels of a parsed query, in which a chain of unions or intersections is one. Lucene needs much stack for each. */
+    public static final int OPERATOR_NESTING_MAX = 260;
+
     /** The terms, tags and ranges of one query, before expansion. */
     public static final int CLAUSES_MAX = 16_384;
 

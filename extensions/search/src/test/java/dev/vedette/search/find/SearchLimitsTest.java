@@ -36,12 +36,13 @@ class SearchLimitsTest {
     @Test
     void nesting() {
         int pairs = Limits.QUERY_NESTING_MAX / 2;
-        String deepest = "(w0 | w0 ".repeat(2 * pairs) + "w0" + ")".repeat(2 * pairs);
+int levels = Limits.OPERATOR_NESTING_MAX / 2;
+String deepest = "(w0 | w0 ~w0 ".repeat(levels) + "w0" + ")".repeat(levels);
         assertEquals("1 doc", search(deepest));
         assertEquals("1 doc", search("-".repeat(Limits.QUERY_NESTING_MAX) + "w0"));
         assertEquals("1 doc", search("~".repeat(Limits.QUERY_NESTING_MAX) + "w0"));
         assertEquals("1 doc", search("(w0 -w1 ~".repeat(pairs) + "w0" + ")".repeat(pairs)));
-        assertEquals("The query exceeds the nesting limit of 256 levels", search("~" + deepest));
+        assertEquals("The query exceeds the limit of 260 nested operators", search("~" + deepest));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vedette.search.engine.match;
 import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.SortableNumbers;
 import dev.vedette.search.engine.fields.TermBytes;
+import dev.vedette.search.limits.Limits;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.schema.Attribute;
@@ -42,6 +43,7 @@ public final class QueryCompiler {
     private final Scoring scoring;
     private final TermQueries terms;
     private final Map<String, DoubleValuesSource> distances = new LinkedHashMap<>();
+private int depth;
 
     public QueryCompiler(Searcher searcher, IndexDefinition definition, Scorer scorer, String language) {
         this.searcher = searcher;
@@ -85,11 +87,13 @@ public final class QueryCompiler {
             case Node.And(List<Node> children) -> intersection(children, weight);
             case Node.Not _, Node.Optional _ -> intersection(List.of(node), weight);
             case Node.Or(List<Node> children) -> {
-                List<Query> alternatives = new ArrayList<>();
+descend();
+List<Query> alternatives = new ArrayList<>();
                 for (Node child : children) {
                     alternatives.add(clause(child, weight));
                 }
-                yield scoring.union(alternatives);
+                depth--;
+yield scoring.union(alternatives);
             }
             case Node.Weighted(Node child, double factor) ->
                 clause(child, (float) Math.min(WEIGHT_MAX, weight * factor));
@@ -112,7 +116,8 @@ public final class QueryCompiler {
     }
 
     private Query intersection(List<Node> children, float weight) throws IOException {
-        List<Query> required = new ArrayList<>();
+descend();
+List<Query> required = new ArrayList<>();
         List<Query> optional = new ArrayList<>();
         List<Query> excluded = new ArrayList<>();
         for (Node child : children) {
@@ -122,9 +127,16 @@ public final class QueryCompiler {
                 default -> required.add(clause(child, weight));
             }
         }
-        Query matching = Clauses.with(Clauses.all(required), Occur.MUST_NOT, Clauses.any(excluded));
+depth--;
+Query matching = Clauses.with(Clauses.all(required), Occur.MUST_NOT, Clauses.any(excluded));
         return Clauses.with(matching, Occur.SHOULD, Clauses.any(optional));
     }
+
+private void descend() {
+if (++depth > Limits.OPERATOR_NESTING_MAX) {
+throw new SearchException("The query exceeds the limit of " + Limits.OPERATOR_NESTING_MAX + " nested operators");
+}
+}
 
     /** Lucene collects a segment's matching points before it iterates over them. */
     private Query points(Query query) throws IOException {
