@@ -126,14 +126,25 @@ class OlderServerIT {
                         .startsWith("FULLRESYNC"));
                 run(master, "DEL k");
             }
+            run(master, "FT.CREATE i SCHEMA t TEXT");
+            assertTrue(psync(master, withoutTypes, "vedette", "vedette-search").startsWith("FULLRESYNC"));
+            try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes, "vedette-search")) {
+                run(master, "FT.ALTER i SCHEMA ADD p TEXT PHONETIC dm:en");
+                assertFalse(lacking.readToEnd().contains("PHONETIC"));
+            }
+            assertTrue(psync(master, withoutTypes, "vedette", "vedette-search").contains("PHONETIC"));
+            assertTrue(psync(master, withTypes, "vedette", "vedette-search").startsWith("FULLRESYNC"));
         }
     }
 
     /** Returns a connection that receives the master's further writes. The master probes the given port. */
-    private static TestClient resumeAsOlderVedette(Node master, int port) throws IOException {
+    private static TestClient resumeAsOlderVedette(Node master, int port, String... capabilities) throws IOException {
         long next = Long.parseLong(master.info("replication", "master_repl_offset")) + 1;
         TestClient replica = master.connect();
         replica.text("REPLCONF", "listening-port", "" + port, "capa", "vedette", "version", "9.1.0");
+for (String capability : capabilities) {
+replica.text("REPLCONF", "capa", capability);
+}
         assertEquals("CONTINUE", replica.text("PSYNC", master.info("replication", "master_replid"), "" + next));
         return replica;
     }

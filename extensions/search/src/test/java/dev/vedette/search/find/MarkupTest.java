@@ -31,6 +31,11 @@ class MarkupTest {
     }
 
     @Test
+    void highlightsStemsOfShortWordsNextToLineBreaks() {
+        assertEquals("<fried>\r\n<rice>\nbowl", mark("fry rice", HIGHLIGHT, "fried\r\nrice\nbowl"));
+    }
+
+    @Test
     void summariesKeepTheBestFragmentsInOrder() {
         String filler = " one two three four five six seven eight nine ten ";
         String text = "Start" + filler + "red" + filler + "red\n blue" + filler + "blue" + filler;
