@@ -142,9 +142,9 @@ class OlderServerIT {
         long next = Long.parseLong(master.info("replication", "master_repl_offset")) + 1;
         TestClient replica = master.connect();
         replica.text("REPLCONF", "listening-port", "" + port, "capa", "vedette", "version", "9.1.0");
-for (String capability : capabilities) {
-replica.text("REPLCONF", "capa", capability);
-}
+        for (String capability : capabilities) {
+            replica.text("REPLCONF", "capa", capability);
+        }
         assertEquals("CONTINUE", replica.text("PSYNC", master.info("replication", "master_replid"), "" + next));
         return replica;
     }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of hits to return, possibly 0
  * @param keys if not null, only these keys match
  * @param slots if not null, only the keys of these hash slots match
- * @param nowMillis keys that expire at or before this time do not match
  */
 public record HitRequest(
         Node query,
@@ -26,7 +25,6 @@ public record HitRequest(
         int count,
         @Nullable List<byte[]> keys,
         @Nullable BitSet slots,
-        long nowMillis,
         Deadline deadline) {
 
     /** Sorts by a distance of the query, a NUMERIC attribute or a SORTABLE one. Documents without a value come last. */

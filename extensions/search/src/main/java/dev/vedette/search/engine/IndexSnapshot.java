@@ -21,9 +21,9 @@ public interface IndexSnapshot extends AutoCloseable {
     long scan(HitRequest request, boolean scored, List<Attribute> columns, Consumer<List<Match>> batches);
 
     /** Returns the distinct tags of the live documents, sorted. See {@link HitRequest} for the parameters. */
-    List<String> tagValues(Attribute field, @Nullable BitSet slots, long nowMillis);
+    List<String> tagValues(Attribute field, @Nullable BitSet slots);
 
-    long liveDocuments(@Nullable BitSet slots, long nowMillis);
+    long liveDocuments(@Nullable BitSet slots);
 
     IndexSizes sizes();
 

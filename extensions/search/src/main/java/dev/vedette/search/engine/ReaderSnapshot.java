@@ -56,12 +56,12 @@ final class ReaderSnapshot implements IndexSnapshot {
     }
 
     @Override
-    public List<String> tagValues(Attribute field, @Nullable BitSet slots, long nowMillis) {
+    public List<String> tagValues(Attribute field, @Nullable BitSet slots) {
         return query(unlimited(), searcher -> new Dictionary(searcher).values(field, Slots.filter(searcher, slots)));
     }
 
     @Override
-    public long liveDocuments(@Nullable BitSet slots, long nowMillis) {
+    public long liveDocuments(@Nullable BitSet slots) {
         return query(unlimited(), searcher -> searcher.count(Slots.filter(searcher, slots)));
     }
 

@@ -85,7 +85,6 @@ final class DocumentDeletion {
                         0,
                         null,
                         null,
-                        host.nowMillis(),
                         Deadline.afterMillis(0, () -> true));
                 latest.scan(all, false, List.of(), matches -> matches.forEach(match -> candidates.add(match.key())));
             }

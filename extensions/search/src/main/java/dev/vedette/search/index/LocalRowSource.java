@@ -48,7 +48,6 @@ final class LocalRowSource implements RowSource, AutoCloseable {
     private final IndexEngine engine;
     private final @Nullable BitSet slots;
     private final Deadline deadline;
-    private final long nowMillis;
     private final @Nullable IndexStatus estimate;
     private final CompletableFuture<IndexSnapshot> snapshot;
     private final ContentLoader contents;
@@ -68,10 +67,9 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         this.deadline = deadline;
         definition = index.definition();
         engine = index.engine();
-        nowMillis = host.nowMillis();
         this.estimate = estimate;
         snapshot = estimate == null ? engine.snapshot() : new CompletableFuture<>();
-        contents = new ContentLoader(host, definition, nowMillis, deadline.memory(), onLoop);
+        contents = new ContentLoader(host, definition, host.nowMillis(), deadline.memory(), onLoop);
     }
 
     @Override
@@ -119,8 +117,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
 
     private HitRequest hitRequest(Node query, RowRequest request, HitRequest.@Nullable Order order, int count) {
         String language = Objects.requireNonNullElse(request.language(), definition.language());
-        return new HitRequest(
-                query, language, request.scorer(), order, count, request.keys(), slots, nowMillis, deadline);
+        return new HitRequest(query, language, request.scorer(), order, count, request.keys(), slots, deadline);
     }
 
     private Rows search(Node query, RowRequest request, HitRequest.@Nullable Order order, int count) {
@@ -197,7 +194,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         if (field == null || !(field.type() instanceof Attribute.Tag)) {
             throw new SearchException(field == null ? "No such field" : "Not a tag field");
         }
-        return index().tagValues(field, slots, nowMillis);
+        return index().tagValues(field, slots);
     }
 
     @Override
@@ -207,7 +204,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         }
         IndexSnapshot index = index();
         return new IndexStatus(
-                index.liveDocuments(slots, nowMillis),
+                index.liveDocuments(slots),
                 index.sizes(),
                 engine.memoryBytes(),
                 false,

@@ -1,6 +1,5 @@
 package dev.vedette.search.engine;
 
-import static dev.vedette.search.engine.TestIndex.NOW;
 import static dev.vedette.search.engine.TestIndex.keys;
 import static dev.vedette.search.engine.TestIndex.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -133,7 +132,7 @@ class IndexEngineTest {
                     () -> Thread.getAllStackTraces().keySet().stream()
                             .noneMatch(thread ->
                                     thread.getName().startsWith("vedette-search") && !before.contains(thread)));
-            assertEquals(1, open.liveDocuments(null, NOW));
+            assertEquals(1, open.liveDocuments(null));
             assertEquals(List.of("a"), keys(open.search(request(index.parse("word"), null, null))));
         }
     }

@@ -1,6 +1,5 @@
 package dev.vedette.search.engine;
 
-import static dev.vedette.search.engine.TestIndex.NOW;
 import static dev.vedette.search.engine.TestIndex.keys;
 import static dev.vedette.search.engine.TestIndex.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -193,9 +192,9 @@ class MatchingTest {
             assertEquals("b c", index.matches("-@g:{none}"));
             try (IndexSnapshot snapshot = index.snapshot()) {
                 assertEquals(List.of("b"), keys(snapshot.search(request(new Node.All(), null, slots))));
-                assertEquals(1, snapshot.liveDocuments(slots, NOW));
-                assertEquals(2, snapshot.liveDocuments(null, NOW));
-                assertEquals(List.of("own"), snapshot.tagValues(index.field("g"), slots, NOW));
+                assertEquals(1, snapshot.liveDocuments(slots));
+                assertEquals(2, snapshot.liveDocuments(null));
+                assertEquals(List.of("own"), snapshot.tagValues(index.field("g"), slots));
             }
         }
     }
@@ -210,9 +209,9 @@ class MatchingTest {
             Deadline open = Deadline.afterMillis(0, () -> true);
             assertEquals(
                     List.of("b"),
-                    keys(index.search(new HitRequest(query, "english", "BM25STD", null, 9, only, null, NOW, open))));
+                    keys(index.search(new HitRequest(query, "english", "BM25STD", null, 9, only, null, open))));
             HitRequest late = new HitRequest(
-                    query, "english", "BM25STD", null, 9, null, null, NOW, new Deadline(System.nanoTime(), () -> true));
+                    query, "english", "BM25STD", null, 9, null, null, new Deadline(System.nanoTime(), () -> true));
             assertEquals(
                     Deadline.exceeded().reply(),
                     assertThrows(SearchException.class, () -> index.search(late))

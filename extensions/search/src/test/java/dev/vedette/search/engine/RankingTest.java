@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.search.SearchServer;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.SearchException;
 import java.util.List;
@@ -18,8 +19,7 @@ class RankingTest {
     private static Hits search(
             TestIndex index, String query, String scorer, HitRequest.@Nullable Order order, int count) {
         Deadline deadline = Deadline.afterMillis(0, () -> true);
-        return index.search(new HitRequest(
-                index.parse(query), "english", scorer, order, count, null, null, TestIndex.NOW, deadline));
+        return index.search(new HitRequest(index.parse(query), "english", scorer, order, count, null, null, deadline));
     }
 
     private static double score(TestIndex index, String query, String scorer) {
@@ -80,14 +80,24 @@ class RankingTest {
             });
             deadline.memory().giveBack(50_000);
             long taken = deadline.memory().takenBytes();
-            Function<Integer, Hits> page = count -> index.search(new HitRequest(
-                    index.parse("common w*"), "english", "BM25STD", null, count, null, null, TestIndex.NOW, deadline));
+            Function<Integer, Hits> page = count -> index.search(
+                    new HitRequest(index.parse("common w*"), "english", "BM25STD", null, count, null, null, deadline));
             assertEquals(5000, page.apply(0).total());
             assertEquals(5000, page.apply(3).total());
             assertEquals(List.of("k0", "k1", "k10"), keys(page.apply(3)));
             SearchException error = assertThrows(SearchException.class, () -> page.apply(5000));
             assertTrue(error.reply().startsWith("OOM"), error.reply());
             assertEquals(taken, deadline.memory().takenBytes());
+        }
+    }
+
+    @Test
+    void sortableTextOfHashesSortsInLowerCase() {
+        try (SearchServer server = new SearchServer()) {
+            server.run("FT.CREATE i SCHEMA t TEXT SORTABLE");
+            server.run("HSET x t B");
+            server.run("HSET y t a");
+            assertEquals("2 y $a x $b", server.run("FT.SEARCH i * NOCONTENT WITHSORTKEYS SORTBY t"));
         }
     }
 
@@ -105,7 +115,7 @@ class RankingTest {
             assertEquals(4, sorted(index, "n", false, 0).total());
             assertEquals(-1.0, sorted(index, "n", true, 1).hits().getFirst().sortValue());
             assertNull(sorted(index, "n", true, 9).hits().getLast().sortValue());
-            assertEquals("b", sorted(index, "t", false, 1).hits().getFirst().sortValue());
+            assertEquals("a", sorted(index, "t", false, 1).hits().getFirst().sortValue());
             assertEquals("B", sorted(index, "g", true, 1).hits().getFirst().sortValue());
             assertEquals(List.of("a", "b"), keys(search(index, "*", "BM25STD", null, 2)));
         }

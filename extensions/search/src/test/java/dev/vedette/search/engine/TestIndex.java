@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** An engine on JSON documents without a store. Each attribute's path is {@code $.NAME}. */
 final class TestIndex implements AutoCloseable {
 
-    static final long NOW = 1000;
-
     final Scheduler scheduler = new Scheduler();
     final MemoryBudget budget = new MemoryBudget();
     final CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -84,7 +82,7 @@ final class TestIndex implements AutoCloseable {
 
     static HitRequest request(Node query, HitRequest.@Nullable Order order, @Nullable BitSet slots) {
         return new HitRequest(
-                query, "english", "BM25STD", order, 100_000, null, slots, NOW, Deadline.afterMillis(0, () -> true));
+                query, "english", "BM25STD", order, 100_000, null, slots, Deadline.afterMillis(0, () -> true));
     }
 
     Hits search(HitRequest request) {

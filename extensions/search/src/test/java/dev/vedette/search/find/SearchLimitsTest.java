@@ -36,8 +36,8 @@ class SearchLimitsTest {
     @Test
     void nesting() {
         int pairs = Limits.QUERY_NESTING_MAX / 2;
-int levels = Limits.OPERATOR_NESTING_MAX / 2;
-String deepest = "(w0 | w0 ~w0 ".repeat(levels) + "w0" + ")".repeat(levels);
+        int levels = Limits.OPERATOR_NESTING_MAX / 2;
+        String deepest = "(w0 | w0 ~w0 ".repeat(levels) + "w0" + ")".repeat(levels);
         assertEquals("1 doc", search(deepest));
         assertEquals("1 doc", search("-".repeat(Limits.QUERY_NESTING_MAX) + "w0"));
         assertEquals("1 doc", search("~".repeat(Limits.QUERY_NESTING_MAX) + "w0"));

@@ -43,13 +43,15 @@ public final class Clauses {
         if (other.equals(occur == Occur.FILTER ? ALL : NONE)) {
             return query;
         }
-BooleanQuery.Builder combined = new BooleanQuery.Builder();
-if (query instanceof BooleanQuery intersection && intersection.clauses().getFirst().isRequired() && intersection.clauses().size() < IndexSearcher.getMaxClauseCount()) {
-intersection.forEach(combined::add);
-} else {
-combined.add(query, Occur.MUST);
-}
-return combined.add(other, occur).build();
+        BooleanQuery.Builder combined = new BooleanQuery.Builder();
+        if (query instanceof BooleanQuery intersection
+                && intersection.clauses().getFirst().isRequired()
+                && intersection.clauses().size() < IndexSearcher.getMaxClauseCount()) {
+            intersection.forEach(combined::add);
+        } else {
+            combined.add(query, Occur.MUST);
+        }
+        return combined.add(other, occur).build();
     }
 
     private static Query join(List<Query> queries, Occur occur) {

@@ -43,7 +43,7 @@ public final class QueryCompiler {
     private final Scoring scoring;
     private final TermQueries terms;
     private final Map<String, DoubleValuesSource> distances = new LinkedHashMap<>();
-private int depth;
+    private int depth;
 
     public QueryCompiler(Searcher searcher, IndexDefinition definition, Scorer scorer, String language) {
         this.searcher = searcher;
@@ -87,13 +87,13 @@ private int depth;
             case Node.And(List<Node> children) -> intersection(children, weight);
             case Node.Not _, Node.Optional _ -> intersection(List.of(node), weight);
             case Node.Or(List<Node> children) -> {
-descend();
-List<Query> alternatives = new ArrayList<>();
+                descend();
+                List<Query> alternatives = new ArrayList<>();
                 for (Node child : children) {
                     alternatives.add(clause(child, weight));
                 }
                 depth--;
-yield scoring.union(alternatives);
+                yield scoring.union(alternatives);
             }
             case Node.Weighted(Node child, double factor) ->
                 clause(child, (float) Math.min(WEIGHT_MAX, weight * factor));
@@ -116,8 +116,8 @@ yield scoring.union(alternatives);
     }
 
     private Query intersection(List<Node> children, float weight) throws IOException {
-descend();
-List<Query> required = new ArrayList<>();
+        descend();
+        List<Query> required = new ArrayList<>();
         List<Query> optional = new ArrayList<>();
         List<Query> excluded = new ArrayList<>();
         for (Node child : children) {
@@ -127,16 +127,17 @@ List<Query> required = new ArrayList<>();
                 default -> required.add(clause(child, weight));
             }
         }
-depth--;
-Query matching = Clauses.with(Clauses.all(required), Occur.MUST_NOT, Clauses.any(excluded));
+        depth--;
+        Query matching = Clauses.with(Clauses.all(required), Occur.MUST_NOT, Clauses.any(excluded));
         return Clauses.with(matching, Occur.SHOULD, Clauses.any(optional));
     }
 
-private void descend() {
-if (++depth > Limits.OPERATOR_NESTING_MAX) {
-throw new SearchException("The query exceeds the limit of " + Limits.OPERATOR_NESTING_MAX + " nested operators");
-}
-}
+    private void descend() {
+        if (++depth > Limits.OPERATOR_NESTING_MAX) {
+            throw new SearchException(
+                    "The query exceeds the limit of " + Limits.OPERATOR_NESTING_MAX + " nested operators");
+        }
+    }
 
     /** Lucene collects a segment's matching points before it iterates over them. */
     private Query points(Query query) throws IOException {

@@ -46,11 +46,11 @@ public final class Slots {
 
             @Override
             public Relation compare(byte[] min, byte[] max) {
-if (slots.nextClearBit(slot(min)) > slot(max)) {
-return Relation.CELL_OUTSIDE_QUERY;
-}
-boolean allForeign = slots.previousSetBit(slot(max)) < slot(min);
-return allForeign ? Relation.CELL_INSIDE_QUERY : Relation.CELL_CROSSES_QUERY;
+                if (slots.nextClearBit(slot(min)) > slot(max)) {
+                    return Relation.CELL_OUTSIDE_QUERY;
+                }
+                boolean allForeign = slots.previousSetBit(slot(max)) < slot(min);
+                return allForeign ? Relation.CELL_INSIDE_QUERY : Relation.CELL_CROSSES_QUERY;
             }
         });
         return found.build().iterator();
