@@ -14,7 +14,9 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
@@ -28,6 +30,7 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
     private final Buffer reply = Buffer.buffer();
     private final Session session;
     private final HeldReplies held;
+    private final Queue<Args> commands = new ArrayDeque<>();
     private boolean submitted;
 
     private LocalClient(ReplyGate gate, Dispatcher dispatcher, long id, long nowMillis) {
@@ -56,23 +59,13 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
         client.held.begin();
         welcome.accept(session);
         registry.add(session);
-        for (Args args : commands) {
-            session.replies().clear();
-            if (!dispatcher.dispatch(session, args, null, 0, 0)) {
-                client.end("the server's clients are paused");
-                return client.answer.future();
-            }
-            if (session.replies().errors() > 0) {
-                break;
-            }
-        }
-        if (!session.isBlocked()) {
-            client.flushSoon();
-        }
+        client.commands.addAll(commands);
+        client.runCommands();
         return client.answer.future();
     }
 
     private void end(String failure) {
+        session.setProgress(null);
         dispatcher.forget(session);
         answer.tryFail(failure);
     }
@@ -84,7 +77,7 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
 
     @Override
     public void flushSoon() {
-        if (session.isBlocked() || submitted) {
+        if (session.isBlocked() || session.isPostponed() || submitted) {
             return;
         }
         submitted = true;
@@ -131,7 +124,26 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
     }
 
     @Override
-    public void resume() {}
+    public void resume() {
+        if (session.progress() != null) {
+            runCommands();
+        }
+    }
+
+    private void runCommands() {
+        while (!commands.isEmpty() && session.replies().errors() == 0) {
+            session.replies().clear();
+            if (!dispatcher.dispatch(session, commands.element(), null, 0, 0)) {
+                // A command that runs in slices continues later.
+                if (session.progress() == null) {
+                    end("the server's clients are paused");
+                }
+                return;
+            }
+            commands.remove();
+        }
+        flushSoon();
+    }
 
     @Override
     public String remoteAddress() {

@@ -39,7 +39,10 @@ public interface ExtensionState {
         return false;
     }
 
-    /** Returns this state's share of {@code used_memory}. Called before each command, so it must be cheap. */
+    /**
+     * Returns this state's share of {@code used_memory}. Called before each command, so it must be cheap. It must fall as soon as a
+     * key's removal is reported, or too many keys are evicted.
+     */
     long memoryBytes();
 
     /** Returns all heap memory of this state. Temporary memory counts here, and causes no eviction. */

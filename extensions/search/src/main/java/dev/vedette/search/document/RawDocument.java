@@ -33,14 +33,14 @@ public final class RawDocument {
     private final Map<String, List<byte[]>> copies = new TreeMap<>();
 
     private long bytes;
-    private long nextFieldExpiryMillis;
+    private long nextExpiryMillis;
     private byte @Nullable [] digest;
     private @Nullable String failure;
 
     private RawDocument(IndexDefinition definition, byte[] key, long expireAtMillis) {
         this.definition = definition;
         this.key = key;
-        this.nextFieldExpiryMillis = expireAtMillis;
+        this.nextExpiryMillis = expireAtMillis;
         String source = definition.filter();
         this.filter = source == null ? null : Filters.parsed(source);
         this.bytes = (long) DOCUMENT_OVERHEAD_BYTES + key.length;
@@ -93,8 +93,8 @@ public final class RawDocument {
             return List.of();
         }
         long expiry = content.fieldExpireAtMillis(field);
-        if (expiry >= 0 && (nextFieldExpiryMillis < 0 || expiry < nextFieldExpiryMillis)) {
-            nextFieldExpiryMillis = expiry;
+        if (expiry >= 0 && (nextExpiryMillis < 0 || expiry < nextExpiryMillis)) {
+            nextExpiryMillis = expiry;
         }
         return List.of(value);
     }
@@ -120,8 +120,8 @@ public final class RawDocument {
     }
 
     /** Returns the earliest expiry time of the key or a copied hash field in Unix milliseconds, or -1 if none has a TTL. */
-    public long nextFieldExpiryMillis() {
-        return nextFieldExpiryMillis;
+    public long nextExpiryMillis() {
+        return nextExpiryMillis;
     }
 
     /** Returns the digest of the copied values. With the same key and definition, equal digests mean equal results of {@link #parse}. */

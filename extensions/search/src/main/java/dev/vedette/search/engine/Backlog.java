@@ -5,7 +5,7 @@ import dev.vedette.search.limits.MemoryBudget.Use;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
 
-/** Estimates the time and memory of queued tasks, for backpressure. Guarded by the queue's lock. */
+/** Estimates the time and memory of queued tasks, for backpressure. Guarded by the engine's lock. */
 final class Backlog {
 
     private static final long MICROS_MAX = 200_000;
@@ -21,11 +21,13 @@ final class Backlog {
 
     private final long graphMicros;
     private final MemoryBudget.Share memory;
+    private final MemoryBudget.Share removedKeys;
     private long micros;
     private boolean backedUp;
 
     Backlog(IndexDefinition definition, MemoryBudget budget) {
         memory = budget.share(Use.QUEUES);
+        removedKeys = budget.share(Use.KEY_NAMES);
         long sum = 0;
         for (Attribute attribute : definition.attributes()) {
             if (attribute.type() instanceof Attribute.Vector vector && vector.algorithm() == Attribute.Algorithm.HNSW) {
@@ -63,7 +65,7 @@ final class Backlog {
             case Task.Remove remove -> (long) TASK_BYTES + remove.key().length;
             case Task.Barrier _, Task.Merged _, Task.IdleCheck _ -> TASK_BYTES;
         };
-        memory.add(sign * size);
+        (task instanceof Task.Remove ? removedKeys : memory).add(sign * size);
         micros += sign * (TASK_MICROS + size / BYTES_PER_MICRO + (task instanceof Task.Put ? graphMicros : 0));
     }
 }

@@ -10,10 +10,9 @@ import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.schema.IndexDefinition;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a queue's tasks to Lucene. Thread: one indexing thread at a time; the queue's lock orders them. */
+/** Applies an engine's tasks to Lucene. Thread: one indexing thread at a time; the engine's lock orders them. */
 final class Indexer {
 
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -31,10 +30,9 @@ final class Indexer {
     private final @Nullable IndexCache cache;
     private final Scheduler scheduler;
     private final MemoryBudget budget;
-    private final TaskQueue queue;
+    private final IndexEngine engine;
     private final MemoryEstimate memory;
     private final Failures failures;
-    private final Consumer<Throwable> failed;
     private @Nullable LuceneIndex lucene;
     private volatile @Nullable Merges merges;
     private long unpublishedChanges;
@@ -42,28 +40,24 @@ final class Indexer {
     private boolean busySinceIdleCheck;
 
     // Since the last refresh.
-    private long puts;
     private long removals;
     private long keyBytes;
 
-    /** @param failed must stop the queue; called on any thread */
     Indexer(
             IndexDefinition definition,
             @Nullable IndexCache cache,
             Scheduler scheduler,
             MemoryBudget budget,
-            TaskQueue queue,
+            IndexEngine engine,
             MemoryEstimate memory,
-            Failures failures,
-            Consumer<Throwable> failed) {
+            Failures failures) {
         this.definition = definition;
         this.cache = cache;
         this.scheduler = scheduler;
         this.budget = budget;
-        this.queue = queue;
+        this.engine = engine;
         this.memory = memory;
         this.failures = failures;
-        this.failed = failed;
     }
 
     boolean isMerging() {
@@ -73,38 +67,42 @@ final class Indexer {
 
     /** Applies tasks for a few milliseconds, or closes Lucene if the queue is stopped. */
     void runSlice() {
-        if (queue.isStopped()) {
+        if (engine.isStopped()) {
             close();
             return;
         }
         try {
             if (lucene == null) {
                 merges = new Merges(
-                        definition, scheduler, budget, completed -> queue.add(new Task.Merged(completed)), failed);
+                        definition,
+                        scheduler,
+                        budget,
+                        completed -> engine.add(new Task.Merged(completed)),
+                        engine::fail);
                 lucene = new LuceneIndex(definition, cache, merges, budget);
                 lucene.loadCache(budget.freeOffHeapBytes());
             }
             long start = System.nanoTime();
-            for (Task task = queue.peek();
+            for (Task task = engine.peek();
                     task != null && System.nanoTime() - start < SLICE_NANOS;
-                    task = queue.peek()) {
+                    task = engine.peek()) {
                 apply(task, lucene);
-                queue.done();
+                engine.done();
             }
             // Many small buffers together can exceed the budget too.
             if (budget.bytes(Use.BUFFERS) > 2 * budget.workingBytes()) {
                 refresh(lucene);
             }
         } catch (Throwable e) {
-            failed.accept(e);
+            engine.fail(e);
         }
-        queue.endSlice();
+        engine.endSlice();
     }
 
     private void scheduleIdleCheck() {
         idleCheckScheduled = true;
         busySinceIdleCheck = false;
-        scheduler.index(IDLE_MILLIS, () -> queue.add(new Task.IdleCheck()));
+        scheduler.index(IDLE_MILLIS, () -> engine.add(new Task.IdleCheck()));
     }
 
     private void apply(Task task, LuceneIndex index) throws IOException {
@@ -116,7 +114,7 @@ final class Indexer {
             case Task.Put put -> {
                 RawDocument document = put.document();
                 put(document, index);
-                puts++;
+                unpublishedChanges++;
                 keyBytes += (long) KEY_BYTES + document.key().length;
                 long buffered = index.bufferBytes() + keyBytes;
                 memory.buffered(buffered);
@@ -129,6 +127,7 @@ final class Indexer {
             }
             case Task.Remove(byte[] key) -> {
                 index.remove(key);
+                unpublishedChanges++;
                 if (++removals > BUFFERED_REMOVALS + index.documents() / DOCUMENTS_PER_BUFFERED_REMOVAL) {
                     refresh(index);
                 }
@@ -170,18 +169,16 @@ final class Indexer {
         index.remove(raw.key());
     }
 
-    /** Returns the queue's new snapshot, which stays open until the next refresh. One with unconfirmed documents is closed instead. */
+    /** Returns the engine's new snapshot, which stays open until the next refresh. One with unconfirmed documents is closed instead. */
     private ReaderSnapshot refresh(LuceneIndex index) throws IOException {
         ReaderSnapshot snapshot = index.refresh();
         memory.refreshed(index.segmentBytes(), index.documents(), index.segments(), removals);
-        unpublishedChanges += puts + removals;
         if (index.hasUnconfirmed()) {
             snapshot.close();
         } else {
-            queue.publish(snapshot, unpublishedChanges);
+            engine.publish(snapshot, unpublishedChanges);
             unpublishedChanges = 0;
         }
-        puts = 0;
         removals = 0;
         keyBytes = 0;
         return snapshot;
@@ -191,9 +188,9 @@ final class Indexer {
         LuceneIndex closing = lucene;
         lucene = null;
         try (closing) {
-            queue.publish(null, 0);
+            engine.publish(null, 0);
         } catch (IOException | RuntimeException e) {
-            failed.accept(e);
+            engine.fail(e);
         }
     }
 }

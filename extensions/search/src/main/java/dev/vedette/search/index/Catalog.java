@@ -178,7 +178,8 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
 
     private void recreate(Args command) {
         if (command.count() > 2 && command.is(0, "ft.create")) {
-            indexes.put(DefinitionParser.create(command, host::jsonPathError), true);
+            indexes.put(DefinitionParser.create(command, host::jsonPathError), true)
+                    .markLoaded();
         } else if (command.count() == 3 && command.is(0, "ft.aliasadd")) {
             setAlias(
                     command.text(1),

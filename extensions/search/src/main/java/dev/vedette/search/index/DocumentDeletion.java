@@ -57,9 +57,13 @@ final class DocumentDeletion {
         if (shards != null && shards.isMigrating()) {
             throw new SearchException("TRYAGAIN Cannot delete the documents during a slot migration");
         }
-        DocumentDeletion deletion = call.progress() instanceof DocumentDeletion started && started.index == index
+        DocumentDeletion deletion = call.progress() instanceof DocumentDeletion started
                 ? started
                 : new DocumentDeletion(host, indexes, index);
+        if (!deletion.isFor(index)) {
+            throw new SearchException(
+                    "ERR The index or its alias was changed during the deletion; some documents remain");
+        }
         BitSet slots = shards == null ? null : Queries.ownSlots(shards);
         long start = System.nanoTime();
         while (deletion.step(call, slots)) {
@@ -69,6 +73,12 @@ final class DocumentDeletion {
             }
         }
         return true;
+    }
+
+    /** Only an automatic rebuild retains the definition object. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isFor(LiveIndex other) {
+        return other.definition() == index.definition();
     }
 
     /** In this order, a concurrent refresh cannot hide a key. */
@@ -107,7 +117,7 @@ final class DocumentDeletion {
     }
 
     private boolean isDocument(byte[] key) {
-        KeyContent content = indexes.covering(key).contains(index) ? host.read(key) : null;
+        KeyContent content = indexes.covering(key).stream().anyMatch(this::isFor) ? host.read(key) : null;
         RawDocument document =
                 content == null ? null : RawDocument.copy(index.definition(), key, content, host.nowMillis());
         try {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Scans the keyspace and fills the queues of the indexes that are behind, in short slices. Thread: the event loop. */
 final class Feeder {
@@ -21,7 +22,6 @@ final class Feeder {
     private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
     private static final int KEYS_PER_TURN = 16;
 
-    /** Builds leave a thread for the writers of other indexes. */
     private static final int BUILDS_MAX = Scheduler.INDEXING_THREADS - 1;
 
     private final ExtensionHost host;
@@ -33,6 +33,9 @@ final class Feeder {
 
     /** Only the first few are fed. */
     private final SequencedSet<LiveIndex> builds = new LinkedHashSet<>();
+
+    /** The builds for which a query has waited. They are fed out of turn. */
+    private final Set<LiveIndex> awaited = new HashSet<>();
 
     /** The builds whose last key is queued. */
     private final Set<LiveIndex> finishing = new HashSet<>();
@@ -70,7 +73,10 @@ final class Feeder {
 
     void build(LiveIndex index) {
         builds.add(index);
-        scan(index);
+        if (index.awaitsScan()) {
+            scan.add(index);
+        }
+        schedule();
     }
 
     void scan(LiveIndex index) {
@@ -78,9 +84,14 @@ final class Feeder {
         schedule();
     }
 
-    void remove(LiveIndex index) {
+    private void endBuild(LiveIndex index) {
         builds.remove(index);
+        awaited.remove(index);
         finishing.remove(index);
+    }
+
+    void remove(LiveIndex index) {
+        endBuild(index);
         lagging.remove(index);
         scan.remove(index);
         host.resumeWriters();
@@ -96,6 +107,9 @@ final class Feeder {
 
     /** Returns whether a barrier would now follow all keys of the index. Queues the expired keys, now or later. */
     boolean catchUp(LiveIndex index) {
+        if (builds.contains(index) && awaited.add(index)) {
+            schedule();
+        }
         if (!lagging.contains(index)) {
             feed(index::queueChange);
             if ((index.hasUnqueuedChanges() || index.holdsWriters()) && lagging.add(index)) {
@@ -105,17 +119,9 @@ final class Feeder {
         return index.isBuildQueued() && !index.hasUnqueuedChanges();
     }
 
-    /** Moves a build to the front, because a query needs it. */
-    void prefer(LiveIndex index) {
-        if (builds.contains(index)) {
-            builds.addFirst(index);
-            schedule();
-        }
-    }
-
     /** Works for one index during a command. Returns false if it must wait for the engine. */
     boolean stepFor(LiveIndex index) {
-        return index.queueChange() || index.queueScanned() || mayScan() && scan.step();
+        return feed(index::queueChange) || feed(index::queueScanned) || mayScan() && scan.step();
     }
 
     /** Gives the next build its turn, and resumes the indexes that have waited for memory. */
@@ -161,7 +167,8 @@ final class Feeder {
         for (LiveIndex index : List.copyOf(lagging)) {
             progressed |= feedChanges(index);
         }
-        for (LiveIndex index : builds.stream().limit(BUILDS_MAX).toList()) {
+        for (LiveIndex index : Stream.concat(awaited.stream(), builds.stream().limit(BUILDS_MAX))
+                .toList()) {
             // The scan comes first, because FT.INFO waits for its count.
             if (!(scanned && index.awaitsScan())) {
                 progressed |= feedBuild(index);
@@ -189,8 +196,7 @@ final class Feeder {
             onAdvanced.accept(index);
             index.engine()
                     .whenApplied(() -> host.later(() -> {
-                        builds.remove(index);
-                        finishing.remove(index);
+                        endBuild(index);
                         onBuilt.accept(index);
                         schedule();
                     }));

@@ -85,7 +85,7 @@ final class Indexes {
         prefixes.add(index);
         host.watchKeys(true);
         supervisor.start();
-        if (scans) {
+        if (scans || host.isLoading()) {
             feeder.build(index);
         }
         return index;

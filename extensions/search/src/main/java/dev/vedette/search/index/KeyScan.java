@@ -2,8 +2,10 @@ package dev.vedette.search.index;
 
 import dev.vedette.store.extension.ExtensionHost;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,9 +20,12 @@ final class KeyScan {
     private final ExtensionHost host;
     private final Prefixes prefixes;
     private final Consumer<LiveIndex> onScanned;
-    private Set<LiveIndex> current = new HashSet<>();
-    private Set<LiveIndex> next = new HashSet<>();
+    private final Map<LiveIndex, Count> current = new HashMap<>();
+    private final Set<LiveIndex> next = new HashSet<>();
     private long cursor;
+
+    /** The keys that an index covers, including all changes up to a {@link LiveIndex#keysVersion}. */
+    record Count(long version, long keys) {}
 
     KeyScan(ExtensionHost host, Prefixes prefixes, Consumer<LiveIndex> onScanned) {
         this.host = host;
@@ -30,7 +35,7 @@ final class KeyScan {
 
     /** Has no effect on an index that takes part in the current pass. */
     void add(LiveIndex index) {
-        if (!current.contains(index)) {
+        if (!current.containsKey(index)) {
             next.add(index);
         }
     }
@@ -46,23 +51,23 @@ final class KeyScan {
             if (next.isEmpty()) {
                 return false;
             }
-            current = next;
-            next = new HashSet<>();
+            next.forEach(index -> current.put(index, new Count(index.keysVersion(), 0)));
+            next.clear();
             cursor = 0;
-            current.forEach(index -> index.count().scanStarted());
         }
         List<byte[]> keys = new ArrayList<>();
         cursor = host.scanKeys(cursor, KEYS_PER_STEP, keys::add);
         for (byte[] key : keys) {
             for (LiveIndex index : prefixes.covering(key)) {
-                if (current.contains(index)) {
-                    index.scanned(key);
+                Count count = current.get(index);
+                if (count != null && index.scanned(key)) {
+                    current.put(index, new Count(count.version(), count.keys() + 1));
                 }
             }
         }
         if (cursor == 0) {
             current.forEach(LiveIndex::scanEnded);
-            current.forEach(onScanned);
+            current.keySet().forEach(onScanned);
             current.clear();
         }
         return true;

@@ -39,7 +39,7 @@ final class LiveIndex {
     private final ExtensionHost host;
     private final MemoryBudget budget;
     private final IndexEngine engine;
-    private final FieldExpiries fieldExpiries;
+    private final Expiries expiries;
     private final MemoryBudget.Share names;
 
     /** The keys that the build's scan has found. */
@@ -48,8 +48,10 @@ final class LiveIndex {
     /** The changed keys that did not fit in the queue, because a transaction, a master's stream or the AOF cannot be paused. */
     private final SequencedSet<String> overflow = new LinkedHashSet<>();
 
-    private final KeyCount count = new KeyCount();
     private final boolean skipsOldKeys;
+    private KeyScan.Count count = new KeyScan.Count(-1, 0);
+    private long keysVersion;
+    private boolean loaded;
     private boolean awaitsScan;
     private long builtKeys;
     private @Nullable String failure;
@@ -63,9 +65,10 @@ final class LiveIndex {
         this.definition = definition;
         this.host = host;
         this.budget = budget;
+        loaded = host.isLoading();
         awaitsScan = scans;
         skipsOldKeys = !scans;
-        fieldExpiries = new FieldExpiries(budget);
+        expiries = new Expiries(budget);
         names = budget.share(Use.KEY_NAMES);
         engine = engines.apply(this);
     }
@@ -79,12 +82,26 @@ final class LiveIndex {
         return engine;
     }
 
-    KeyCount count() {
-        return count;
+    /** Increases with each change of a covered key. */
+    long keysVersion() {
+        return keysVersion;
+    }
+
+    long countedVersion() {
+        return count.version();
     }
 
     boolean skipsOldKeys() {
         return skipsOldKeys;
+    }
+
+    /** Returns whether the index came with the dataset, rather than from a client. */
+    boolean isLoaded() {
+        return loaded;
+    }
+
+    void markLoaded() {
+        loaded = true;
     }
 
     /** Returns the error for queries once the index is closed, and null before. */
@@ -99,18 +116,19 @@ final class LiveIndex {
         unbuilt = new ArrayDeque<>();
         overflow.clear();
         names.set(0);
-        fieldExpiries.clear();
+        expiries.clear();
         engine.close();
     }
 
     // ------------------------------------------------------------------ changes
 
     void keyChanged(byte[] key) {
-        count.keyChanged();
+        keysVersion++;
         if (failure != null) {
             return;
         }
-        if (mayQueue()) {
+        // A removal is no larger than the key's name, and eviction must see its effect at once.
+        if (mayQueue() || host.read(key) == null && !overflow.contains(ByteText.of(key))) {
             update(key);
         } else if (overflow.add(ByteText.of(key))) {
             names.add((long) OVERFLOW_KEY_BYTES + key.length);
@@ -122,7 +140,7 @@ final class LiveIndex {
         if (!hasUnqueuedChanges() || !mayQueue()) {
             return false;
         }
-        byte[] key = fieldExpiries.takeDue(host.nowMillis());
+        byte[] key = expiries.dueKey(host.nowMillis());
         if (key == null) {
             key = ByteText.bytes(overflow.removeFirst());
             names.add(-(long) OVERFLOW_KEY_BYTES - key.length);
@@ -132,7 +150,7 @@ final class LiveIndex {
     }
 
     boolean hasUnqueuedChanges() {
-        return !overflow.isEmpty() || fieldExpiries.isDue(host.nowMillis());
+        return !overflow.isEmpty() || expiries.isDue(host.nowMillis());
     }
 
     boolean holdsWriters() {
@@ -161,7 +179,7 @@ final class LiveIndex {
     private @Nullable RawDocument copy(byte[] key) {
         KeyContent content = host.read(key);
         RawDocument document = content == null ? null : RawDocument.copy(definition, key, content, host.nowMillis());
-        fieldExpiries.set(key, document == null ? -1 : document.nextFieldExpiryMillis());
+        expiries.set(key, document == null ? -1 : document.nextExpiryMillis());
         return document;
     }
 
@@ -171,21 +189,22 @@ final class LiveIndex {
         return awaitsScan;
     }
 
-    void scanned(byte[] key) {
+    /** Returns whether the key has the index's type. */
+    boolean scanned(byte[] key) {
         KeyContent content = host.read(key);
         if (content == null || (content.json() != null) != (definition.keyType() == IndexDefinition.KeyType.JSON)) {
-            return;
+            return false;
         }
-        count.keyScanned();
         if (awaitsScan) {
             unbuilt.add(key);
             names.add((long) SCANNED_KEY_BYTES + key.length);
         }
+        return true;
     }
 
-    void scanEnded() {
+    void scanEnded(KeyScan.Count counted) {
         awaitsScan = false;
-        count.scanEnded();
+        count = counted;
     }
 
     /** Queues one key of the build. Returns false if there is none, or if the queue is full. */
@@ -206,8 +225,9 @@ final class LiveIndex {
         return true;
     }
 
+    /** The AOF delivers its keys as changes, so the overflow belongs to the build too. */
     boolean isBuildQueued() {
-        return !awaitsScan && unbuilt.isEmpty();
+        return !awaitsScan && unbuilt.isEmpty() && overflow.isEmpty();
     }
 
     /** Extrapolates the memory that the rest of the build needs. */
@@ -222,6 +242,13 @@ final class LiveIndex {
     List<byte[]> unqueuedKeys() {
         return Stream.concat(unbuilt.stream(), overflow.stream().map(ByteText::bytes))
                 .toList();
+    }
+
+    /** Returns whether the index has few documents and little queued work. */
+    boolean isSmall() {
+        IndexEngine.Load load = engine.load();
+        long keys = awaitsScan ? host.keyCount() : engine.documents() + unbuilt.size() + overflow.size();
+        return keys < NEARLY_CURRENT_KEYS && !load.buildBackedUp() && !load.writesBackedUp();
     }
 
     /** Returns whether an exact status would take long. */

@@ -27,8 +27,7 @@ final class PendingQuery {
         this.slots = slots;
         this.onlyStatus = onlyStatus;
         host.reportChanges();
-        keysVersion = index.count().version();
-        indexes.feeder().prefer(index);
+        keysVersion = index.keysVersion();
     }
 
     LiveIndex index() {
@@ -43,7 +42,7 @@ final class PendingQuery {
         IndexStatus estimate = null;
         String failure = index.failure();
         if (onlyStatus && index.isFarBehind()) {
-            if (!index.count().includes(keysVersion)) {
+            if (index.countedVersion() < keysVersion) {
                 indexes.feeder().scan(index);
                 return null;
             }

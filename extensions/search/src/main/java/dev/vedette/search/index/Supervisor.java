@@ -100,15 +100,15 @@ final class Supervisor {
                 index.definition().attributes().stream().anyMatch(each -> each.type() instanceof Attribute.Vector);
         long restMin = index.remainingBytes() * (vectors ? 7 : 4) / 8;
         // Eviction frees memory as the index grows, and shortens the rest.
-        if (host.evict() ? budget.freeDocumentBytes() < 0 : freeBytes() < restMin) {
+        if (host.evict() ? budget.freeDocumentBytes() < 0 : freeBytes(index.isLoaded()) < restMin) {
             doesNotFit(index, bytes + index.remainingBytes());
         }
     }
 
-    /** The tolerance lets a server that was filled up to maxmemory rebuild its indexes after a restart. */
-    private long freeBytes() {
+    /** A full server exceeds maxmemory by its last batch of writes, and must still keep its indexes across a restart. */
+    private long freeBytes(boolean loaded) {
         FreeMemory free = host.freeMemory();
-        return Math.min(budget.freeDocumentBytes(), free.dataBytes() + free.dataLimitBytes() / 16);
+        return Math.min(budget.freeDocumentBytes(), free.dataBytes() + free.dataLimitBytes() / (loaded ? 2 : 16));
     }
 
     /** Protects the process when data grows that cannot be rejected, or when no memory is left to merge deleted documents away. */
@@ -155,7 +155,7 @@ final class Supervisor {
     }
 
     private void retry() {
-        long free = Math.max(0, Math.min(freeBytes(), budget.freeForRebuildBytes()));
+        long free = Math.max(0, Math.min(freeBytes(false), budget.freeForRebuildBytes()));
         for (Map.Entry<LiveIndex, Retry> entry : Map.copyOf(failed).entrySet()) {
             Retry retry = entry.getValue();
             double keysLeft = Math.min(1, (double) host.keyCount() / Math.max(1, retry.keyCount()));

@@ -26,10 +26,6 @@ public record Deadline(long nanos, BooleanSupplier wanted, QueryMemory memory) {
         return new Deadline(nanos, wanted, new QueryMemory(budget));
     }
 
-    public Deadline notAfter(long otherNanos) {
-        return otherNanos - nanos < 0 ? new Deadline(otherNanos, wanted, memory) : this;
-    }
-
     public long nanosLeft() {
         return nanos - System.nanoTime();
     }

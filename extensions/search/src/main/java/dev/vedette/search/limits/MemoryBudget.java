@@ -9,7 +9,7 @@ public final class MemoryBudget {
     public enum Use {
         /** The live documents' share of the other uses. Only this counts towards maxmemory. */
         DOCUMENTS,
-        /** The names of keys that have yet to be queued. */
+        /** The names of keys that have yet to be copied or removed. */
         KEY_NAMES,
         QUEUES,
         BUFFERS,

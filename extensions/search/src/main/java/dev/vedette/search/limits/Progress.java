@@ -4,11 +4,9 @@ package dev.vedette.search.limits;
 public final class Progress {
 
     private static final int STEPS_PER_CHECK = 1024;
-    private static final long NANOS_PER_YIELD = 1_000_000;
 
     private final Deadline deadline;
     private int stepsLeft;
-    private long checkedNanos = System.nanoTime();
 
     public Progress(Deadline deadline) {
         this.deadline = deadline;
@@ -21,13 +19,8 @@ public final class Progress {
         }
     }
 
-    /** Checks the deadline now, but lets other queries run only once per millisecond. */
     public void check() {
         stepsLeft = STEPS_PER_CHECK;
-        long now = System.nanoTime();
-        if (now - checkedNanos >= NANOS_PER_YIELD || now - deadline.nanos() >= 0) {
-            deadline.check();
-            checkedNanos = System.nanoTime();
-        }
+        deadline.check();
     }
 }

@@ -29,6 +29,7 @@ public final class Scheduler implements AutoCloseable {
     private final ScheduledThreadPoolExecutor shortMerges = pool("merge", MERGE_THREADS);
     private final ScheduledThreadPoolExecutor longMerges = pool("long-merge", MERGE_THREADS);
     private final ScheduledThreadPoolExecutor queries = pool("query", 2 * QUERIES_PER_INDEX);
+    private final Lane graphs = new Lane(indexing, INDEXING_THREADS - 1);
     private final Semaphore longMergeSlots = new Semaphore(MERGE_THREADS);
 
     private static ScheduledThreadPoolExecutor pool(String name, int threads) {
@@ -49,6 +50,11 @@ public final class Scheduler implements AutoCloseable {
     /** Runs a few milliseconds of one index's work. */
     public void index(long delayMillis, Runnable slice) {
         var _ = indexing.schedule(slice, delayMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs a slice that may take seconds. Such slices leave one thread for the others. */
+    public void indexGraph(Runnable slice) {
+        graphs.execute(slice);
     }
 
     public void shortMerge(Runnable merge) {

@@ -167,11 +167,11 @@ class RawDocumentTest {
         Map<String, Long> expiries = Map.of("expired", 5L, "late", 4000L, "s", 3000L, "other", 2000L);
         RawDocument raw =
                 copy("SCORE_FIELD s SCHEMA expired TAG late TAG", new TestContent(-1, null, fields, expiries));
-        assertEquals(3000, raw.nextFieldExpiryMillis());
+        assertEquals(3000, raw.nextExpiryMillis());
         assertEquals(
                 List.of("late"),
                 List.copyOf(requireNonNull(raw.parse()).values().keySet()));
-        assertEquals(-1, copy("SCHEMA late TAG", hash(fields)).nextFieldExpiryMillis());
+        assertEquals(-1, copy("SCHEMA late TAG", hash(fields)).nextExpiryMillis());
     }
 
     @Test

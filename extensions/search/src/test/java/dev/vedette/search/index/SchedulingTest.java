@@ -6,15 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Args;
 import dev.vedette.search.PausedIndexing;
 import dev.vedette.search.SearchServer;
+import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.store.MemoryClient;
+import dev.vedette.store.StoreServer;
+import dev.vedette.store.connection.LocalClient;
+import dev.vedette.store.state.disk.LoadState;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,12 +90,15 @@ class SchedulingTest {
     @Test
     void theQueriesOfATransactionShareOneTimeLimit() {
         write("d:", 1000);
+        store.run("FT.CREATE current SCHEMA n NUMERIC");
+        assertEquals("1000", store.run("FT.SEARCH current * LIMIT 0 0"));
         try (PausedIndexing _ = pause()) {
-            store.run("FT.CREATE i SCHEMA n NUMERIC");
+            store.run("FT.CREATE i SCHEMA v VECTOR HNSW 6 TYPE FLOAT32 DIM 768 DISTANCE_METRIC L2");
             store.run("MULTI");
             for (int i = 0; i < 100; i++) {
                 store.run("FT.SEARCH i *");
             }
+            store.run("FT.SEARCH current * LIMIT 0 0");
             long start = System.nanoTime();
             var replies = store.call("EXEC").elements();
             assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(10));
@@ -97,6 +107,22 @@ class SchedulingTest {
                     replies.stream()
                             .filter(reply -> text(reply).startsWith("TRYAGAIN"))
                             .count());
+            assertEquals("1000", text(replies.getLast()), "a search that need not wait still runs");
+        }
+    }
+
+    @Test
+    void graphsLeaveAThreadForSmallIndexes() {
+        CompletableFuture<Boolean> graphsBuilt = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < 20; i++) {
+                store.catalog().scheduler().indexGraph(graphsBuilt::join);
+            }
+            store.run("FT.CREATE i SCHEMA v VECTOR HNSW 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2");
+            write("d:", 10);
+            assertEquals("10", store.run("FT.SEARCH i * LIMIT 0 0"));
+        } finally {
+            graphsBuilt.complete(true);
         }
     }
 
@@ -128,6 +154,75 @@ class SchedulingTest {
         assertEquals("2", store.run("DBSIZE"));
         assertEquals("2", store.run("EXISTS d:7 d:invalid"));
         assertEquals("", store.run("FT._LIST"));
+    }
+
+    @Test
+    void ddDoesNotFollowAnAliasToAnotherIndex() {
+        write("d:", 100_000);
+        store.run("HSET e:1 n 1");
+        try (PausedIndexing _ = pause()) {
+            store.run("FT.CREATE old PREFIX 1 d: SCHEMA n NUMERIC");
+            store.run("FT.CREATE new PREFIX 1 e: SCHEMA n NUMERIC");
+            store.run("FT.ALIASADD live old");
+            assertNull(store.client.command("FT.DROPINDEX", "live", "DD"));
+            store.catalog().setAlias("live", "new");
+            assertTrue(text(store.client.awaitNext()).startsWith("ERR The index or its alias"));
+        }
+        assertEquals("1", store.run("EXISTS e:1"));
+        assertEquals("new old", store.run("FT._LIST"));
+    }
+
+    @Test
+    void ddFromTheConsoleRunsAllItsSlices() {
+        write("d:", 100_000);
+        store.run("FT.CREATE i SCHEMA n NUMERIC");
+        StoreServer server = store.server.store;
+        var reply = LocalClient.run(
+                server.dataset.gate,
+                server.instance.clock,
+                server.clients.registry,
+                server.dispatcher,
+                Session::trust,
+                List.of(Args.of("FT.DROPINDEX", "i", "DD")));
+        store.server.await(reply::isComplete);
+        assertEquals("+OK\r\n", String.valueOf(reply.result()));
+        assertEquals("0", store.run("DBSIZE"));
+    }
+
+    @Test
+    void aBuildIncludesTheChangesThatDidNotFitInTheQueue() {
+        MemoryBudget.Share otherQueues = store.catalog().budget().share(MemoryBudget.Use.QUEUES);
+        otherQueues.set(128 << 20);
+        LoadState load = store.server.store.dataset.persistence.load;
+        store.run("FT.CREATE i SCHEMA n NUMERIC");
+        load.announce(0);
+        store.server.advance(0);
+        load.end();
+        write("d:", 1);
+        store.catalog().host().reportChanges();
+        store.server.advance(100);
+        store.server.advance(100);
+        assertTrue(store.catalog().isBuilding());
+
+        otherQueues.set(0);
+        store.server.advance(100);
+        store.server.await(() -> !store.catalog().isBuilding());
+        assertEquals("1", store.info("i", "num_docs"));
+    }
+
+    @Test
+    void evictionStopsInTimeWhileIndexingIsBehind() {
+        store.run("FT.CREATE i SCHEMA v VECTOR FLAT 6 TYPE INT8 DIM 1024 DISTANCE_METRIC L2");
+        for (int i = 0; i < 1000; i++) {
+            store.call("HSET", i, "v", new byte[1024]);
+        }
+        assertEquals("1000", store.run("FT.SEARCH i * LIMIT 0 0"));
+        try (PausedIndexing _ = pause()) {
+            store.catalog().budget().add(MemoryBudget.Use.QUEUES, 128 << 20);
+            long limit = store.server.store.memory.usage.usedBytes() - 1_000_000;
+            store.run("CONFIG SET maxmemory-eviction-tenacity 100 maxmemory-policy allkeys-random maxmemory " + limit);
+            assertEquals(800, Double.parseDouble(store.run("DBSIZE")), 50);
+        }
     }
 
     @Test

@@ -70,6 +70,17 @@ class SupervisorTest {
     }
 
     @Test
+    void aFullServerKeepsItsIndexAcrossALoad() {
+        write(500);
+        store.run(CREATE);
+        store.server.await(() -> !store.catalog().isBuilding());
+        store.run("CONFIG SET maxmemory " + store.server.store.memory.usage.usedBytes() * 4 / 5);
+        store.server.store.dataset.extensions.loaded(store.catalog().definitions());
+        store.server.await(() -> !store.catalog().isBuilding());
+        assertEquals("500", store.run(COUNT));
+    }
+
+    @Test
     void segmentsCountOffHeapAndADropReturnsAllMemory() {
         store.run(CREATE);
         write(500);

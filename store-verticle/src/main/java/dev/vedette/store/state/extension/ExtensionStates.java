@@ -312,21 +312,12 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         return sum(Host::viewBytes);
     }
 
-    /**
-     * Records the eviction of a key of database 0, and returns the estimated memory that the states will free for it.
-     *
-     * @param dataBytes the size of the database before the eviction
-     */
-    public long evicted(byte[] key, long keyBytes, long dataBytes) {
-        long bytes = 0;
+    /** Reports the changed keys now, and returns the resulting decrease of {@link #memoryBytes}. */
+    public long reportEviction() {
+        long before = memoryBytes();
         for (Host host : hosts) {
-            bytes += host.evicted(key, keyBytes, dataBytes);
+            host.reportChanges();
         }
-        return bytes;
-    }
-
-    /** Returns the part of {@link #memoryBytes} that belongs to evicted keys; see {@link EvictionCredit}. */
-    public long evictionCreditBytes() {
-        return sum(Host::evictionCreditBytes);
+        return Math.max(0, before - memoryBytes());
     }
 }

@@ -38,7 +38,6 @@ final class Host implements ExtensionHost {
     private final JsonDocument.PathSyntax paths;
     private final Runnable onInterestChanged;
     private final KeyViews views;
-    private final EvictionCredit credit = new EvictionCredit();
 
     /** Null only while the extension creates it. */
     private @Nullable ExtensionState state;
@@ -267,7 +266,7 @@ final class Host implements ExtensionHost {
         }
     }
 
-    // ------------------------------------------------------------------ backpressure and eviction
+    // ------------------------------------------------------------------ backpressure
 
     /** Returns whether a writer of the key must wait. If so, {@link #resumeWriters} resumes the postponed clients. */
     boolean postponesWriter(byte[] key) {
@@ -282,18 +281,5 @@ final class Host implements ExtensionHost {
             writersWait = false;
             later(pauses::resumeClients);
         }
-    }
-
-    /** See {@link ExtensionStates#evicted}. */
-    long evicted(byte[] key, long keyBytes, long dataBytes) {
-        return changed.contains(new ByteKey(key))
-                ? credit.add(keyBytes, dataBytes, state().memoryBytes(), instance.clock.nowMillis())
-                : 0;
-    }
-
-    long evictionCreditBytes() {
-        return credit.isEmpty()
-                ? 0
-                : credit.bytes(state().memoryBytes(), instance.clock.nowMillis(), state().isBackedUp());
     }
 }

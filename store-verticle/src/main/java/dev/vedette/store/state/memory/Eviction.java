@@ -169,7 +169,7 @@ public final class Eviction {
         }
         long freed = before - database.dataBytes();
         dataset.keyChanges.evicted(database, key);
-        return database.number() == 0 ? freed + dataset.extensions.evicted(key, freed, before) : freed;
+        return freed + dataset.extensions.reportEviction();
     }
 
     /**

@@ -68,13 +68,7 @@ public final class MemoryUse {
             clients.refresh();
             used = usedBytes();
         }
-        return Math.max(
-                0,
-                used
-                        - notCountedBytes()
-                        - clients.sum().trackedOutput()
-                        - dataset.extensions.evictionCreditBytes()
-                        - limit);
+        return Math.max(0, used - notCountedBytes() - clients.sum().trackedOutput() - limit);
     }
 
     /** Returns mem_not_counted_for_evict: used memory that does not count towards maxmemory. */

@@ -220,7 +220,7 @@ class ExtensionStatesTest {
     }
 
     @Test
-    void evictionCreditsTheStateOfEvictedKeysBeforeItIsFreed() {
+    void evictionCountsTheStateOfEvictedKeys() {
         send("PROBE.WATCH a:");
         for (int i = 0; i < 1000; i++) {
             client.command("HSET", "a:" + i, "f", "v".repeat(1000));
@@ -232,7 +232,8 @@ class ExtensionStatesTest {
         assertEquals(before + probe.bytes, server.store.memory.usage.usedBytes());
         assertTrue(info("memory").contains("mem_search_indexes:4000000"));
 
-        // Each key accounts for about 5,000 bytes, of which it frees a fifth at once.
+        // Each key accounts for about 5,000 bytes, of which a fifth is in the keyspace.
+        probe.onChange = _ -> probe.bytes -= 4000;
         send("CONFIG SET maxmemory-policy allkeys-random maxmemory " + (before + probe.bytes - 1_000_000));
         for (int i = 0; i < 50; i++) {
             send("PING");
@@ -242,9 +243,9 @@ class ExtensionStatesTest {
         assertTrue(evicted >= 150 && evicted <= 250, "evicted " + evicted);
         assertEquals(evicted, probe.reported.size());
 
-        server.advance(5000);
+        probe.bytes = 4_000_000;
         send("PING");
-        assertTrue(1000 - probe.host().keyCount() > evicted, "the credit expires if the state frees nothing");
+        assertTrue(1000 - probe.host().keyCount() > evicted, "eviction continues if the state has freed nothing");
     }
 
     @Test
