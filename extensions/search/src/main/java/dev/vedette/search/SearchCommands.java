@@ -49,7 +49,7 @@ final class SearchCommands {
             reads("ft.explaincli", "Returns a query's parse tree as lines.", -3).syntax("index query [option+]"),
             reads("ft.hybrid", "Combines the rankings of a text query and a vector query.", -7)
                     .since("8.4.0")
-                    .syntax("index SEARCH=query clause+"),
+                    .syntax("index SEARCH=query VSIM=attribute vector [clause+]"),
             reads("ft.profile", "Runs a query, and reports its times and counts.", -5)
                     .since("2.2.0")
                     .syntax("index type [LIMITED] QUERY query+"),
