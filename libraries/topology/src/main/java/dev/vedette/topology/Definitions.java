@@ -43,6 +43,11 @@ public record Definitions(Map<String, String> entries, Set<String> followers) {
         Draft.require(bytes <= TOTAL_BYTES_MAX, "A cluster's definitions are limited to " + TOTAL_BYTES_MAX + " bytes");
     }
 
+    static void clear(Draft draft, MapChange.ClearDefinitions flush) {
+        Draft.require(draft.shard(flush.shardId()).epoch() == flush.epoch(), "The flushed master has been replaced");
+        draft.definitions = new Definitions(Map.of(), draft.definitions.followers);
+    }
+
     /** Returns the patch that leads to {@code next}, or null if nothing differs. */
     @Nullable
     Definitions patchTo(Definitions next) {

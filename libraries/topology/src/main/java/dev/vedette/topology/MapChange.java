@@ -97,5 +97,6 @@ public sealed interface MapChange {
     /** Applies the patch if the expected entries are current. An empty text stands for a missing entry. */
     record Define(Map<String, String> expected, Definitions patch) implements MapChange {}
 
-    record ClearDefinitions() implements MapChange {}
+    /** Removes all definitions for a flush of the shard, unless a failover has discarded that flush since. */
+    record ClearDefinitions(String shardId, long epoch) implements MapChange {}
 }

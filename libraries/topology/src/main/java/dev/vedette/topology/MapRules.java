@@ -2,8 +2,6 @@ package dev.vedette.topology;
 
 import static dev.vedette.topology.Draft.require;
 
-import java.util.Map;
-
 /** The only way in which a map changes. Every voter applies the same changes in the same order. */
 public final class MapRules {
 
@@ -50,8 +48,7 @@ public final class MapRules {
             case MapChange.CommitMigration commit -> SlotRules.commit(draft, commit);
             case MapChange.AbortMigration abort -> SlotRules.end(draft, abort.id());
             case MapChange.Define define -> Definitions.define(draft, define);
-            case MapChange.ClearDefinitions _ ->
-                draft.definitions = new Definitions(Map.of(), draft.definitions.followers());
+            case MapChange.ClearDefinitions clear -> Definitions.clear(draft, clear);
         }
         return draft;
     }

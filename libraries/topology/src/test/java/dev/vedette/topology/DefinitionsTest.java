@@ -42,7 +42,12 @@ class DefinitionsTest {
                 Map.of("j", "two"), map.after(set("i", "one", "")).definitions().entries());
         assertEquals(
                 new Definitions(Map.of(), Set.of("a")),
-                map.after(new MapChange.ClearDefinitions()).definitions());
+                map.after(new MapChange.ClearDefinitions("a", 1)).definitions());
+    }
+
+    @Test
+    void aFlushOfAFormerMasterRemovesNothing() {
+        assertEquals(map, map.after(new MapChange.ClearDefinitions("a", 0)));
     }
 
     @Test

@@ -29,7 +29,8 @@ final class HandOverSteps {
     static Master request(StepContext t, Master master, boolean coordinated) {
         Replica chosen =
                 FailoverSteps.candidate(t, master.with(master.failover().ordered()));
-        if (chosen != null && chosen.node().persistence().loadingIndexes() && FailoverSteps.isAvailable(master)) {
+        boolean mayWait = FailoverSteps.isAvailable(master) && !isUnreachable(t, master);
+        if (mayWait && chosen != null && chosen.node().persistence().loadingIndexes()) {
             return postpone(t, master, chosen, coordinated);
         }
         QuorumView view = master.quorum();
@@ -38,24 +39,27 @@ final class HandOverSteps {
     }
 
     private static Master postpone(StepContext t, Master master, Replica chosen, boolean coordinated) {
-        if (master.failover().handOver() != HandOver.POSTPONED) {
+        Failover failover = master.failover().coordinated(coordinated);
+        if (failover.handOver() != HandOver.POSTPONED) {
             t.log("The failover waits until " + chosen.address() + " has built its search indexes");
+            failover = failover.handingOver(HandOver.POSTPONED).to(State.NONE, t.now());
         }
-        return master.with(master.failover().handingOver(HandOver.POSTPONED).coordinated(coordinated));
+        return master.with(failover);
     }
 
-    /** Repeats a postponed request. It is dropped if the master fails, because it would promote without a majority. */
+    /** Repeats a postponed request. It promotes without a majority, so an old one must not act on what may be a partition. */
     static Master resume(StepContext t, Master master) {
-        if (master.failover().handOver() != HandOver.POSTPONED) {
+        Failover failover = master.failover();
+        if (failover.handOver() != HandOver.POSTPONED) {
             return master;
         }
         if (master.node().health().down() || t.state.unsaved() != null) {
             t.warn("-failover-abort-no-handover", master);
-            return master.with(master.failover().handingOver(HandOver.NOT_ASKED));
+            return master.with(failover.handingOver(HandOver.NOT_ASKED));
         }
-        return FailoverSteps.isAvailable(master)
-                ? request(t, master, master.failover().coordinated())
-                : master;
+        boolean recent = t.at.since(failover.stateSinceMs()) <= DEADLINE_MS;
+        boolean mayStart = isUnreachable(t, master) ? recent : FailoverSteps.isAvailable(master);
+        return mayStart ? request(t, master, failover.coordinated()) : master;
     }
 
     /** Returns true if the master cannot take part in the failover, so that only a direct promotion remains. */
@@ -103,11 +107,8 @@ final class HandOverSteps {
                 return master;
             }
             if (chosen.node().persistence().loadingIndexes()) {
-                return postpone(
-                        t,
-                        FailoverSteps.abort(t, master, 0, 0),
-                        chosen,
-                        master.failover().coordinated());
+                Master aborted = FailoverSteps.abort(t, master, 0, 0);
+                return postpone(t, aborted, chosen, master.failover().coordinated());
             }
             int listed = info.replicas().indexOf(chosen.address());
             if (listed < 0 || info.role() == Role.REPLICA) {

@@ -51,10 +51,40 @@ class PlannedFailoverTest {
         cluster.node(6381).crash();
         replica.loadingIndexes = true;
         cluster.run(11_000);
-        request(1).run(1000);
-        master.crash();
-        cluster.run(cluster.master(1).settings().downAfterMs() + 3000).assertMaster(replica);
+        request(1).run(10_000);
+        master.pause();
+        cluster.run(4000).assertMaster(master);
+        cluster.run(cluster.master(1).settings().downAfterMs()).assertMaster(replica);
         assertEquals(Failover.HandOver.NOT_ASKED, cluster.master(1).failover().handOver());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 5000})
+    void aFrozenMasterIsReplacedWithoutWaitingForIndexes(long frozenMs) {
+        cluster.world.nodes.forEach(node -> node.loadingIndexes = true);
+        cluster.run(11_000);
+        master.pause();
+        cluster.run(frozenMs);
+        request(1).run(frozenMs == 0 ? 4500 : 1500).assertMaster(replica);
+    }
+
+    @Test
+    void theWaitForIndexesEndsIfTheMasterExitsAfterTheRequest() {
+        cluster.world.nodes.forEach(node -> node.loadingIndexes = true);
+        request(1).run(2000);
+        master.crash();
+        cluster.run(1000).assertMaster(replica);
+    }
+
+    @Test
+    void twoWaitingRequestsCauseOneFailover() {
+        cluster.world.nodes.forEach(node -> node.loadingIndexes = true);
+        request(1).run(11_000);
+        request(2).run(11_000);
+        replica.loadingIndexes = false;
+        cluster.run(3000).assertMaster(replica);
+        cluster.world.nodes.forEach(node -> node.loadingIndexes = false);
+        cluster.run(30_000).assertMaster(replica);
     }
 
     @Test

@@ -26,11 +26,8 @@ public interface AccessControl {
      */
     boolean readsAllKeys(Session session, Command command, Args args);
 
-    /** Returns whether the client's user may read, or modify, every key that starts with the prefix, with this command. */
+    /** Returns whether the client's user may read, or modify, every key with the prefix, with this command. Logs a denial. */
     boolean allowsPrefix(Session session, Command command, Args args, byte[] prefix, boolean write);
-
-    /** Records a denial of {@link #allowsPrefix} in the ACL log, as the key pattern that the user lacks. */
-    void logDeniedPrefix(Session session, byte[] prefix);
 
     /**
      * Checks a command called by a script. {@code session} is the script's own, which has its own selected database.

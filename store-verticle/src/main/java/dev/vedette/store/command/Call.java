@@ -301,7 +301,7 @@ public final class Call extends Request {
 
     @Override
     public boolean mayAccessPrefix(byte[] prefix, boolean write) {
-        return fromMaster() || checkPrefix(session, command(), args, prefix, write);
+        return fromMaster() || dispatcher.accessControl().allowsPrefix(session, command(), args, prefix, write);
     }
 
     @Override
@@ -309,15 +309,7 @@ public final class Call extends Request {
         Session client = session;
         Command called = command();
         Args copy = args.copy();
-        return (prefix, write) -> checkPrefix(client, called, copy, prefix, write);
-    }
-
-    private boolean checkPrefix(Session client, Command called, Args arguments, byte[] prefix, boolean write) {
-        boolean allowed = dispatcher.accessControl().allowsPrefix(client, called, arguments, prefix, write);
-        if (!allowed) {
-            dispatcher.accessControl().logDeniedPrefix(client, prefix);
-        }
-        return allowed;
+        return (prefix, write) -> dispatcher.accessControl().allowsPrefix(client, called, copy, prefix, write);
     }
 
     // ------------------------------------------------------------------ reading keys

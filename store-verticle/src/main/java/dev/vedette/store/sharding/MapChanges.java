@@ -74,14 +74,12 @@ public record MapChanges(
 
     /** Drops the cluster's search indexes if the call has flushed a master that has slots, and holds its reply until then. */
     public void flushed(Call call) {
-        SlotLayout layout = state.layout();
-        Shard own = layout.shard();
-        boolean hasSlots = layout.isMaster() && own != null && !own.slots().isEmpty();
-        if (hasSlots
-                && !call.fromMaster()
-                && !layout.map().definitions().entries().isEmpty()) {
+        Shard own =
+                state.layout().isMaster() && !call.fromMaster() ? state.layout().shard() : null;
+        boolean hasIndexes = !state.layout().map().definitions().entries().isEmpty();
+        if (hasIndexes && own != null && !own.slots().isEmpty()) {
             Request request = new Request(call, timeoutMillis());
-            request.changes.add(new MapChange.ClearDefinitions());
+            request.changes.add(new MapChange.ClearDefinitions(own.id(), own.epoch()));
             request.holdOutput(call);
             request.submit(0);
         }

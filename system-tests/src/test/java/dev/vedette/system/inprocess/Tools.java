@@ -3,7 +3,6 @@ package dev.vedette.system.inprocess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.tools.backup.Tool;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.stream.Stream;
@@ -15,7 +14,7 @@ public final class Tools {
     private Tools() {}
 
     /** Asserts the exit status and a part of the output, and returns the output with standard error. */
-    public static String expect(int status, String text, Tool tool, Object... arguments) {
+    public static String expect(int status, String text, Object tool, Object... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
         String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);

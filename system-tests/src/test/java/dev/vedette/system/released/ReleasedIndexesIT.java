@@ -49,6 +49,14 @@ class ReleasedIndexesIT {
             assertFindsAll(SECOND, "added *");
             assertEquals(List.of("added", "idx"), TestClient.list(FIRST, "FT._LIST"));
 
+            assertEquals("Index already exists", run(FIRST, "FT.CREATE added SCHEMA c TAG"));
+            // A repetition on any master repairs a shard that has missed the change.
+            run(SECOND, "ACL SETUSER default -_ft.define");
+            assertTrue(run(FIRST, "FT.DROPINDEX added").contains("has not reached"));
+            run(SECOND, "ACL SETUSER default +_ft.define");
+            assertEquals("OK", run(FIRST, "FT.DROPINDEX added"));
+            assertEquals("OK", run(FIRST, "FT.CREATE added SCHEMA d TAG"));
+
             Eventually.equal("the new level", "OK", () -> run(FIRST, "CLUSTER RAISE-FEATURE-LEVEL"));
             for (int port : List.of(FIRST, SECOND)) {
                 List.of("live @c:{red}", "partial *", "added *").forEach(query -> assertFindsAll(port, query));
@@ -61,8 +69,10 @@ class ReleasedIndexesIT {
         }
     }
 
-    private static String run(int port, String command) {
-        return TestClient.text(port, command.split(" "));
+    private static String run(int port, String command) throws IOException {
+        try (TestClient client = new TestClient(port)) {
+            return String.valueOf(client.call(command.split(" ")).text());
+        }
     }
 
     private static void assertFindsAll(int port, String query) {

@@ -1,21 +1,28 @@
 package dev.vedette.system.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.system.inprocess.Tools;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.shards.ClusterCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +31,7 @@ class IndexReadinessIT {
 
     private enum Mode {
         REPLICATION,
+        SHUTDOWN,
         QUORUM,
         CLUSTER
     }
@@ -33,7 +41,7 @@ class IndexReadinessIT {
     void aPlannedFailoverWaitsWithoutPausingWrites(Mode mode) throws IOException {
         VedetteOptions options = new VedetteOptions().setReplicas(1).setDownAfter(Duration.ofMinutes(1));
         switch (mode) {
-            case REPLICATION -> options.setSentinels(0);
+            case REPLICATION, SHUTDOWN -> options.setSentinels(0);
             case QUORUM -> options.setReplicas(2).setSentinels(3).setWriteQuorum(true);
             case CLUSTER -> options.setShards(1);
         }
@@ -54,6 +62,14 @@ class IndexReadinessIT {
             assertEquals("1", TestClient.info(replica, "persistence").get("loading_indexes"));
 
             if (mode == Mode.CLUSTER) {
+                Eventually.holds(
+                        "the status",
+                        () -> Tools.expect(
+                                1,
+                                "is building its search indexes",
+                                new ClusterCommand(),
+                                "status",
+                                restarted.address()));
                 assertEquals("OK", TestClient.text(replica, "CLUSTER", "FAILOVER"));
             } else {
                 String port = Integer.toString(replica);
@@ -68,11 +84,25 @@ class IndexReadinessIT {
                 assertEquals("OK", master.text("SET", "key", "value"));
                 assertEquals("slave", TestClient.info(replica, "replication").get("role"));
             }
-            master.send("FT.DROPINDEX", "slow");
+            master.send((mode == Mode.SHUTDOWN ? "SHUTDOWN" : "FT.DROPINDEX slow").split(" "));
             Eventually.equal(
                     "the promotion",
                     "master",
                     () -> TestClient.info(replica, "replication").getOrDefault("role", ""));
+        }
+    }
+
+    @Test
+    void theTestLibraryWaits() throws Exception {
+        try (VedetteDeployment deployment =
+                        InProcess.deployment(new VedetteOptions().addServerConfig("enable-debug-command yes"));
+                TestClient master = new TestClient(deployment.master().port())) {
+            createSlowIndex(master);
+            assertEquals("OK", master.text("DEBUG", "RELOAD"));
+            var stable = CompletableFuture.runAsync(deployment::awaitStable, Thread::startVirtualThread);
+            assertThrows(TimeoutException.class, () -> stable.get(500, TimeUnit.MILLISECONDS));
+            assertEquals("OK", master.text("FT.DROPINDEX", "slow"));
+            stable.join();
         }
     }
 

@@ -235,6 +235,16 @@ class SearchClusterIT {
     }
 
     @Test
+    void aCommandThatIsSentToAllMastersAtOnceSucceedsOnEach() throws IOException {
+        for (String command : List.of(
+                "FT.CREATE once PREFIX 1 once: SCHEMA a TAG",
+                "FT.ALTER once SCHEMA ADD b TAG",
+                "FT.DROPINDEX once DD")) {
+            assertEquals(List.of("OK", "OK", "OK"), race(command));
+        }
+    }
+
+    @Test
     void transactionsAndInvalidInternalCommandsAreRefused() {
         assertContains("cannot run inside MULTI", run(0, "MULTI", "FT.DROPINDEX idx", "EXEC"));
         assertContains("cannot run inside MULTI", run(0, "MULTI", COUNT, "EXEC"));
@@ -293,7 +303,7 @@ class SearchClusterIT {
     @Test
     @Order(Order.DEFAULT + 3)
     void aFlushOfOneShardDropsTheIndexesOfAll() {
-        assertEquals("OK", run(2, "FLUSHALL"));
+        assertEquals("[OK]", run(2, "MULTI", "FLUSHALL", "EXEC"));
         cluster.servers().forEach(node -> Eventually.equal("no index", "[]", () -> run(node, "FT._LIST")));
         assertEquals("OK", run(0, CREATE));
 

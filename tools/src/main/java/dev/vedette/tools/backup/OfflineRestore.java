@@ -52,7 +52,7 @@ public final class OfflineRestore {
             if (Files.isDirectory(target)) {
                 lock = ActiveServers.lockOut(target);
                 ActiveServers.requireNoWriter(data.aofFiles());
-                StoredMembership.requireNone(target, config);
+                StoredMembership.requireNone(target, config, out);
                 data.requireExpectedNames(from, source.settings);
             }
         } catch (IOException failure) {

@@ -10,6 +10,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,12 +24,13 @@ final class StoredMembership {
 
     private StoredMembership() {}
 
-    static void requireNone(Path directory, ServerDirectives config) throws IOException, ToolException {
+    static void requireNone(Path directory, ServerDirectives config, PrintWriter out)
+            throws IOException, ToolException {
         // Without --config the name of a cluster node's state file is unknown, so every file is a candidate.
         List<Path> files = new ArrayList<>(DurableFiles.list(directory));
         files.add(BytePath.resolve(directory, config.getString("cluster-config-file")));
         for (Path file : files) {
-            String membership = isStateFile(file) ? membership(file) : null;
+            String membership = isStateFile(file) ? membership(file, out) : null;
             if (membership != null) {
                 throw ToolException.refused(file + " shows that this server belongs to " + membership
                         + ", which would discard the restored data. Nothing was changed. Start the server, and restore into the"
@@ -51,7 +53,7 @@ final class StoredMembership {
         }
     }
 
-    private static @Nullable String membership(Path file) throws IOException, ToolException {
+    private static @Nullable String membership(Path file, PrintWriter out) throws IOException, ToolException {
         try {
             JsonObject state = new JsonObject(Files.readString(file));
             JsonObject stored = state.getJsonObject("map");
@@ -61,6 +63,9 @@ final class StoredMembership {
             ClusterMap map = MapJson.read(stored.encode(), ClusterMap.class);
             if (map.writeQuorum().enabled()) {
                 return map.sharded() ? "a cluster in quorum mode" : "a group in quorum mode";
+            }
+            if (!map.definitions().followers().isEmpty()) {
+                out.println("Warning: the cluster keeps its current search indexes, and ignores those of the source.");
             }
             Shard shard = map.shardOf(state.getString("nodeId", ""));
             return map.sharded() && shard != null && !map.replicasOf(shard).isEmpty()

@@ -1,6 +1,7 @@
 package dev.vedette.console.operate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.vedette.console.text.Message;
@@ -80,6 +81,14 @@ class FailoverPlanTest {
                 plan("", "slave_priority:1", "OK", "a").cleanup().stream()
                         .map(step -> step.node() + " " + step.text())
                         .toList());
+    }
+
+    @Test
+    void theWaitForIndexesPrecedesAllOtherSteps() {
+        List<Step> steps = plan("loading_indexes:1", "", "OK", "a").steps();
+
+        assertEquals(plan("loading_indexes:0", "", "OK", "a").steps().size() + 1, steps.size());
+        assertEquals("b:1", assertInstanceOf(Step.Await.class, steps.getFirst()).node());
     }
 
     @Test

@@ -58,12 +58,17 @@ public final class DefinitionHandlers {
             return;
         }
         catalog.clusterDefinitions().changedLocally();
+        boolean forwarded = call.commandName().equals("_ft.define");
         // A replica's index may still be building, so it gets one DEL per key instead of DD.
-        if (change.index() == null || call.commandName().equals("_ft.define")) {
+        if (change.index() == null || forwarded) {
             call.propagate(change.command(catalog.find(change.name())));
         }
         change.applyTo(catalog);
         call.definitionsChanged();
-        call.out().ok();
+        if (forwarded) {
+            call.out().integer(1);
+        } else {
+            call.out().ok();
+        }
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the commands that change definitions in cluster mode: those of clients, and {@code _FT.DEFINE} from masters. */
@@ -33,7 +33,7 @@ public final class ClusterDefinitions {
     private final @Nullable MapFollower follower;
 
     /**
-     * The commands that other masters have run recently, each with a token for its timer. Jedis sends a command to
+     * The commands that other masters have received recently, each with a token for its timer. Jedis sends a command to
      * every master and expects OK from each, so the first repetition of each of these succeeds.
      */
     private final Map<List<String>, Object> expectedEchoes = new HashMap<>();
@@ -67,20 +67,23 @@ public final class ClusterDefinitions {
         }
         List<String> command = new ArrayList<>(call.args().latinFrom(0));
         command.set(0, name);
+        BooleanSupplier echo = () -> expectedEchoes.containsKey(command);
+        var outcome = new DefinitionRequest(host, local, command, echo, call.prefixAccess()).start();
         DeferredReply client = call.defer();
-        boolean echo = expectedEchoes.remove(command) != null;
-        Consumer<@Nullable String> done = error -> {
-            if (client.isWanted()) {
-                expectedEchoes.remove(command);
-                client.complete(error == null ? ReplyWriter::ok : out -> out.error(ByteText.encode(error)));
-            }
-        };
-        new DefinitionRequest(host, local, command, echo, call.prefixAccess(), done).start();
+        var _ = outcome.whenComplete((_, failure) -> {
+            expectedEchoes.remove(command);
+            client.complete(failure == null ? ReplyWriter::ok : out -> out.error(errorReply(failure)));
+        });
+    }
+
+    private static String errorReply(Throwable failure) {
+        return ByteText.encode(
+                failure.getCause() instanceof SearchException refused ? refused.reply() : "ERR " + failure);
     }
 
     /**
      * Handles {@code _FT.DEFINE SYNC version [command...]}, which replies 1 once this master has applied that version of the map,
-     * and {@code _FT.DEFINE grants command...}, which runs the command here unless its effect is in place.
+     * and {@code _FT.DEFINE grants command...}, which runs the command here and replies 1, or 0 if its effect is in place.
      *
      * @param apply applies a change and replies
      */

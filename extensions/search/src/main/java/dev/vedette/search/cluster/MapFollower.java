@@ -72,9 +72,10 @@ final class MapFollower {
             currentVersion = map.version();
             host.after(CHECK_MILLIS, this::check);
         } else {
-            new Broadcast(host, Broadcast.sync(0, List.of()), Shards.Shard::local).send(failure -> {
+            Broadcast sync = new Broadcast(host, shards, List.of(Broadcast.SYNC, "0"));
+            var _ = sync.send(Shards.Shard::local).whenComplete((_, failure) -> {
                 if (failure != null) {
-                    host.log().log(Level.WARNING, "Could not apply the cluster's search indexes: " + failure);
+                    host.log().log(Level.WARNING, "Could not apply the cluster's search indexes", failure.getCause());
                 }
                 host.after(failure == null ? CHECK_MILLIS : RETRY_MILLIS, this::check);
             });

@@ -1,6 +1,5 @@
 package dev.vedette.search.suggest;
 
-import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.suggest.Dictionary.Page;
 import dev.vedette.syntax.ByteText;
 import java.util.Comparator;
@@ -17,7 +16,6 @@ import java.util.TreeSet;
  */
 record Completion(String prefix, int prefixBytes, boolean fuzzy) {
 
-    private static final int EXAMINED_MAX = 250_000;
     private static final float EXACT_SCORE = (float) Integer.MAX_VALUE;
     private static final double TYPO_FACTOR = Math.exp(-2);
     private static final Comparator<Ranked<?>> BEST_FIRST =
@@ -29,13 +27,8 @@ record Completion(String prefix, int prefixBytes, boolean fuzzy) {
         String exactKey = prefix + '\0' + ByteText.encode(prefix);
         PriorityQueue<Ranked<Page>> pages = candidates(dictionary, exactKey);
         TreeSet<Ranked<Suggestion>> best = new TreeSet<>(BEST_FIRST);
-        int examined = 0;
         while (!pages.isEmpty() && (best.size() < count || BEST_FIRST.compare(pages.element(), best.last()) < 0)) {
             for (Suggestion entry : pages.remove().item().entries()) {
-                if (++examined > EXAMINED_MAX) {
-                    throw new SearchException("ERR FT.SUGGET exceeds the limit of " + EXAMINED_MAX
-                            + " examined suggestions; use a longer prefix or a lower MAX");
-                }
                 String text = Suggestion.fold(entry.text());
                 if (fuzzy ? nearlyStartsWith(text, prefix) : text.startsWith(prefix)) {
                     String key = entry.key();

@@ -1,15 +1,15 @@
 package dev.vedette.search.suggest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import dev.vedette.search.SearchServer;
-import dev.vedette.search.limits.SearchException;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -104,10 +104,22 @@ class SuggestionsTest {
             byte[] text = ByteText.bytes("w" + (100_000 + i));
             dictionary.compute(text, _ -> Suggestion.of(text, 1, new byte[0]));
         }
-        assertEquals(5, new Completion("w", 1, false).best(dictionary, 5).size());
-        assertEquals(5, new Completion("x", 1, true).best(dictionary, 5).size());
-        assertEquals(1, new Completion("x123456", 7, true).best(dictionary, 5).size());
-        assertThrows(SearchException.class, () -> new Completion("w", 1, false).best(dictionary, 1_000_000));
+        long ofAll = lookUp(dictionary, "w", false, 1_000_000, 251_000);
+        assertTrue(lookUp(dictionary, "w", false, 5, 5) < ofAll / 4);
+        assertTrue(lookUp(dictionary, "x", true, 5, 5) < ofAll / 4);
+        assertTrue(lookUp(dictionary, "x123456", true, 5, 1) < ofAll / 4);
+    }
+
+    /** Returns the allocated bytes, which grow with the suggestions that are read. */
+    private static long lookUp(Dictionary dictionary, String prefix, boolean fuzzy, int count, int expected) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertEquals(
+                expected,
+                new Completion(prefix, prefix.length(), fuzzy)
+                        .best(dictionary, count)
+                        .size());
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     @Test

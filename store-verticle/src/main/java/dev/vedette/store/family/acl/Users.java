@@ -162,18 +162,14 @@ public final class Users implements AccessControl {
     @Override
     public boolean allowsPrefix(Session session, Command command, Args args, byte[] prefix, boolean write) {
         User user = session.account();
-        return user == null
+        if (user == null
                 || user.isUnrestricted()
-                || user.allowsPrefix(command, args, session.database(), ByteText.of(prefix), write);
-    }
-
-    @Override
-    public void logDeniedPrefix(Session session, byte[] prefix) {
-        User user = session.account();
-        if (user != null) {
-            Denial denial = new Denial(Denial.Reason.KEY, 1, ByteText.of(prefix) + "*", user.name());
-            Denial.Origin origin = session.caller() == null ? Denial.Origin.CLIENT : Denial.Origin.SCRIPT;
-            acl.deny(client(Objects.requireNonNullElse(session.caller(), session)), denial, origin);
+                || user.allowsPrefix(command, args, session.database(), ByteText.of(prefix), write)) {
+            return true;
         }
+        Denial denial = new Denial(Denial.Reason.KEY, 1, ByteText.of(prefix) + "*", user.name());
+        Denial.Origin origin = session.caller() == null ? Denial.Origin.CLIENT : Denial.Origin.SCRIPT;
+        acl.deny(client(Objects.requireNonNullElse(session.caller(), session)), denial, origin);
+        return false;
     }
 }

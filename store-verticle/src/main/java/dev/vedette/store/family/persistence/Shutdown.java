@@ -155,9 +155,7 @@ public final class Shutdown implements Handover.Successor {
         }
         options = wanted;
         log(WARNING, "User requested shutdown...");
-        if (failover.handover().state() == Handover.State.POSTPONED) {
-            failover.handover().abort("The server is shutting down");
-        }
+        failover.skipIndexWait();
         long timeoutMillis = instance.config.getLong("shutdown-timeout") * 1000;
         replies.record();
         if (wanted.contains(Option.NOW)

@@ -50,7 +50,7 @@ public final class PlannedFailover implements Handover.Successor {
     private @Nullable Promoter promoter;
     private boolean throughMap;
     private long attempt;
-    private boolean forced;
+    private boolean skipsIndexWait;
     private long readyTimeoutMillis;
     private String name = "";
     private @Nullable Runnable reply;
@@ -111,7 +111,7 @@ public final class PlannedFailover implements Handover.Successor {
         instance.log.log(Level.INFO, "FAILOVER requested to " + name + ".");
         long longestMillis = instance.config.getLong("repl-timeout") * 1000;
         long psyncMillis = force ? longestMillis : Handover.SWITCH_MS;
-        forced = force;
+        skipsIndexWait = force;
         readyTimeoutMillis =
                 timeoutMillis == 0 ? dataset.extensions.indexLoad.timeoutMillis() + longestMillis : timeoutMillis;
         handover.begin(new Handover.Limits(
@@ -119,6 +119,11 @@ public final class PlannedFailover implements Handover.Successor {
                 timeoutMillis == 0 ? longestMillis : timeoutMillis,
                 throughMap ? instance.config.getLong("write-quorum-timeout") : psyncMillis,
                 force));
+    }
+
+    /** Lets the failover in progress, if any, promote a replica that is still building its indexes. */
+    public void skipIndexWait() {
+        skipsIndexWait = true;
     }
 
     private static HostPort address(ReplicaProgress replica) {
@@ -131,7 +136,7 @@ public final class PlannedFailover implements Handover.Successor {
             return;
         }
         boolean loading = FailoverPrepared.LOADING_INDEXES.equals(refusal);
-        if (refusal == null || loading && forced) {
+        if (refusal == null || loading && skipsIndexWait) {
             proven.add(target);
             handover.advance();
             return;

@@ -85,6 +85,8 @@ final class StreamCommand {
     boolean isIrreproducible() {
         return switch (name) {
             case "topk.add", "topk.incrby", "tdigest.add", "tdigest.merge" -> true;
+            // Redis truncates the characters that have four bytes in UTF-8.
+            case "ft.sugadd", "ft.sugdel" -> option(2).chars().anyMatch(first -> first >= 0xF0);
             case "geosearchstore", "georadius", "georadiusbymember" ->
                 IntStream.range(3, arguments.length).anyMatch(i -> option(i).equals("storedist"));
             default -> false;
