@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToDoubleFunction;
@@ -88,7 +90,9 @@ interface Accumulator {
         @Override
         public long add(Row row) {
             Object value = row.value(property);
-            return value == null ? 0 : addDistinct(values, value);
+            return value != null && !Values.isNull(value) && values.add(Values.hashable(value))
+                    ? Row.entryBytes(value)
+                    : 0;
         }
 
         @Override
@@ -97,24 +101,29 @@ interface Accumulator {
         }
     }
 
-    /** A list contributes its elements. */
-    record DistinctList(String property, Set<Object> values) implements Accumulator {
+    /** Lists the values in the order of their first rows. A list contributes its elements. */
+    record DistinctList(String property, SequencedMap<Object, Row> firstRows) implements Accumulator {
         @Override
         public long add(Row row) {
             Object value = row.properties().getOrDefault(property, Values.NULL);
-            return value instanceof List<?> list
-                    ? list.stream().mapToLong(one -> addDistinct(values, one)).sum()
-                    : addDistinct(values, value);
+            long growth = 0;
+            for (Object element : value instanceof List<?> list ? list : List.of(value)) {
+                Row known = firstRows.get(Values.hashable(element));
+                if (!Values.isNull(element) && (known == null || Row.ORDER.compare(row, known) < 0)) {
+                    firstRows.putLast(Values.hashable(element), new Row(row.rank(), row.key(), Map.of()));
+                    growth += Row.entryBytes(row.key())
+                            + (known == null ? Row.entryBytes(element) : -Row.entryBytes(known.key()));
+                }
+            }
+            return growth;
         }
 
         @Override
         public Object result() {
-            return List.copyOf(values);
+            return firstRows.keySet().stream()
+                    .sorted(Comparator.comparing(firstRows::get, Row.ORDER))
+                    .toList();
         }
-    }
-
-    private static long addDistinct(Set<Object> values, Object value) {
-        return !Values.isNull(value) && values.add(Values.hashable(value)) ? Row.entryBytes(value) : 0;
     }
 
     final class First implements Accumulator {

@@ -121,10 +121,8 @@ final class Hybrid {
             }
         }
         Inputs inputs = new Inputs(aggregation, index, aliases);
-        QueryText similar = vectors.query(aggregation.query(), index);
-        QueryText search = VectorClause.withText(similar, aggregation.query().text(), similar.parameters());
-        RowRequest text = inputs.request(search, null);
-        RowRequest nearest = inputs.request(similar, VectorClause.DISTANCE);
+        RowRequest text = inputs.request(aggregation.query().withoutTagScores(), null);
+        RowRequest nearest = inputs.request(vectors.query(text.query(), index), VectorClause.DISTANCE);
         Map<String, Rows.Row> byKey = new HashMap<>();
         combine(byKey, source.fetch(text.page(0, window)), Rows.Row::score, alpha, textAlias);
         combine(byKey, source.fetch(nearest.page(0, window)), row -> vectors.score(row, index), beta, vectors.alias());

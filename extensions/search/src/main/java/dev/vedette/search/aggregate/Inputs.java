@@ -86,10 +86,10 @@ final class Inputs {
         aggregation.steps().forEach(this::check);
     }
 
-    /** Returns a request for an empty page. Relevance is computed only if it is used. */
+    /** Returns a request for an empty page. */
     RowRequest request(QueryText query, @Nullable String distance) {
-        String scorer = aggregation.scored() ? aggregation.scorer() : "DOCSCORE";
-        return new RowRequest(query, null, scorer, null, distance, true, 0, 0, aggregation.loadsAll(), loads);
+        return new RowRequest(
+                query, null, aggregation.scorer(), null, distance, true, 0, 0, aggregation.loadsAll(), loads);
     }
 
     /** Returns the loads whose converted content equals the sort value in the index. */
@@ -149,10 +149,7 @@ final class Inputs {
 
     /** Returns whether Redis reads the attribute from its sorting vector, where it is in lower case. */
     private boolean isNormalized(Attribute attribute) {
-        return !json
-                && isSortableText(attribute)
-                && !attribute.has(Attribute.Option.UNF)
-                && !attribute.has(Attribute.Option.CASESENSITIVE);
+        return isSortableText(attribute) && !definition.sortsUnchanged(attribute);
     }
 
     private void load(String source, String name, Conversion conversion) {
@@ -165,8 +162,8 @@ final class Inputs {
         }
     }
 
-    private static boolean isSortedUnchanged(@Nullable Attribute attribute) {
-        return attribute != null && isSortableText(attribute) && attribute.has(Attribute.Option.UNF);
+    private boolean isSortedUnchanged(@Nullable Attribute attribute) {
+        return attribute != null && isSortableText(attribute) && definition.sortsUnchanged(attribute);
     }
 
     private static boolean isSortableText(Attribute attribute) {

@@ -9,6 +9,7 @@ import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.query.Distances;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
+import dev.vedette.search.query.QueryText;
 import dev.vedette.search.rows.RowRequest;
 import dev.vedette.search.rows.RowSource;
 import dev.vedette.search.rows.Rows;
@@ -51,7 +52,9 @@ final class Pipeline {
         Node query = QueryParser.parse(aggregation.query(), source.definition());
         Inputs inputs = new Inputs(aggregation, source.definition(), Distances.names(query));
         String order = query instanceof Node.Nearest nearest ? nearest.distanceName() : null;
-        RowRequest request = inputs.request(aggregation.query(), order);
+        QueryText text = aggregation.query();
+        // A mere filter on tags leaves the rows in the order of their keys.
+        RowRequest request = inputs.request(aggregation.scored() ? text : text.withoutTagScores(), order);
         List<Step> steps = new ArrayList<>(aggregation.steps());
         int first = (int) steps.stream().takeWhile(Step.Apply.class::isInstance).count();
         Step leading = first < steps.size() ? steps.get(first) : null;

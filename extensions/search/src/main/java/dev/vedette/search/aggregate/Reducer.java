@@ -7,7 +7,7 @@ import dev.vedette.search.limits.SearchException;
 import dev.vedette.syntax.ByteText;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Function;
@@ -61,7 +61,7 @@ record Reducer(String name, List<String> inputs, Supplier<Accumulator> accumulat
             case "stddev" -> ofNumbers(list.property(clause), Numbers::standardDeviation);
             case "quantile" -> quantile(list, clause);
             case "tolist" ->
-                of(list.property(clause), name -> new Accumulator.DistinctList(name, new LinkedHashSet<>()));
+                of(list.property(clause), name -> new Accumulator.DistinctList(name, new LinkedHashMap<>()));
             case "first_value" -> firstValue(list, clause);
             case "random_sample" -> {
                 String property = list.property(clause);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The finished rows of an aggregation. They are formatted on the query's thread, so that the event loop only copies bytes.
@@ -19,21 +18,29 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 record Result(long total, List<List<Object>> rows, long bytes) {
 
+    private static final int ELEMENT_BYTES = 32;
+
     static Result of(long total, Stage last, QueryMemory memory) {
         Map<String, byte[]> names = new HashMap<>();
         List<List<Object>> finished = new ArrayList<>();
-        AtomicLong bytes = new AtomicLong();
         last.finish(row -> {
-            memory.take(row.bytes());
-            bytes.addAndGet(row.bytes());
             List<Object> elements = new ArrayList<>(2 * row.properties().size());
             row.properties().forEach((name, value) -> {
                 elements.add(names.computeIfAbsent(name, ByteText::bytes));
                 elements.add(format(value));
             });
+            memory.take(size(elements));
             finished.add(elements);
         });
-        return new Result(total, finished, bytes.get());
+        return new Result(total, finished, size(finished));
+    }
+
+    /** Counts shared names in full, because each occurrence takes that space in the reply. */
+    private static long size(Object element) {
+        if (element instanceof List<?> list) {
+            return ELEMENT_BYTES + list.stream().mapToLong(Result::size).sum();
+        }
+        return ELEMENT_BYTES + (element instanceof byte[] text ? text.length : 0L);
     }
 
     private static Object format(Object value) {

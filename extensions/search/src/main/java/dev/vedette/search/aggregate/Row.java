@@ -50,6 +50,7 @@ record Row(double rank, byte[] key, Map<String, Object> properties) {
     /** Returns the estimated heap size of a value in a collection. */
     static long entryBytes(Object value) {
         long content = switch (value) {
+            case byte[] bytes -> bytes.length;
             case String text -> text.length();
             case Matches matches -> entryBytes(matches.first()) + matches.text().length();
             case List<?> list -> list.stream().mapToLong(Row::entryBytes).sum();

@@ -9,10 +9,7 @@ import dev.vedette.search.rows.Rows;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.syntax.ByteText;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class VectorClause {
 
     /** The name of the distance, and of the parameter that holds the vector. */
-    static final String DISTANCE = QueryText.HYBRID_VECTOR;
+    static final String DISTANCE = "__hybrid_vector";
 
     private final String field;
     private final String vector;
@@ -77,26 +74,19 @@ final class VectorClause {
 
     /** Returns the vector query, with the parameters and the options of the text query. */
     QueryText query(QueryText search, IndexDefinition index) {
-        Map<String, byte[]> parameters = new HashMap<>(search.parameters());
         // Redis 8.4 also takes the vector itself.
         boolean named = vector.startsWith("$") && ByteText.isPrintable(vector);
-        byte[] blob = named ? parameters.get(vector.substring(1)) : ByteText.bytes(vector);
+        byte[] blob = named ? search.parameters().get(vector.substring(1)) : ByteText.bytes(vector);
         if (blob == null) {
             throw new SearchException("No such parameter " + ArgumentReader.quote(vector.substring(1)));
         }
-        parameters.put(DISTANCE, blob);
-        boolean all = filter == null
-                || Hybrid.parseWithoutVectors(withText(search, filter, parameters), index) instanceof Node.All;
+        boolean all = filter == null || Hybrid.parseWithoutVectors(search.withText(filter), index) instanceof Node.All;
         String name = "@" + field.replaceAll("[\\p{Punct}\\s&&[^_]]", "\\\\$0");
         String text = radius < 0
                 ? "=>[KNN " + k + " " + name + " $" + DISTANCE + efRuntime + "]"
                 : " " + name + ":[VECTOR_RANGE " + radius + " $" + DISTANCE + "]";
         String start = !all ? "(" + filter + ")" : radius < 0 ? "*" : "";
-        return withText(search, start + text + "=>{$YIELD_DISTANCE_AS: " + DISTANCE + "}", parameters);
-    }
-
-    static QueryText withText(QueryText base, String text, Map<String, byte[]> parameters) {
-        return new QueryText(text, base.dialect(), parameters, base.verbatim(), false, List.of(), -1, false);
+        return search.withParameter(DISTANCE, blob).withText(start + text + "=>{$YIELD_DISTANCE_AS: " + DISTANCE + "}");
     }
 
     /** Converts the distance of a match to a score, which for unit vectors is between 0 and 1. */

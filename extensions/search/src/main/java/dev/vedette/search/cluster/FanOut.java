@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +33,6 @@ final class FanOut {
 
     /** Lets a shard's own timeout error arrive, which reports the progress of its initial scan. */
     private static final long GRACE_MILLIS = 250;
-
-    private static final long CLIENT_CHECK_MILLIS = 100;
 
     /** The shards that have slots in one map, and the replies of those that had not replied before. */
     private record Round(List<Shard> shards, Map<Shard, Reply> replies) {}
@@ -163,19 +159,7 @@ final class FanOut {
                 future.completeExceptionally(failure);
             }
         });
-        while (true) {
-            try {
-                return future.get(CLIENT_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException pending) {
-                if (!deadline.wanted().getAsBoolean() || millisLeft() < -4 * GRACE_MILLIS) {
-                    throw Deadline.exceeded();
-                }
-            } catch (ExecutionException failure) {
-                throw failure.getCause() instanceof SearchException known ? known : new IllegalStateException(failure);
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-                throw new SearchException("ERR The server is stopping");
-            }
-        }
+        long endNanos = deadline.nanos() + TimeUnit.MILLISECONDS.toNanos(4 * GRACE_MILLIS);
+        return new Deadline(endNanos, deadline.wanted(), deadline.memory()).await(future);
     }
 }

@@ -1,7 +1,6 @@
 package dev.vedette.search.engine;
 
 import dev.vedette.search.limits.Deadline;
-import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.query.Node;
 import java.util.BitSet;
 import java.util.List;
@@ -29,8 +28,4 @@ public record HitRequest(
 
     /** Sorts by a distance of the query, a NUMERIC attribute or a SORTABLE one. Documents without a value come last. */
     public record Order(String property, boolean ascending) {}
-
-    public QueryMemory memory() {
-        return deadline.memory();
-    }
 }

@@ -46,7 +46,7 @@ public final class IndexEngine implements AutoCloseable {
     private final Backlog written;
 
     private boolean running;
-    private @Nullable ReaderSnapshot latest;
+    private @Nullable IndexSnapshot latest;
 
     /** The key of each put and removal that {@link #latest} lacks, in order. */
     private final Deque<byte[]> unpublished = new ArrayDeque<>();
@@ -187,8 +187,8 @@ public final class IndexEngine implements AutoCloseable {
     }
 
     /** Takes over a snapshot with {@code appliedChanges} further changes, and closes the previous one. */
-    void publish(@Nullable ReaderSnapshot snapshot, long appliedChanges) {
-        ReaderSnapshot previous;
+    void publish(@Nullable IndexSnapshot snapshot, long appliedChanges) {
+        IndexSnapshot previous;
         synchronized (this) {
             previous = latest;
             latest = snapshot;

@@ -170,8 +170,8 @@ final class Indexer {
     }
 
     /** Returns the engine's new snapshot, which stays open until the next refresh. One with unconfirmed documents is closed instead. */
-    private ReaderSnapshot refresh(LuceneIndex index) throws IOException {
-        ReaderSnapshot snapshot = index.refresh();
+    private IndexSnapshot refresh(LuceneIndex index) throws IOException {
+        IndexSnapshot snapshot = index.refresh();
         memory.refreshed(index.segmentBytes(), index.documents(), index.segments(), removals);
         if (index.hasUnconfirmed()) {
             snapshot.close();

@@ -103,7 +103,7 @@ final class LuceneIndex implements Closeable {
     }
 
     /** Returns a snapshot of all changes so far, which the caller closes. */
-    ReaderSnapshot refresh() throws IOException {
+    IndexSnapshot refresh() throws IOException {
         DirectoryReader newer = DirectoryReader.openIfChanged(reader, writer);
         if (newer != null) {
             DirectoryReader older = reader;
@@ -116,7 +116,7 @@ final class LuceneIndex implements Closeable {
             older.decRef();
             readerBytes = fileBytes();
         }
-        return new ReaderSnapshot(definition, reader, readerBytes);
+        return new IndexSnapshot(definition, reader, readerBytes);
     }
 
     /** A snapshot cannot do this later, because it may outlive the directory. */

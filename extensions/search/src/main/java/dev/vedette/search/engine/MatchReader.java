@@ -55,7 +55,7 @@ final class MatchReader {
             }
         }
         keys.advanceExact(doc);
-        return new Match(BytesRef.deepCopyOf(bytes(keys)).bytes, score, found, values);
+        return new Match(BytesRef.deepCopyOf(bytes(keys)).bytes, score, null, found, values);
     }
 
     long bytesRead() {

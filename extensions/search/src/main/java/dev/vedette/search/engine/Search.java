@@ -3,11 +3,9 @@ package dev.vedette.search.engine;
 import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
 
 import dev.vedette.search.engine.fields.FieldNames;
-import dev.vedette.search.engine.match.Clauses;
 import dev.vedette.search.engine.match.QueryCompiler;
 import dev.vedette.search.engine.match.Scorer;
 import dev.vedette.search.engine.match.Searcher;
-import dev.vedette.search.engine.match.SegmentQuery;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.schema.Attribute;
@@ -18,10 +16,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.DoubleValuesSource;
 import org.apache.lucene.search.FieldDoc;
@@ -53,13 +51,11 @@ final class Search {
     private static final int SCORE = 2;
     private static final int DISTANCES = 3;
 
-    private record Page(long total, List<FieldDoc> docs) {}
-
     private final IndexDefinition definition;
     private final Searcher searcher;
     private final HitRequest request;
     private final Scorer scorer;
-    private final boolean scored;
+    private final QueryCompiler compiler;
     private final Query query;
     private final Map<String, DoubleValuesSource> distances;
 
@@ -70,29 +66,23 @@ final class Search {
         this.definition = definition;
         this.searcher = searcher;
         this.request = request;
-        this.scored = scored;
         scorer = Scorer.named(request.scorer());
-        QueryCompiler compiler = new QueryCompiler(searcher, definition, scorer, request.language());
+        compiler = new QueryCompiler(searcher, definition, scorer, request.language());
         query = compiler.compile(request.query(), scored, request.keys(), request.slots());
         distances = compiler.distances();
     }
 
     Hits run() throws IOException {
         HitRequest.Order order = request.order();
-        Page page;
         if (request.query() instanceof Node.Nearest nearest && (order == null || order.equals(byDistance(nearest)))) {
-            List<FieldDoc> best = nearest(nearest);
-            page = new Page(best.size(), best);
-        } else {
-            page = first(matches(), request.count(), order == null ? SortField.FIELD_SCORE : sortField(order));
+            List<Match> best = nearest(nearest);
+            return new Hits(best.size(), best.stream().limit(request.count()).toList());
         }
-        return new Hits(
-                page.total(),
-                page.docs().stream().limit(request.count()).map(this::hit).toList());
+        return first(matches(), request.count(), order == null ? SortField.FIELD_SCORE : sortField(order));
     }
 
     long scan(List<Attribute> columns, Consumer<List<Match>> batches) throws IOException {
-        Weight weight = searcher.createWeight(matches(), scored ? ScoreMode.COMPLETE : ScoreMode.COMPLETE_NO_SCORES, 1);
+        Weight weight = searcher.createWeight(matches(), ScoreMode.COMPLETE, 1);
         long total = 0;
         for (LeafReaderContext leaf : searcher.getLeafContexts()) {
             var scores = weight.scorer(leaf);
@@ -109,7 +99,7 @@ final class Search {
                 long bytesMax = reader.bytesRead() + BATCH_BYTES;
                 while (doc != NO_MORE_DOCS && batch.size() < BATCH_MATCHES && reader.bytesRead() < bytesMax) {
                     if (live == null || live.get(doc)) {
-                        batch.add(reader.read(doc, scored ? scorer.reported(scores.score()) : 0));
+                        batch.add(reader.read(doc, scorer.reported(scores.score())));
                     }
                     doc = docs.nextDoc();
                 }
@@ -122,13 +112,14 @@ final class Search {
 
     private Query matches() throws IOException {
         return request.query() instanceof Node.Nearest nearest
-                ? Clauses.with(query, Occur.FILTER, SegmentQuery.of(nearest(nearest)))
+                ? compiler.withinKeys(
+                        query, nearest(nearest).stream().map(Match::key).toList())
                 : query;
     }
 
-    private List<FieldDoc> nearest(Node.Nearest nearest) throws IOException {
-        return first(query, nearest.k(), sortField(byDistance(nearest))).docs().stream()
-                .filter(doc -> !Double.isNaN((Double) doc.fields[SORT_VALUE]))
+    private List<Match> nearest(Node.Nearest nearest) throws IOException {
+        return first(query, nearest.k(), sortField(byDistance(nearest))).hits().stream()
+                .filter(hit -> hit.distances().containsKey(nearest.distanceName()))
                 .toList();
     }
 
@@ -136,13 +127,13 @@ final class Search {
         return new HitRequest.Order(nearest.distanceName(), true);
     }
 
-    private Page first(Query matches, int count, SortField order) throws IOException {
+    private Hits first(Query matches, int count, SortField order) throws IOException {
         int size = count;
         if (count == 0 || count > UNCOUNTED_PAGE_MAX) {
             int total = searcher.count(matches);
             size = Math.min(count, total);
             if (size == 0) {
-                return new Page(total, List.of());
+                return new Hits(total, List.of());
             }
         }
         searcher.reserve((long) size * HIT_BYTES * (1 + distances.size()));
@@ -151,9 +142,9 @@ final class Search {
         distances.values().forEach(distance -> fields.add(distance.getSortField(false, Double.NaN)));
         Sort sort = new Sort(fields.toArray(SortField[]::new));
         TopDocs top = searcher.search(matches, new TopFieldCollectorManager(sort, size, Integer.MAX_VALUE));
-        return new Page(
+        return new Hits(
                 top.totalHits.value(),
-                Stream.of(top.scoreDocs).map(FieldDoc.class::cast).toList());
+                Stream.of(top.scoreDocs).map(doc -> hit((FieldDoc) doc)).toList());
     }
 
     private SortField sortField(HitRequest.Order order) {
@@ -165,16 +156,10 @@ final class Search {
     }
 
     private Attribute sortAttribute(HitRequest.Order order) {
-        Attribute attribute = definition.attribute(order.property());
-        if (attribute == null) {
-            throw new SearchException("Property `" + order.property() + "` not loaded nor in schema");
-        } else if (!(attribute.type() instanceof Attribute.Numeric) && !attribute.has(Attribute.Option.SORTABLE)) {
-            throw new SearchException("Property `" + order.property() + "` is not SORTABLE");
-        }
-        return attribute;
+        return Objects.requireNonNull(definition.attribute(order.property()));
     }
 
-    private Hits.Hit hit(FieldDoc doc) {
+    private Match hit(FieldDoc doc) {
         searcher.progress().step();
         Map<String, Double> found = distances.isEmpty() ? Map.of() : new LinkedHashMap<>();
         int field = DISTANCES;
@@ -191,6 +176,6 @@ final class Search {
                     : found.get(order.property());
         }
         byte[] key = BytesRef.deepCopyOf((BytesRef) doc.fields[KEY]).bytes;
-        return new Hits.Hit(key, scorer.reported((Float) doc.fields[SCORE]), sortValue, found);
+        return new Match(key, scorer.reported((Float) doc.fields[SCORE]), sortValue, found, List.of());
     }
 }

@@ -145,13 +145,10 @@ final class SearchArguments {
 
     /** Returns the query, including FILTER and GEOFILTER. */
     QueryText query(IndexDefinition index) {
-        return withText(filters.applyTo(withText(query), index));
-    }
-
-    private QueryText withText(String text) {
-        QueryText base = shared.text(text);
-        return new QueryText(
-                text, base.dialect(), base.parameters(), base.verbatim(), keepsStopWords, inFields, slop, inOrder);
+        QueryText base = shared.text(query);
+        QueryText text = new QueryText(
+                query, base.dialect(), base.parameters(), base.verbatim(), keepsStopWords, inFields, slop, inOrder);
+        return text.withText(filters.applyTo(text, index));
     }
 
     /** Without SORTBY, a KNN query is ordered by distance, so that LIMIT keeps the nearest documents. */

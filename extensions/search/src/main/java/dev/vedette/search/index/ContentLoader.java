@@ -2,7 +2,6 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.document.Projection;
 import dev.vedette.search.limits.Deadline;
-import dev.vedette.search.limits.QueryMemory;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.RowRequest.Load;
 import dev.vedette.search.rows.Rows.Row;
@@ -29,51 +28,51 @@ final class ContentLoader {
     private final IndexDefinition definition;
     private final KeyView view;
     private final long nowMillis;
-    private final QueryMemory memory;
+    private final Deadline deadline;
     private final boolean onLoop;
     private long sliceBytes;
     private boolean closed;
 
     /** @param onLoop whether {@link #load} is called on the event loop too */
-    ContentLoader(ExtensionHost host, IndexDefinition definition, long nowMillis, QueryMemory memory, boolean onLoop) {
+    ContentLoader(ExtensionHost host, IndexDefinition definition, long nowMillis, Deadline deadline, boolean onLoop) {
         this.host = host;
         this.definition = definition;
         this.nowMillis = nowMillis;
-        this.memory = memory;
+        this.deadline = deadline;
         this.onLoop = onLoop;
         view = host.openView();
     }
 
     /** Blocks until the rows' fields are filled. Their memory stays taken until the query ends. */
-    void load(List<Row> rows, Selection selection, Deadline deadline) {
+    void load(List<Row> rows, Selection selection) {
         for (int done = 0; done < rows.size(); ) {
-            done += awaitSlice(rows.subList(done, rows.size()), selection, deadline);
+            done += awaitSlice(rows.subList(done, rows.size()), selection);
         }
     }
 
     /** Fills the rows and passes them to the consumer in order. A row has its fields only during that call. */
-    void stream(List<Row> rows, Selection selection, Deadline deadline, Consumer<Row> consumer) {
+    void stream(List<Row> rows, Selection selection, Consumer<Row> consumer) {
         for (int done = 0; done < rows.size(); ) {
             sliceBytes = 0;
-            int filled = awaitSlice(rows.subList(done, rows.size()), selection, deadline);
+            int filled = awaitSlice(rows.subList(done, rows.size()), selection);
             for (Row row : rows.subList(done, done + filled)) {
                 consumer.accept(row);
                 row.fields().clear();
             }
-            memory.giveBack(sliceBytes);
+            deadline.memory().giveBack(sliceBytes);
             done += filled;
         }
     }
 
     /** Fills the first rows, and returns their number. */
-    private int awaitSlice(List<Row> rows, Selection selection, Deadline deadline) {
+    private int awaitSlice(List<Row> rows, Selection selection) {
         if (!selection.all() && selection.loads().isEmpty()) {
             return rows.size();
         }
         deadline.check();
         return onLoop
                 ? fillSlice(rows, selection)
-                : Waits.await(CompletableFuture.supplyAsync(() -> fillSlice(rows, selection), host::later), deadline);
+                : deadline.await(CompletableFuture.supplyAsync(() -> fillSlice(rows, selection), host::later));
     }
 
     private int fillSlice(List<Row> rows, Selection selection) {
@@ -109,7 +108,7 @@ final class ContentLoader {
 
     private void put(Row row, String name, byte[] value) {
         long bytes = Row.fieldBytes(name, value);
-        memory.take(bytes);
+        deadline.memory().take(bytes);
         sliceBytes += bytes;
         row.fields().put(name, value);
     }

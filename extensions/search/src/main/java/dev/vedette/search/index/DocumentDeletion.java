@@ -96,7 +96,7 @@ final class DocumentDeletion {
                         null,
                         null,
                         Deadline.afterMillis(0, () -> true));
-                latest.scan(all, false, List.of(), matches -> matches.forEach(match -> candidates.add(match.key())));
+                latest.scan(all, List.of(), matches -> matches.forEach(match -> candidates.add(match.key())));
             }
         }
     }

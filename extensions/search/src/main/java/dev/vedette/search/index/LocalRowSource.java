@@ -69,7 +69,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         engine = index.engine();
         this.estimate = estimate;
         snapshot = estimate == null ? engine.snapshot() : new CompletableFuture<>();
-        contents = new ContentLoader(host, definition, host.nowMillis(), deadline.memory(), onLoop);
+        contents = new ContentLoader(host, definition, host.nowMillis(), deadline, onLoop);
     }
 
     @Override
@@ -103,7 +103,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
                 .toList();
         memory().take(page.stream().mapToLong(Row::bytes).sum());
         contents.load(
-                page, new Selection(request.loadsAll(), loads, request.query().dialect()), deadline);
+                page, new Selection(request.loadsAll(), loads, request.query().dialect()));
         return new Rows(found.total(), page);
     }
 
@@ -122,12 +122,13 @@ final class LocalRowSource implements RowSource, AutoCloseable {
 
     private Rows search(Node query, RowRequest request, HitRequest.@Nullable Order order, int count) {
         Hits hits = index().search(hitRequest(query, request, order, count));
-        return new Rows(
-                hits.total(),
-                hits.hits().stream()
-                        .map(hit -> new Row(
-                                hit.key(), hit.score(), hit.sortValue(), hit.distances(), new LinkedHashMap<>()))
-                        .toList());
+        return new Rows(hits.total(), rows(hits.hits()));
+    }
+
+    private static List<Row> rows(List<Match> matches) {
+        return matches.stream()
+                .map(hit -> new Row(hit.key(), hit.score(), hit.sortValue(), hit.distances(), new LinkedHashMap<>()))
+                .toList();
     }
 
     /** Sorts by an attribute whose values the index does not store. */
@@ -156,20 +157,12 @@ final class LocalRowSource implements RowSource, AutoCloseable {
         others.removeAll(columns);
         Selection rest = new Selection(selection.all(), others, selection.dialect());
         HitRequest all = hitRequest(QueryParser.parse(request.query(), definition), request, null, 0);
-        return index().scan(all, true, attributes, batch -> {
-            List<Row> rows = batch.stream()
-                    .map(match -> new Row(match.key(), match.score(), null, match.distances(), new LinkedHashMap<>()))
-                    .toList();
-            if (batch.stream().anyMatch(LocalRowSource::hasLossyValue)) {
-                contents.stream(rows, selection, deadline, row -> visitor.visit(row, List.of()));
-            } else {
-                Iterator<Match> matches = batch.iterator();
-                contents.stream(
-                        rows,
-                        rest,
-                        deadline,
-                        row -> visitor.visit(row, matches.next().values()));
-            }
+        return index().scan(all, attributes, batch -> {
+            boolean lossy = batch.stream().anyMatch(LocalRowSource::hasLossyValue);
+            Iterator<Match> matches = batch.iterator();
+            contents.stream(rows(batch), lossy ? selection : rest, row -> {
+                visitor.visit(row, lossy ? List.of() : matches.next().values());
+            });
         });
     }
 
@@ -216,7 +209,7 @@ final class LocalRowSource implements RowSource, AutoCloseable {
     }
 
     private IndexSnapshot index() {
-        return Waits.await(snapshot, deadline);
+        return deadline.await(snapshot);
     }
 
     /** The part of {@link #close} that any thread may do. Idempotent. */

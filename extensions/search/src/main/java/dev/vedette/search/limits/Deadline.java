@@ -1,6 +1,9 @@
 package dev.vedette.search.limits;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -10,6 +13,9 @@ import java.util.function.BooleanSupplier;
  * @param wanted returns false once the client has gone
  */
 public record Deadline(long nanos, BooleanSupplier wanted, QueryMemory memory) {
+
+    /** A client that has gone is noticed after this time. */
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Creates a deadline whose memory counts towards no server's budget. */
     public Deadline(long nanos, BooleanSupplier wanted) {
@@ -42,6 +48,24 @@ public record Deadline(long nanos, BooleanSupplier wanted, QueryMemory memory) {
         }
         if (hasPassed()) {
             throw exceeded();
+        }
+    }
+
+    /** Blocks a query's thread for a result of another thread. */
+    public <T> T await(Future<T> result) {
+        while (true) {
+            try {
+                return result.get(Math.min(CHECK_NANOS, nanosLeft()), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException notYet) {
+                check();
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+                throw exceeded();
+            } catch (ExecutionException failed) {
+                throw failed.getCause() instanceof SearchException refused
+                        ? refused
+                        : new IllegalStateException(failed);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the field names of one query. */
@@ -75,15 +76,10 @@ final class Fields {
 
     /** Returns the TEXT attributes that a field modifier selects, and ignores other names. */
     List<Attribute> text(List<Name> names) {
-        Set<String> seen = new HashSet<>();
         return names.stream()
-                .filter(name -> seen.add(name.text()))
-                .<Attribute>mapMulti((name, found) -> {
-                    Attribute field = byName.get(name.text());
-                    if (field != null && isSearchedText(field)) {
-                        found.accept(field);
-                    }
-                })
+                .flatMap(name -> Stream.ofNullable(byName.get(name.text())))
+                .filter(this::isSearchedText)
+                .distinct()
                 .toList();
     }
 

@@ -46,7 +46,7 @@ public final class QueryParser {
             checkLength(query.text().getBytes(StandardCharsets.UTF_8).length);
         }
         // As in Redis, tags only filter in FT.HYBRID.
-        scoresTags = !query.parameters().containsKey(QueryText.HYBRID_VECTOR);
+        scoresTags = !query.parameters().containsKey(QueryText.UNSCORED_TAGS);
         in = new QueryScanner(query);
         fields = new Fields(in, index, query.inFields());
         texts = new TextClauses(in, query.keepsStopWords() ? Set.of() : index.stopWords(), !query.verbatim());

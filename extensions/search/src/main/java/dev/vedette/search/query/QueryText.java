@@ -1,5 +1,6 @@
 package dev.vedette.search.query;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,20 @@ public record QueryText(
         int slop,
         boolean inOrder) {
 
-    /** The parameter that holds the vector of FT.HYBRID. It also marks that command's queries, in a way that older shards ignore. */
-    public static final String HYBRID_VECTOR = "__hybrid_vector";
+    /** Marks a query in which tags do not score. It is a parameter, so that older shards ignore it. */
+    static final String UNSCORED_TAGS = "__unscored_tags";
+
+    public QueryText withoutTagScores() {
+        return withParameter(UNSCORED_TAGS, new byte[0]);
+    }
+
+    public QueryText withParameter(String name, byte[] value) {
+        Map<String, byte[]> more = new HashMap<>(parameters);
+        more.put(name, value);
+        return new QueryText(text, dialect, more, verbatim, keepsStopWords, inFields, slop, inOrder);
+    }
+
+    public QueryText withText(String other) {
+        return new QueryText(other, dialect, parameters, verbatim, keepsStopWords, inFields, slop, inOrder);
+    }
 }

@@ -31,6 +31,20 @@ class LoadingTest {
     }
 
     @Test
+    void unsortedRowsFollowTheRelevanceOfWordsButNotOfTags() {
+        server.run("FT.CREATE idx SCHEMA t TEXT g TAG");
+        server.run("HSET a t red,green,blue g x");
+        server.run("HSET b t red g x");
+        assertEquals("2 __key b __key a", server.run("FT.AGGREGATE idx red LOAD 1 __key"));
+        assertEquals("2 __key b", server.run("FT.AGGREGATE idx red LOAD 1 __key LIMIT 0 1"));
+        assertEquals(
+                "1 f b l b a",
+                server.run(
+                        "FT.AGGREGATE idx red GROUPBY 0 REDUCE FIRST_VALUE 1 @__key AS f REDUCE TOLIST 1 @__key AS l"));
+        assertEquals("2 __key a __key b", server.run("FT.AGGREGATE idx @g:{x} LOAD 1 __key"));
+    }
+
+    @Test
     void binaryAndLongTextsStayDistinct() {
         server.run("FT.CREATE idx SCHEMA t TEXT SORTABLE UNF");
         String groups = "FT.AGGREGATE idx * GROUPBY 1 @t LIMIT 0 0";

@@ -141,6 +141,15 @@ class PipelineTest {
     }
 
     @Test
+    void aCursorIsChargedOnlyForItsFormattedRows() {
+        documents = 1000;
+        Args args = Args.of("FT.AGGREGATE idx * LOAD 1 @n WITHCURSOR".split(" "));
+        long bytes =
+                Pipeline.run(AggregationParser.parse(args, 2), new Source()).bytes();
+        assertTrue(bytes > 70 * documents && bytes < 150 * documents, bytes + " bytes");
+    }
+
+    @Test
     void aPageHoldsAMillionRowsAtMost() {
         TopRows<Integer> rows = new TopRows<>(Integer.MAX_VALUE, Integer::compare, _ -> 0, new Source().memory());
         for (int i = 0; i < Limits.RESULTS_MAX; i++) {
@@ -154,6 +163,7 @@ class PipelineTest {
     void theOrderOfArrivalDoesNotShow() {
         documents = 6;
         assertEquals("3 n 3 n 4 n 5", run("FILTER @n>2"));
+        assertEquals("1 l 0 1 2 3", run("APPLY @n%4 AS g GROUPBY 0 REDUCE TOLIST 1 @g AS l"));
         assertEquals("3 n 4", run("FILTER @n>2 LIMIT 1 1"));
         assertEquals("6 n 0 g 0 n 2 g 0", run("APPLY @n%2 AS g SORTBY 1 @g MAX 2"));
         assertEquals("6 n 5 g 1 n 3 g 1", run("APPLY @n%2 AS g SORTBY 2 @g DESC MAX 2"));

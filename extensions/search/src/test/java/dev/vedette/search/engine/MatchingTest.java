@@ -97,6 +97,22 @@ class MatchingTest {
     }
 
     @Test
+    void patternsNearEachOtherMayHaveManyTermsAndOccurrences() {
+        try (TestIndex index = new TestIndex("t TEXT NOSTEM")) {
+            for (int doc = 0; doc < 60; doc++) {
+                StringBuilder text = new StringBuilder("ab ".repeat(8000));
+                for (int i = 0; i < 1000; i++) {
+                    text.append("ab").append(doc * 1000 + i).append(' ');
+                }
+                index.put("k" + doc, "t", text + (doc % 29 == 0 ? "end" : "x end"));
+            }
+            HitRequest request = request(index.parse("((ab*|y) ab* end)=>{$slop: 0; $inorder: true}"), null, null);
+            request.deadline().memory().take(Runtime.getRuntime().maxMemory() / 4 - 18_000_000);
+            assertEquals(List.of("k0", "k29", "k58"), keys(index.search(request)));
+        }
+    }
+
+    @Test
     void shortWordsAreStemmedAndOptionalStopWordsMatchEverything() {
         try (TestIndex index = new TestIndex("t TEXT")) {
             index.put("a", "t", "fried\\nrice");

@@ -12,7 +12,7 @@ import org.apache.lucene.search.MatchNoDocsQuery;
 import org.apache.lucene.search.Query;
 
 /** Combines Lucene queries. Long lists are nested, so that no level exceeds Lucene's JVM-wide clause limit. */
-public final class Clauses {
+final class Clauses {
 
     static final Query ALL = MatchAllDocsQuery.INSTANCE;
     static final Query NONE = MatchNoDocsQuery.INSTANCE;
@@ -39,7 +39,7 @@ public final class Clauses {
     }
 
     /** Adds a filter, an exclusion or an optional clause to a query. */
-    public static Query with(Query query, Occur occur, Query other) {
+    static Query with(Query query, Occur occur, Query other) {
         if (other.equals(occur == Occur.FILTER ? ALL : NONE)) {
             return query;
         }

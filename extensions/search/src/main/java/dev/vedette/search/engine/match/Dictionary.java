@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.Terms;
@@ -19,6 +20,8 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.DocIdSetBuilder;
+import org.apache.lucene.util.IOConsumer;
+import org.apache.lucene.util.IOFunction;
 import org.apache.lucene.util.StringHelper;
 import org.apache.lucene.util.automaton.Automaton;
 import org.apache.lucene.util.automaton.CompiledAutomaton;
@@ -33,11 +36,6 @@ public final class Dictionary {
 
     private static final int ENTRY_BYTES = 96;
 
-    private interface Visitor {
-        /** Returns whether to continue with the next term. */
-        boolean visit(TermsEnum term) throws IOException;
-    }
-
     private final Searcher searcher;
     private @Nullable PostingsEnum reusable;
 
@@ -50,9 +48,9 @@ public final class Dictionary {
         Set<BytesRef> found = new TreeSet<>();
         for (LeafReaderContext leaf : searcher.getLeafContexts()) {
             Bits accepted = searcher.matches(filter, leaf);
-            TermsEnum cursor = terms(leaf, field).iterator();
+            TermsEnum cursor = terms(leaf.reader(), field).iterator();
             while (cursor.next() != null) {
-                PostingsEnum docs = postings(cursor);
+                PostingsEnum docs = postings(cursor, PostingsEnum.NONE);
                 while (docs.nextDoc() != NO_MORE_DOCS) {
                     if (accepted.get(docs.docID())) {
                         add(cursor.term(), found);
@@ -71,7 +69,7 @@ public final class Dictionary {
         for (Attribute field : fields) {
             for (LeafReaderContext leaf : searcher.getLeafContexts()) {
                 if (found.size() <= limit) {
-                    scan.run(leaf, field, cursor -> {
+                    scan.run(leaf.reader(), field, cursor -> {
                         add(cursor.term(), found);
                         return found.size() <= limit;
                     });
@@ -86,14 +84,20 @@ public final class Dictionary {
         searcher.reserveDocuments(Integer.MAX_VALUE);
         return new SegmentQuery(leaf -> {
             DocIdSetBuilder found = new DocIdSetBuilder(leaf.reader().maxDoc());
-            for (Pattern pattern : patterns) {
-                new Scan(pattern).run(leaf, field, cursor -> {
-                    found.add(postings(cursor));
-                    return true;
-                });
-            }
+            read(leaf.reader(), field, patterns, PostingsEnum.NONE, found::add);
             return found.build().iterator();
         });
+    }
+
+    /** Passes the postings of each matching term to the consumer. The flags are those of {@link PostingsEnum}. */
+    void read(LeafReader segment, Attribute field, List<Pattern> patterns, int flags, IOConsumer<PostingsEnum> consumer)
+            throws IOException {
+        for (Pattern pattern : patterns) {
+            new Scan(pattern).run(segment, field, cursor -> {
+                consumer.accept(postings(cursor, flags));
+                return true;
+            });
+        }
     }
 
     private void add(BytesRef term, Set<BytesRef> found) {
@@ -102,13 +106,13 @@ public final class Dictionary {
         }
     }
 
-    private PostingsEnum postings(TermsEnum cursor) throws IOException {
-        reusable = cursor.postings(reusable, PostingsEnum.NONE);
+    private PostingsEnum postings(TermsEnum cursor, int flags) throws IOException {
+        reusable = cursor.postings(reusable, flags);
         return reusable;
     }
 
-    private static Terms terms(LeafReaderContext leaf, Attribute field) throws IOException {
-        return Terms.getTerms(leaf.reader(), FieldNames.indexed(field));
+    private static Terms terms(LeafReader segment, Attribute field) throws IOException {
+        return Terms.getTerms(segment, FieldNames.indexed(field));
     }
 
     /** Lucene's own pattern queries refuse long patterns and three edits, and would match stems and miss digests. */
@@ -129,37 +133,38 @@ public final class Dictionary {
             }
         }
 
-        void run(LeafReaderContext leaf, Attribute field, Visitor visitor) throws IOException {
+        /** Visits the matching terms until the visitor returns false. */
+        void run(LeafReader segment, Attribute field, IOFunction<TermsEnum, Boolean> visitor) throws IOException {
             searcher.progress().check();
-            TermsEnum cursor = terms(leaf, field).iterator();
+            TermsEnum cursor = terms(segment, field).iterator();
             if (pattern.kind() == Pattern.Kind.EXACT) {
                 if (cursor.seekExact(TermBytes.of(pattern.text()))) {
-                    visitor.visit(cursor);
+                    visitor.apply(cursor);
                 }
                 return;
             }
             BytesRef prefix = new BytesRef(matcher.prefix());
-            TermsEnum words = similar == null ? cursor : similar.getTermsEnum(terms(leaf, field));
+            TermsEnum words = similar == null ? cursor : similar.getTermsEnum(terms(segment, field));
             BytesRef term = similar == null ? ceiling(words, prefix) : words.next();
             while (term != null && !TermBytes.isMarked(term) && StringHelper.startsWith(term, prefix)) {
-                if (matcher.matches(term.utf8ToString()) && !visitor.visit(words)) {
+                if (matcher.matches(term.utf8ToString()) && !visitor.apply(words)) {
                     return;
                 }
                 term = words.next();
             }
             term = ceiling(cursor, TermBytes.firstDigest());
             while (term != null && TermBytes.isDigest(term)) {
-                if (matchesDigest(leaf, cursor) && !visitor.visit(cursor)) {
+                if (matchesDigest(segment, cursor) && !visitor.apply(cursor)) {
                     return;
                 }
                 term = cursor.next();
             }
         }
 
-        private boolean matchesDigest(LeafReaderContext leaf, TermsEnum cursor) throws IOException {
+        private boolean matchesDigest(LeafReader segment, TermsEnum cursor) throws IOException {
             searcher.progress().check();
-            int doc = postings(cursor).nextDoc();
-            for (String word : leaf.reader().storedFields().document(doc).getValues(FieldNames.LONG_TERMS)) {
+            int doc = postings(cursor, PostingsEnum.NONE).nextDoc();
+            for (String word : segment.storedFields().document(doc).getValues(FieldNames.LONG_TERMS)) {
                 if (TermBytes.of(word).equals(cursor.term())) {
                     return matcher.matches(word);
                 }

@@ -1,107 +1,79 @@
 package dev.vedette.search.engine.match;
 
-import dev.vedette.search.engine.fields.FieldNames;
 import dev.vedette.search.engine.fields.TermBytes;
-import dev.vedette.search.engine.match.TermQueries.Variant;
 import dev.vedette.search.query.Node;
+import dev.vedette.search.query.Pattern;
 import dev.vedette.search.schema.Attribute;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import org.apache.lucene.index.Term;
-import org.apache.lucene.queries.spans.FilterSpans;
-import org.apache.lucene.queries.spans.SpanNearQuery;
-import org.apache.lucene.queries.spans.SpanNotQuery;
-import org.apache.lucene.queries.spans.SpanOrQuery;
-import org.apache.lucene.queries.spans.SpanPositionCheckQuery;
-import org.apache.lucene.queries.spans.SpanQuery;
-import org.apache.lucene.queries.spans.SpanTermQuery;
-import org.apache.lucene.queries.spans.Spans;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.queries.function.FunctionMatchQuery;
 import org.apache.lucene.search.Query;
-import org.apache.lucene.util.BitSetIterator;
-import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.BytesRef;
 
-/** Builds the span queries that check the positions of words, for phrases, SLOP and INORDER. */
-final class NearQueries {
+/** Checks the positions of words, for phrases, SLOP and INORDER. Lucene's span queries would need buffers for each term of a pattern. */
+record NearQueries(Searcher searcher, TermQueries terms, Node.Near near) {
 
-    /** A word with more terms is searched in several passes, because each term needs buffers. */
-    private static final int TERMS_PER_PASS = 512;
-
-    private final Searcher searcher;
-    private final TermQueries terms;
-    private final Node.Near near;
-
-    NearQueries(Searcher searcher, TermQueries terms, Node.Near near) {
-        this.searcher = searcher;
-        this.terms = terms;
-        this.near = near;
-    }
-
-    /** Matches the documents in which one value of one attribute has all words near each other. */
-    Query build() throws IOException {
-        List<List<Variant>> words = new ArrayList<>();
-        for (Node word : near.words()) {
-            List<Variant> variants = new ArrayList<>();
-            for (Node text : word instanceof Node.Or or ? or.children() : List.of(word)) {
-                variants.addAll(terms.variants((Node.Text) text));
-            }
-            if (variants.isEmpty()) {
-                return Clauses.NONE;
-            }
-            words.add(variants);
-        }
+    /** Matches the documents in which one value of one attribute has all words near each other. Use it only as a filter. */
+    Query build() {
         List<Query> perField = new ArrayList<>();
-        for (Attribute field : words.getFirst().getFirst().fields()) {
-            List<List<Variant>> inField = new ArrayList<>();
-            for (List<Variant> word : words) {
-                searcher.reserve((long) Math.min(word.size(), TERMS_PER_PASS) * Searcher.TERM_BYTES);
-                inField.add(word.stream()
-                        .filter(variant -> variant.fields().contains(field))
-                        .toList());
-            }
-            perField.add(inPasses(FieldNames.indexed(field), inField));
+        for (Attribute field : alternatives(near.words().getFirst()).getFirst().fields()) {
+            List<Positions> words =
+                    near.words().stream().map(word -> positions(word, field)).toList();
+            Positions boundaries = new Positions(searcher, field, List.of(TermBytes.boundary()), List.of());
+            ComputedValues found = new ComputedValues(false, (segment, _) -> {
+                boundaries.open(segment);
+                for (Positions word : words) {
+                    word.open(segment);
+                }
+                return doc -> matches(words, boundaries, segment, doc) ? 1 : Double.NaN;
+            });
+            perField.add(new FunctionMatchQuery(found, _ -> true));
         }
         return Clauses.any(perField);
     }
 
-    private Query inPasses(String field, List<List<Variant>> words) {
-        List<Variant> largest = Collections.max(words, Comparator.comparingInt(List::size));
-        if (largest.size() <= TERMS_PER_PASS) {
-            SpanQuery[] clauses = words.stream().map(word -> anyOf(field, word)).toArray(SpanQuery[]::new);
-            int slop = near.slop() < 0 ? Integer.MAX_VALUE : near.slop();
-            SpanQuery boundary = new SpanTermQuery(new Term(field, TermBytes.boundary()));
-            return new SpanNotQuery(new SpanNearQuery(clauses, slop, near.inOrder()), boundary);
-        }
-        int index = words.indexOf(largest);
-        return new SegmentQuery(leaf -> {
-            FixedBitSet found = new FixedBitSet(leaf.reader().maxDoc());
-            for (int from = 0; from < largest.size(); from += TERMS_PER_PASS) {
-                List<List<Variant>> pass = new ArrayList<>(words);
-                pass.set(index, largest.subList(from, Math.min(largest.size(), from + TERMS_PER_PASS)));
-                found.or(searcher.matches(inPasses(field, pass), leaf));
-            }
-            return new BitSetIterator(found, found.cardinality());
-        });
+    private static List<Node.Text> alternatives(Node word) {
+        List<Node> texts = word instanceof Node.Or or ? or.children() : List.of(word);
+        return texts.stream().map(Node.Text.class::cast).toList();
     }
 
-    private SpanQuery anyOf(String field, List<Variant> word) {
-        SpanQuery[] alternatives = word.stream()
-                .map(variant -> new SpanTermQuery(new Term(field, variant.term())))
-                .toArray(SpanQuery[]::new);
-        // Lucene checks its timeout only between documents, and one document may have millions of positions.
-        return new SpanPositionCheckQuery(new SpanOrQuery(alternatives)) {
-            @Override
-            protected FilterSpans.AcceptStatus acceptPosition(Spans spans) {
-                searcher.progress().step();
-                return FilterSpans.AcceptStatus.YES;
+    private Positions positions(Node word, Attribute field) {
+        List<BytesRef> exact = new ArrayList<>();
+        List<Pattern> patterns = new ArrayList<>();
+        for (Node.Text text : alternatives(word)) {
+            if (text.pattern().kind() == Pattern.Kind.EXACT) {
+                terms.variants(text).stream()
+                        .filter(variant -> variant.fields().contains(field))
+                        .forEach(variant -> exact.add(variant.term()));
+            } else {
+                patterns.add(text.pattern());
             }
+        }
+        return new Positions(searcher, field, exact, patterns);
+    }
 
-            @Override
-            public String toString(String defaultField) {
-                return match.toString(defaultField);
+    /** Tries the shortest window that starts at each occurrence, until one word has no occurrence left. */
+    private boolean matches(List<Positions> words, Positions boundaries, LeafReader segment, int doc)
+            throws IOException {
+        for (int start = 0; ; ) {
+            int first = Positions.NONE;
+            int last = start - 1;
+            for (Positions word : words) {
+                searcher.progress().step();
+                int position = word.advance(segment, doc, near.inOrder() ? last + 1 : start);
+                if (position == Positions.NONE) {
+                    return false;
+                }
+                first = Math.min(first, position);
+                last = Math.max(last, position);
             }
-        };
+            int between = last - first + 1 - words.size();
+            if ((near.slop() < 0 || between <= near.slop()) && boundaries.advance(segment, doc, first) > last) {
+                return true;
+            }
+            start = first + 1;
+        }
     }
 }

@@ -61,10 +61,7 @@ public final class QueryCompiler {
         Query query = filter instanceof Node.All ? Clauses.ALL : clause(filter, scored && scoring.usesTerms() ? 1 : 0);
         query = Clauses.with(query, Occur.FILTER, Slots.filter(searcher, slots));
         if (keys != null) {
-            searcher.reserveDocuments(keys.size());
-            Query listed = new TermInSetQuery(
-                    FieldNames.KEY, keys.stream().map(TermBytes::of).toList());
-            query = Clauses.with(query, Occur.FILTER, listed.rewrite(searcher));
+            query = withinKeys(query, keys);
         }
         if (root instanceof Node.Nearest nearest) {
             VectorMatcher vectors = new VectorMatcher(searcher, nearest.field(), nearest.vector());
@@ -72,6 +69,13 @@ public final class QueryCompiler {
             query = Clauses.with(query, Occur.FILTER, vectors.candidates(nearest, query));
         }
         return scored ? scoring.finish(query) : query;
+    }
+
+    public Query withinKeys(Query query, List<byte[]> keys) throws IOException {
+        searcher.reserveDocuments(keys.size());
+        Query listed = new TermInSetQuery(
+                FieldNames.KEY, keys.stream().map(TermBytes::of).toList());
+        return Clauses.with(query, Occur.FILTER, listed.rewrite(searcher));
     }
 
     /** Returns the distances of the compiled query, by their names. */

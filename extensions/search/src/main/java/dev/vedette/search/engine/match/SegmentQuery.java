@@ -1,7 +1,6 @@
 package dev.vedette.search.engine.match;
 
 import java.io.IOException;
-import java.util.List;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.search.ConstantScoreScorer;
 import org.apache.lucene.search.ConstantScoreWeight;
@@ -9,35 +8,19 @@ import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.QueryVisitor;
-import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.ScorerSupplier;
 import org.apache.lucene.search.Weight;
-import org.apache.lucene.util.DocIdSetBuilder;
 import org.apache.lucene.util.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Matches the documents that a function finds in each segment, with a constant score. */
-public final class SegmentQuery extends Query {
+final class SegmentQuery extends Query {
 
     private final IOFunction<LeafReaderContext, DocIdSetIterator> finder;
 
     SegmentQuery(IOFunction<LeafReaderContext, DocIdSetIterator> finder) {
         this.finder = finder;
-    }
-
-    /** Matches the hits of an earlier search in the same reader. */
-    public static Query of(List<? extends ScoreDoc> hits) {
-        return new SegmentQuery(leaf -> {
-            DocIdSetBuilder found = new DocIdSetBuilder(leaf.reader().maxDoc());
-            for (ScoreDoc hit : hits) {
-                if (hit.doc >= leaf.docBase
-                        && hit.doc < leaf.docBase + leaf.reader().maxDoc()) {
-                    found.grow(1).add(hit.doc - leaf.docBase);
-                }
-            }
-            return found.build().iterator();
-        });
     }
 
     @Override

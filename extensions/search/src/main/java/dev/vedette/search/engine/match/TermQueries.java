@@ -73,12 +73,7 @@ final class TermQueries {
     }
 
     /** A word matches itself, every word with the same stem or sound, and its stem as a word. */
-    List<Variant> variants(Node.Text text) throws IOException {
-        if (text.pattern().kind() != Pattern.Kind.EXACT) {
-            return dictionary.expand(text.fields(), text.pattern(), Integer.MAX_VALUE).stream()
-                    .map(term -> new Variant(term, text.fields()))
-                    .toList();
-        }
+    List<Variant> variants(Node.Text text) {
         String word = text.pattern().text();
         List<Variant> variants = new ArrayList<>(List.of(new Variant(TermBytes.of(word), text.fields())));
         List<Attribute> stemmed = select(text.fields(), field -> !field.has(Attribute.Option.NOSTEM));
