@@ -130,7 +130,17 @@ public final class MemoryBudget {
 
     /** Returns the largest result of a merge. A segment must stay small enough to be merged again on a fuller server. */
     public long segmentBytesMax() {
-        return Math.clamp(Math.min(freeOffHeapBytes() / 4, machineLimitBytes / 10), MB, 1024 * MB);
+        return Math.clamp(Math.min(freeOffHeapBytes() / 4, machineLimitBytes / 16), MB, 1024 * MB);
+    }
+
+    /** Returns whether deleted documents should be merged away now, while two of the largest segments still fit. */
+    public boolean isNearlyFull() {
+        return freeOffHeapBytes() < machineLimitBytes / 8 + RESERVE_BYTES;
+    }
+
+    /** Returns whether a segment may be rewritten without its deleted documents. That must work on a full server too. */
+    public boolean admitsRewrite(long liveBytes) {
+        return liveBytes <= freeOffHeapBytes() + 2 * RESERVE_BYTES;
     }
 
     /** Queries leave the reserve free, so that they do not make the store reject writes. */

@@ -14,6 +14,7 @@ import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.IndexDefinition;
+import dev.vedette.store.extension.FreeMemory;
 import dev.vedette.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +113,25 @@ class IndexEngineTest {
                     assertEquals(200, snapshot.sizes().positions());
                     assertTrue(snapshot.sizes().bytes().dictionaries() > 200);
                     assertEquals(0, snapshot.sizes().bytes().vectors());
+                }
+            });
+        }
+    }
+
+    @Test
+    void aFullServerStillFreesItsDeletedDocuments() {
+        try (TestIndex index = new TestIndex("v VECTOR FLAT 6 TYPE FLOAT32 DIM 4096 DISTANCE_METRIC L2")) {
+            for (int i = 0; i < 200; i++) {
+                index.put("k" + i, "v", new float[4096]);
+            }
+            index.snapshot().close();
+            index.budget.update(new FreeMemory(1 << 30, 0, 0, 1 << 30));
+            for (int i = 0; i < 200; i += 5) {
+                index.remove("k" + i);
+            }
+            Eventually.holds("the deleted documents are merged away", () -> {
+                try (IndexSnapshot snapshot = index.snapshot()) {
+                    assertEquals(160, snapshot.sizes().documentIds());
                 }
             });
         }

@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tiered merges during writes, and a compaction on {@code IndexWriter.maybeMerge}. A KNN query searches every segment's graph, so
  * few segments matter. A compaction rewrites a segment only if the changes amount to a sixteenth of it, which bounds the write
- * amplification of occasional writes.
+ * amplification of occasional writes. On a nearly full server, single segments are rewritten to free their deleted documents.
  */
 public final class CompactingMergePolicy extends FilterMergePolicy {
 
     private static final int REWRITE_RATIO = 16;
+    private static final int LIVE_PER_DELETED = 8;
 
     private final MemoryBudget budget;
     private final AtomicLong writesSinceCompaction = new AtomicLong();
@@ -42,7 +43,7 @@ public final class CompactingMergePolicy extends FilterMergePolicy {
     public @Nullable MergeSpecification findMerges(MergeTrigger trigger, SegmentInfos infos, MergeContext context)
             throws IOException {
         ((TieredMergePolicy) in).setMaxMergedSegmentMB((double) budget.segmentBytesMax() / (1 << 20));
-        if (trigger != MergeTrigger.EXPLICIT || !context.getMergingSegments().isEmpty()) {
+        if (!context.getMergingSegments().isEmpty()) {
             return super.findMerges(trigger, infos, context);
         }
         List<Segment> segments = new ArrayList<>();
@@ -51,14 +52,25 @@ public final class CompactingMergePolicy extends FilterMergePolicy {
             segments.add(new Segment(info, info.info.maxDoc() - deleted, deleted, size(info, context)));
         }
         segments.sort(Comparator.comparingInt(Segment::live));
-        int count = smallestToMerge(segments, writesSinceCompaction.getAndSet(0));
-        if (count == 0) {
+        List<Segment> chosen = budget.isNearlyFull() ? mostDeleted(segments) : List.of();
+        if (chosen.isEmpty() && trigger == MergeTrigger.EXPLICIT) {
+            chosen = segments.subList(0, smallestToMerge(segments, writesSinceCompaction.getAndSet(0)));
+        }
+        if (chosen.isEmpty()) {
             return super.findMerges(trigger, infos, context);
         }
         MergeSpecification merges = new MergeSpecification();
-        merges.add(
-                new OneMerge(segments.stream().limit(count).map(Segment::info).toList()));
+        merges.add(new OneMerge(chosen.stream().map(Segment::info).toList()));
         return merges;
+    }
+
+    private List<Segment> mostDeleted(List<Segment> segments) {
+        return segments.stream()
+                .filter(each ->
+                        each.deleted() > each.live() / LIVE_PER_DELETED && budget.admitsRewrite(each.liveBytes()))
+                .sorted(Comparator.comparingDouble(each -> (double) each.live() / each.deleted()))
+                .limit(1)
+                .toList();
     }
 
     private int smallestToMerge(List<Segment> ascending, long writes) {

@@ -100,13 +100,14 @@ public final class Merges extends MergeScheduler {
         MemoryBudget.Share graph = budget.share(Use.OTHER_HEAP);
         MemoryBudget.Share output = budget.share(Use.OFF_HEAP);
         long graphBytes = graphBytesPerDocument * merge.totalNumDocs();
+        boolean rewrite = merge.segments.size() == 1 && budget.admitsRewrite(merge.estimatedMergeBytes);
         // A finished file counts in the directory too, and Lucene may write vectors to a temporary file first.
-        if (3 * merge.estimatedMergeBytes + graphBytes > budget.freeOffHeapBytes()
-                || 2 * graphBytes > budget.freeBytes()) {
+        if (!rewrite && 3 * merge.estimatedMergeBytes + graphBytes > budget.freeOffHeapBytes()
+                || 2 * graphBytes > budget.freeBytes() + MemoryBudget.RESERVE_BYTES) {
             return false;
         }
         graph.set(graphBytes);
-        output.set(merge.estimatedMergeBytes);
+        output.set(rewrite ? 0 : merge.estimatedMergeBytes);
         longMergeRuns = true;
         Runnable release = () -> {
             graph.set(0);
