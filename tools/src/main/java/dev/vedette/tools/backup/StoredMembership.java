@@ -13,8 +13,8 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Detects the directory of a node whose voters would not let restored files replace the other nodes' data. */
@@ -27,7 +27,7 @@ final class StoredMembership {
     static void requireNone(Path directory, ServerDirectives config, PrintWriter out)
             throws IOException, ToolException {
         // Without --config the name of a cluster node's state file is unknown, so every file is a candidate.
-        List<Path> files = new ArrayList<>(DurableFiles.list(directory));
+        Set<Path> files = new TreeSet<>(DurableFiles.list(directory));
         files.add(BytePath.resolve(directory, config.getString("cluster-config-file")));
         for (Path file : files) {
             String membership = isStateFile(file) ? membership(file, out) : null;

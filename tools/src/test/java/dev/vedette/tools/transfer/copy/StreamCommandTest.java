@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.nodes.NodeConnections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StreamCommandTest {
 
@@ -44,5 +47,11 @@ class StreamCommandTest {
     void splittingKeepsExpiriesAndDropsConditions() {
         assertEquals(List.of("SET a nx PXAT 9", "SET a 2 PXAT 9"), split("MSETEX 2 a nx a 2 NX PXAT 9"));
         assertEquals(List.of("json.mset a $ {} a $.x 2", "json.mset b $ 1"), split("JSON.MSET a $ {} b $ 1 a $.x 2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FT.SUGADD k a😀 1, true", "FT.SUGDEL k 😀, true", "FT.SUGADD k é日я 1 PAYLOAD 😀, false"})
+    void aSuggestionThatRedisAltersIsReadFromTheSource(String command, boolean expected) {
+        assertEquals(expected, new StreamCommand(NodeConnections.utf8(command.split(" "))).isIrreproducible());
     }
 }
