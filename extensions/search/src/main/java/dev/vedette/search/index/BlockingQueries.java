@@ -16,6 +16,9 @@ final class BlockingQueries {
     private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
+    /** A search after a write needs a refresh. This much of its wait counts as its own execution, if it succeeds. */
+    private static final long REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final ExtensionHost host;
     private final Feeder feeder;
     private long waitedNanos;
@@ -29,10 +32,12 @@ final class BlockingQueries {
     }
 
     Consumer<ReplyWriter> run(PendingQuery pending, Deadline timeout, Query query) {
+        long earlierNanos = waitedNanos;
         try (LocalRowSource source = open(pending, timeout)) {
             while (!source.ready().isDone()) {
                 waitOnce(timeout, pending.index(), () -> false);
             }
+            waitedNanos = Math.max(earlierNanos, waitedNanos - REFRESH_NANOS);
             return query.run(source);
         }
     }

@@ -112,6 +112,22 @@ class SchedulingTest {
     }
 
     @Test
+    void aTransactionMayAlternateWritesAndSearches() {
+        store.run("FT.CREATE i SCHEMA n NUMERIC");
+        // Loads the classes for refreshes and merges.
+        for (int i = 0; i < 30; i++) {
+            write("d" + i + ":", 10);
+            store.run("FT.SEARCH i *");
+        }
+        store.run("MULTI");
+        for (int i = 0; i < 600; i++) {
+            store.run("HSET new:" + i + " n 1");
+            store.run("FT.SEARCH i * LIMIT 0 0");
+        }
+        assertEquals("900", text(store.call("EXEC").elements().getLast()));
+    }
+
+    @Test
     void graphsLeaveAThreadForSmallIndexes() {
         CompletableFuture<Boolean> graphsBuilt = new CompletableFuture<>();
         try {
