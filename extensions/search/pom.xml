@@ -15,7 +15,7 @@
   <properties>
     <!-- The store's test fixtures need the test kit, and the store finds JSON as a service. -->
     <indirectly.used>:vedette-testkit,:vedette-json</indirectly.used>
-    <transitive.in.tests>:vedette-machine</transitive.in.tests>
+    <transitive.in.tests>:vedette-machine,:vertx-core</transitive.in.tests>
   </properties>
 
   <dependencies>
