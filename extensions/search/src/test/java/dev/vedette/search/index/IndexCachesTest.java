@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,8 +137,18 @@ class IndexCachesTest {
     }
 
     private static void shutDown(SearchServer store) {
+        long start = System.nanoTime();
         store.client.command("SHUTDOWN", "NOSAVE");
         assertTrue(store.server.hasEnded());
+        // On a busy disk, the save can outlast the shutdown's wait, and closing the server would interrupt it.
+        if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(1)) {
+            store.server.await(IndexCachesTest::noSaveIsRunning);
+        }
+    }
+
+    private static boolean noSaveIsRunning() {
+        Stream<Thread> threads = Thread.getAllStackTraces().keySet().stream();
+        return threads.noneMatch(thread -> thread.getName().equals("vedette-search-cache"));
     }
 
     private void awaitCaches(SearchServer store, int count) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.search.SearchServer;
+import dev.vedette.search.limits.MemoryBudget.Use;
 import dev.vedette.store.MemoryClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +98,7 @@ class KeyspaceLinkTest {
         assertEquals("1", text(store.call("EVAL", script, 0)));
         store.server.advance(0);
         assertTrue(store.server.store.dataset.extensions.memoryBytes() < 100 << 20);
+        assertTrue(store.catalog().budget().bytes(Use.QUEUES) < 100 << 20);
         store.run("DEL b:800");
         assertEquals("799", store.run("FT.SEARCH big * LIMIT 0 0"));
         assertEquals("1 b:799", text(store.call("FT.SEARCH", "big", "@n:[799 inf]", "NOCONTENT")));
