@@ -74,7 +74,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
         <executions>
           <execution>
-            <id>trim-ratis</id><phase>prepare-package</phase>
+            <id>trim-jars</id><phase>prepare-package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
@@ -92,6 +92,13 @@
                     <exclude name="**/common/graph/"/>
                     <exclude name="**/common/reflect/"/>
                   </zipfileset>
+                </zip>
+                <!-- Search uses only the Snowball stemmers of this jar. They need nothing else from it. -->
+                <property name="stemmers" value="${project.build.outputDirectory}/META-INF/vedette/lib/lucene-analysis-common.jar"/>
+                <delete file="${stemmers}"/>
+                <zip destfile="${stemmers}" filesonly="true" level="9" modificationtime="${project.build.outputTimestamp}">
+                  <zipfileset src="${org.apache.lucene:lucene-analysis-common:jar}"
+                              includes="META-INF/LICENSE*,META-INF/NOTICE*,org/tartarus/"/>
                 </zip>
               </target>
             </configuration>
