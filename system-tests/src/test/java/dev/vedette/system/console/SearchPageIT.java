@@ -194,6 +194,8 @@ class SearchPageIT {
             browser.assertFits();
             browser.screenshots("search-matches");
             Accessibility.check(browser);
+            // At a phone's width, the navigation bar can cover the button, and the driver does not scroll then.
+            browser.resize(1280);
             browser.click("#results button");
             browser.awaitText("#search-query", "nearest to help:1");
             browser.awaitText("#results", "625");
