@@ -1,11 +1,10 @@
 package dev.vedette.search.cluster;
 
+import dev.vedette.search.document.Digest;
 import dev.vedette.search.schema.DefinitionWriter;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.wire.resp.RespEncoder;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Set;
 
 /** Detects shards whose indexes have the same name but different definitions, so that their rows are never merged. */
@@ -39,10 +38,6 @@ record DefinitionDigest(int attributes, long checksum) {
 
     /** The hash is cryptographic, because the client's permissions were checked against the sender's prefixes. */
     private static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Digest.sha256().digest(bytes);
     }
 }

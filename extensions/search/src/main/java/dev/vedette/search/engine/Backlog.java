@@ -30,7 +30,7 @@ final class Backlog {
         removedKeys = budget.share(Use.KEY_NAMES);
         long sum = 0;
         for (Attribute attribute : definition.attributes()) {
-            if (attribute.type() instanceof Attribute.Vector vector && vector.algorithm() == Attribute.Algorithm.HNSW) {
+            if (attribute.type() instanceof Attribute.Vector vector && attribute.hasGraph()) {
                 sum += GRAPH_MICROS + (long) vector.dimensions() * vector.efConstruction() / GRAPH_ELEMENTS_PER_MICRO;
             }
         }

@@ -34,7 +34,7 @@ final class LuceneIndex implements Closeable {
     private IndexedDigests digests;
     private VectorFields vectorFields;
     private @Nullable UnconfirmedDocuments unconfirmed;
-    private IndexSizes.Bytes readerBytes = new IndexSizes.Bytes(0, 0, 0, 0, 0);
+    private IndexSizes.Bytes readerBytes = IndexSizes.EMPTY.bytes();
 
     /** Merged segments are freed only after a {@link #refresh}. */
     LuceneIndex(IndexDefinition definition, @Nullable IndexCache cache, Merges merges, MemoryBudget budget)

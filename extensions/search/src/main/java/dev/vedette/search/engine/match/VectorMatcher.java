@@ -74,7 +74,7 @@ final class VectorMatcher {
 
     /** Matches documents that include the filter's K nearest in each segment. They may also include others, or all. */
     Query candidates(Node.Nearest nearest, Query filter) throws IOException {
-        if (type.algorithm() != Attribute.Algorithm.HNSW || hugeQuery || nearest.k() == 0) {
+        if (!field.hasGraph() || hugeQuery || nearest.k() == 0) {
             return Clauses.ALL;
         }
         int ef = Math.max(nearest.k(), nearest.efRuntime() > 0 ? nearest.efRuntime() : type.efRuntime());

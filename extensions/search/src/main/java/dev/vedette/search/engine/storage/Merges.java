@@ -49,7 +49,7 @@ public final class Merges extends MergeScheduler {
         this.failed = failed;
         long bytes = 0;
         for (Attribute attribute : definition.attributes()) {
-            if (attribute.type() instanceof Attribute.Vector vector && vector.algorithm() == Attribute.Algorithm.HNSW) {
+            if (attribute.type() instanceof Attribute.Vector vector && attribute.hasGraph()) {
                 bytes += NODE_BYTES + (long) NODE_BYTES_PER_M * vector.m();
             }
         }
