@@ -23,6 +23,9 @@ public interface ExtensionHost {
 
     FreeMemory freeMemory();
 
+    /** Blocks for a GC cycle if garbage threatens to exceed the machine's free memory. Thread: any but the event loop. */
+    void limitGarbage(long freeBytes);
+
     /** Evicts keys if maxmemory is exceeded. Returns whether eviction is on and has enough keys. Call between commands. */
     boolean evict();
 

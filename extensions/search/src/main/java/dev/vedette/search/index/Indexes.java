@@ -104,7 +104,10 @@ final class Indexes {
                 cache,
                 scheduler,
                 budget,
-                feeder::engineProgressed,
+                () -> {
+                    host.limitGarbage(budget.freeOffHeapBytes());
+                    feeder.engineProgressed();
+                },
                 cause -> host.later(() -> supervisor.writerFailed(index, cause)));
     }
 

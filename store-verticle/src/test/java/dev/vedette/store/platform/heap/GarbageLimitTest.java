@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-class LargeGarbageTest {
+class GarbageLimitTest {
 
     private long liveMegabytes = 20;
     private long deadMegabytes;
     private int collections;
 
-    private final LargeGarbage garbage =
-            new LargeGarbage(360 << 20, () -> (liveMegabytes + deadMegabytes) << 20, () -> {
+    private final GarbageLimit garbage =
+            new GarbageLimit(360 << 20, () -> (liveMegabytes + deadMegabytes) << 20, () -> {
                 deadMegabytes = 0;
                 collections++;
             });
@@ -27,6 +27,16 @@ class LargeGarbageTest {
             assertTrue(deadMegabytes <= 32);
             deadMegabytes += 10;
         }
+    }
+
+    @Test
+    void freeMemoryPostponesTheCollection() {
+        garbage.collectIfScarce(0);
+        deadMegabytes = 100;
+        garbage.collectIfScarce(200 << 20);
+        assertEquals(0, collections);
+        garbage.collectIfScarce(100 << 20);
+        assertEquals(1, collections);
     }
 
     @Test
