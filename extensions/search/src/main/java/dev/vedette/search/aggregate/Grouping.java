@@ -33,11 +33,15 @@ final class Grouping implements Stage {
     private final QueryMemory memory;
     private final Map<List<Object>, Group> groups = new HashMap<>();
 
+    /** The current row's properties. */
+    private final Object[] values;
+
     /** @param progress checks the deadline from time to time */
     Grouping(Step.Group step, Runnable progress, QueryMemory memory) {
         this.step = step;
         this.progress = progress;
         this.memory = memory;
+        values = new Object[step.properties().size()];
     }
 
     int size() {
@@ -46,25 +50,31 @@ final class Grouping implements Stage {
 
     @Override
     public boolean add(Row row) {
-        List<List<?>> choices = new ArrayList<>(step.properties().size());
         long combinations = 1;
-        for (String property : step.properties()) {
-            List<?> values = choices(Objects.requireNonNullElse(row.value(property), Values.NULL));
-            choices.add(values);
-            combinations *= values.size();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = Objects.requireNonNullElse(row.value(step.properties().get(i)), Values.NULL);
+            combinations *= values[i] instanceof List<?> list ? Math.max(1, list.size()) : 1;
             checkGroups(combinations);
         }
         for (int combination = 0; combination < combinations; combination++) {
             progress.run();
-            List<Object> key = new ArrayList<>(choices.size());
-            int rest = combination;
-            for (List<?> values : choices) {
-                key.add(Values.hashable(values.get(rest % values.size())));
-                rest /= values.size();
-            }
-            add(key, row);
+            add(key(combination), row);
         }
         return false;
+    }
+
+    private List<Object> key(int combination) {
+        Object[] key = new Object[values.length];
+        int rest = combination;
+        for (int i = 0; i < key.length; i++) {
+            Object value = values[i];
+            if (value instanceof List<?> list) {
+                value = list.isEmpty() ? Values.NULL : list.get(rest % list.size());
+                rest /= Math.max(1, list.size());
+            }
+            key[i] = Values.hashable(value);
+        }
+        return List.of(key);
     }
 
     private void add(List<Object> key, Row row) {
@@ -102,13 +112,6 @@ final class Grouping implements Stage {
             properties.put(name, first.properties().get(name) instanceof Row.Matches all ? all : key.get(i));
         }
         return new Row(first.rank(), first.key(), properties);
-    }
-
-    private static List<?> choices(Object value) {
-        if (value instanceof List<?> list) {
-            return list.isEmpty() ? List.of(Values.NULL) : list;
-        }
-        return List.of(value);
     }
 
     private static void checkGroups(long count) {

@@ -108,7 +108,7 @@ public final class IndexEngine implements AutoCloseable {
 
     /** Runs the task, on any thread, once all earlier changes are searchable. Does not open Lucene for an empty index. */
     public void whenApplied(Runnable task) {
-        if (unpublishedKeys().isEmpty()) {
+        if (isPublished()) {
             if (cache != null) {
                 cache.skipLoad();
             }
@@ -116,6 +116,10 @@ public final class IndexEngine implements AutoCloseable {
         } else {
             var _ = snapshot().thenAccept(IndexSnapshot::close).thenRun(task);
         }
+    }
+
+    private synchronized boolean isPublished() {
+        return unpublished.isEmpty();
     }
 
     /** Returns the snapshot of the last refresh, which the caller closes. Returns null before the first one. */
@@ -199,6 +203,11 @@ public final class IndexEngine implements AutoCloseable {
         if (previous != null) {
             previous.close();
         }
+    }
+
+    /** Records that the oldest unpublished put has changed nothing, so that it causes no barrier. */
+    synchronized void publishUnchanged() {
+        unpublished.poll();
     }
 
     /** Returns the next task, which stays queued until {@link #done}. */

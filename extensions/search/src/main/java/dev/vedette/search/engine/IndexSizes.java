@@ -20,6 +20,10 @@ public record IndexSizes(long documentIds, long terms, long records, long positi
      */
     public record Bytes(long dictionaries, long postings, long positions, long documents, long vectors) {
 
+        long total() {
+            return dictionaries + postings + positions + documents + vectors;
+        }
+
         Bytes plus(Bytes other) {
             return new Bytes(
                     dictionaries + other.dictionaries,

@@ -113,7 +113,12 @@ final class Indexer {
         switch (task) {
             case Task.Put put -> {
                 RawDocument document = put.document();
-                put(document, index);
+                if (!index.isCurrent(document)) {
+                    put(document, index);
+                } else if (unpublishedChanges == 0 && !index.hasUnconfirmed()) {
+                    engine.publishUnchanged();
+                    return;
+                }
                 unpublishedChanges++;
                 keyBytes += (long) KEY_BYTES + document.key().length;
                 long buffered = index.bufferBytes() + keyBytes;
@@ -154,9 +159,6 @@ final class Indexer {
     }
 
     private void put(RawDocument raw, LuceneIndex index) throws IOException {
-        if (index.isCurrent(raw)) {
-            return;
-        }
         try {
             Document document = raw.parse();
             if (document != null) {

@@ -13,10 +13,14 @@ import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.schema.IndexDefinition;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexFileNames;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.SegmentInfo;
 import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.util.BytesRef;
@@ -34,7 +38,7 @@ final class LuceneIndex implements Closeable {
     private IndexedDigests digests;
     private VectorFields vectorFields;
     private @Nullable UnconfirmedDocuments unconfirmed;
-    private IndexSizes.Bytes readerBytes = IndexSizes.EMPTY.bytes();
+    private Map<SegmentInfo, IndexSizes.Bytes> fileBytes = Map.of();
 
     /** Merged segments are freed only after a {@link #refresh}. */
     LuceneIndex(IndexDefinition definition, @Nullable IndexCache cache, Merges merges, MemoryBudget budget)
@@ -114,29 +118,37 @@ final class LuceneIndex implements Closeable {
                 cache.offer(newer);
             }
             older.decRef();
-            readerBytes = fileBytes();
+            measureNewSegments();
         }
-        return new IndexSnapshot(definition, reader, readerBytes);
+        IndexSizes.Bytes bytes = fileBytes.values().stream().reduce(IndexSizes.EMPTY.bytes(), IndexSizes.Bytes::plus);
+        return new IndexSnapshot(definition, reader, bytes);
     }
 
     /** A snapshot cannot do this later, because it may outlive the directory. */
-    private IndexSizes.Bytes fileBytes() throws IOException {
+    private void measureNewSegments() throws IOException {
+        Map<SegmentInfo, IndexSizes.Bytes> known = fileBytes;
+        fileBytes = new HashMap<>();
+        for (LeafReaderContext leaf : reader.leaves()) {
+            SegmentInfo segment = ((SegmentReader) leaf.reader()).getSegmentInfo().info;
+            IndexSizes.Bytes bytes = known.get(segment);
+            fileBytes.put(segment, bytes == null ? measure(segment) : bytes);
+        }
+    }
+
+    private IndexSizes.Bytes measure(SegmentInfo segment) throws IOException {
         long dictionaries = 0;
         long postings = 0;
         long positions = 0;
         long documents = 0;
         long vectors = 0;
-        for (LeafReaderContext leaf : reader.leaves()) {
-            for (String file :
-                    ((SegmentReader) leaf.reader()).getSegmentInfo().info.files()) {
-                long length = writer.getDirectory().fileLength(file);
-                switch (IndexFileNames.getExtension(file)) {
-                    case "tim", "tip" -> dictionaries += length;
-                    case "doc", "kdd", "kdi" -> postings += length;
-                    case "pos" -> positions += length;
-                    case "vec", "vex" -> vectors += length;
-                    default -> documents += length;
-                }
+        for (String file : segment.files()) {
+            long length = writer.getDirectory().fileLength(file);
+            switch (IndexFileNames.getExtension(file)) {
+                case "tim", "tip" -> dictionaries += length;
+                case "doc", "kdd", "kdi" -> postings += length;
+                case "pos" -> positions += length;
+                case "vec", "vex" -> vectors += length;
+                default -> documents += length;
             }
         }
         return new IndexSizes.Bytes(dictionaries, postings, positions, documents, vectors);
@@ -152,11 +164,13 @@ final class LuceneIndex implements Closeable {
     }
 
     /** Returns the live documents' share of the segments, as of the last refresh. */
-    long segmentBytes() throws IOException {
+    long segmentBytes() {
         double bytes = 0;
         for (LeafReaderContext leaf : reader.leaves()) {
             SegmentReader segment = (SegmentReader) leaf.reader();
-            bytes += (double) segment.getSegmentInfo().sizeInBytes() * segment.numDocs() / segment.maxDoc();
+            long total = Objects.requireNonNull(fileBytes.get(segment.getSegmentInfo().info))
+                    .total();
+            bytes += (double) total * segment.numDocs() / segment.maxDoc();
         }
         return (long) (bytes * documents() / Math.max(1, reader.numDocs()));
     }

@@ -75,7 +75,7 @@ final class WordMatcher implements Predicate<String> {
         }
         return words.contains(word)
                 || stems.contains(word)
-                || !stems.isEmpty() && stems.contains(Stemmer.indexedStem(word, language))
+                || !stems.isEmpty() && stems.contains(new Stemmer(language).indexedStem(word))
                 || !sounds.isEmpty() && sounds.contains(Phonetics.indexedCode(word))
                 || patterns.stream().anyMatch(pattern -> pattern.matches(word));
     }

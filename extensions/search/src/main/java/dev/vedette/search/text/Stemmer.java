@@ -3,10 +3,11 @@ package dev.vedette.search.text;
 import java.lang.reflect.Constructor;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.tartarus.snowball.SnowballStemmer;
 import org.tartarus.snowball.ext.EnglishStemmer;
 
-/** Snowball stemming of words in lower case. Thread-safe. */
+/** Snowball stemming of words in lower case. The static methods are thread-safe, and an instance is not. */
 public final class Stemmer {
 
     private static final int STEMMED_LENGTH_MIN = 4;
@@ -16,23 +17,34 @@ public final class Stemmer {
 
     private static final Map<String, Constructor<?>> ALGORITHMS = new ConcurrentHashMap<>();
 
-    private Stemmer() {}
+    private final String language;
+    private @Nullable SnowballStemmer stemmer;
+
+    public Stemmer(String language) {
+        this.language = language;
+    }
 
     public static boolean supports(String language) {
         return Languages.NAMES.contains(language);
     }
 
     /** Returns the stem of a document's word. As in Redis, short words are stemmed only in queries. */
-    public static String indexedStem(String word, String language) {
-        return word.length() < STEMMED_LENGTH_MIN ? word : stem(word, language);
+    public String indexedStem(String word) {
+        return word.length() < STEMMED_LENGTH_MIN ? word : stem(word);
     }
 
     /** Returns the word itself if it has no stem, or the language is not supported. */
     public static String stem(String word, String language) {
+        return new Stemmer(language).stem(word);
+    }
+
+    private String stem(String word) {
         if (word.length() > STEMMED_LENGTH_MAX || !supports(language)) {
             return word;
         }
-        SnowballStemmer stemmer = create(language);
+        if (stemmer == null) {
+            stemmer = create(language);
+        }
         stemmer.setCurrent(word);
         stemmer.stem();
         String stem = stemmer.getCurrent();

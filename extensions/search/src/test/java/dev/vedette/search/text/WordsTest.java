@@ -49,7 +49,7 @@ class WordsTest {
         assertEquals(33, StopWords.ENGLISH.size());
         assertEquals("locat", Stemmer.stem("location", "english"));
         assertEquals("haus", Stemmer.stem("häuser", "german"));
-        assertEquals("its", Stemmer.indexedStem("its", "english"));
+        assertEquals("its", new Stemmer("english").indexedStem("its"));
         assertFalse(Stemmer.supports("chinese"));
         for (String language : Languages.NAMES) {
             assertFalse(Stemmer.stem("nationales", language).isEmpty(), language);

@@ -38,7 +38,7 @@ final class TextFields {
     private record WordUse(TermUse word, @Nullable TermUse stem) {}
 
     private final Set<String> stopWords;
-    private final String language;
+    private final Stemmer stemmer;
     private final List<Field> fields = new ArrayList<>();
     private final Map<String, WordUse> words = new HashMap<>();
     private final Map<BytesRef, TermUse> stemsAndSounds = new HashMap<>();
@@ -48,7 +48,7 @@ final class TextFields {
 
     TextFields(Set<String> stopWords, String language) {
         this.stopWords = stopWords;
-        this.language = language;
+        this.stemmer = new Stemmer(language);
     }
 
     /** Stop words take no position. */
@@ -100,7 +100,7 @@ final class TextFields {
         if (TermBytes.isDigest(term)) {
             fields.add(new StoredField(FieldNames.LONG_TERMS, word));
         }
-        String stem = Stemmer.indexedStem(word, language);
+        String stem = stemmer.indexedStem(word);
         return new WordUse(new TermUse(term), stem.equals(word) ? null : shared(TermBytes.stem(stem)));
     }
 
