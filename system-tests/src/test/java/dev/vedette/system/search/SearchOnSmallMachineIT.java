@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -65,18 +66,7 @@ class SearchOnSmallMachineIT {
     @Test
     void staysWithinItsMemoryEvictsNothingAndAgreesWithAScan(@TempDir Path directory) throws IOException {
         System.out.println("SearchOnSmallMachineIT: -Dvedette.sim.seed=" + SEED);
-        Files.writeString(directory.resolve("cache.conf"), """
-                save ""
-                warm-up no
-                enable-debug-command yes
-                search-timeout 120000
-                maxmemory 100mb
-                maxmemory-policy allkeys-lru
-                """);
-        try (RunningProgram server = Program.bin("vedette-server", "cache.conf", "--port", Integer.toString(port))
-                .javaOptions("-XX:MaxRAM=" + MACHINE_MB + "m")
-                .in(directory)
-                .start()) {
+        try (RunningProgram server = start(directory, "100mb")) {
             server.awaitPong(port);
             fill();
             for (int round = 0; round < ROUNDS; round++) {
@@ -84,11 +74,49 @@ class SearchOnSmallMachineIT {
             }
             assertEquals("0", TestClient.info(port, "stats").get("evicted_keys"));
             assertEquals(VECTORS, total("vectors", "*"));
-            String status = Files.readString(Path.of("/proc/" + server.pid() + "/status"));
-            long peakMegabytes = Long.parseLong(status.replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1")) >> 10;
-            System.out.println("SearchOnSmallMachineIT: a peak of " + peakMegabytes + " MB");
-            assertTrue(peakMegabytes < MACHINE_MB, peakMegabytes + " MB were resident");
+            assertPeakFits(server);
         }
+    }
+
+    /** The manual's sizing rule allows 145 MB here. Beyond that, writes may be rejected, but the process must still fit. */
+    @Test
+    void aVectorCacheThatKeepsEvictingStaysWithinItsMemory(@TempDir Path directory) throws IOException {
+        try (RunningProgram server = start(directory, "145mb")) {
+            server.awaitPong(port);
+            createVectorIndex("cache", "cached:", "FLAT");
+            write(20 * VECTORS, i -> List.of("HSET", "cached:" + i, "v", vector()));
+            assertTrue(total("cache", "*") > 5 * VECTORS);
+            assertTrue(Long.parseLong(TestClient.info(port, "stats").get("evicted_keys")) > 10 * VECTORS);
+
+            call("CONFIG SET maxmemory 200mb");
+            write(
+                    15 * VECTORS,
+                    i -> List.of("HSET", "cached:more" + i, "v", vector()),
+                    error -> error.startsWith("OOM"));
+            assertPeakFits(server);
+        }
+    }
+
+    private RunningProgram start(Path directory, String maxmemory) throws IOException {
+        Files.writeString(directory.resolve("cache.conf"), """
+                save ""
+                warm-up no
+                enable-debug-command yes
+                search-timeout 120000
+                maxmemory %s
+                maxmemory-policy allkeys-lru
+                """.formatted(maxmemory));
+        return Program.bin("vedette-server", "cache.conf", "--port", Integer.toString(port))
+                .javaOptions("-XX:MaxRAM=" + MACHINE_MB + "m")
+                .in(directory)
+                .start();
+    }
+
+    private static void assertPeakFits(RunningProgram server) throws IOException {
+        String status = Files.readString(Path.of("/proc/" + server.pid() + "/status"));
+        long peakMegabytes = Long.parseLong(status.replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1")) >> 10;
+        System.out.println("SearchOnSmallMachineIT: a peak of " + peakMegabytes + " MB");
+        assertTrue(peakMegabytes < MACHINE_MB, peakMegabytes + " MB were resident");
     }
 
     private void fill() throws IOException {
@@ -166,14 +194,22 @@ class SearchOnSmallMachineIT {
         writer.call(port, List.of(command.split(" ")));
     }
 
-    /** @param count a multiple of {@link #BATCH} */
     private void write(int count, IntFunction<List<String>> command) throws IOException {
+        write(count, command, _ -> false);
+    }
+
+    /** @param count a multiple of {@link #BATCH} */
+    private void write(int count, IntFunction<List<String>> command, Predicate<String> allowedError)
+            throws IOException {
         try (TestClient client = new TestClient(port)) {
             for (int first = 0; first < count; first += BATCH) {
                 List<byte[][]> batch = IntStream.range(first, first + BATCH)
                         .mapToObj(i -> bytes(command.apply(i)))
                         .toList();
-                client.pipeline(batch).forEach(reply -> assertFalse(reply.isError(), reply::toString));
+                for (Reply reply : client.pipeline(batch)) {
+                    assertFalse(
+                            reply instanceof Reply.Error(String error) && !allowedError.test(error), reply::toString);
+                }
             }
         }
     }
