@@ -7,7 +7,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.keyspace.ExpiryMode;
-import dev.vedette.store.platform.heap.GarbageLimit;
+import dev.vedette.store.platform.heap.HeapGrowth;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Tracking;
 import dev.vedette.store.state.dataset.Dataset;
@@ -221,7 +221,7 @@ public final class CommandRunner {
         long nanos = end - start;
         if (nanos > LONG_NANOS) {
             memory.headroom.measureBeforeNextCommand();
-            GarbageLimit.LARGE_ARRAYS.collectIfDue();
+            HeapGrowth.LARGE_ARRAYS.collectIfDue();
         }
         lastEndNanos = inRun && depth == suspendedDepth ? end : 0;
 

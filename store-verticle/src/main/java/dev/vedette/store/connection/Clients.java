@@ -3,6 +3,7 @@ package dev.vedette.store.connection;
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;

@@ -13,7 +13,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.LongRequests;
 import dev.vedette.store.command.Scripts;
-import dev.vedette.store.platform.heap.GarbageLimit;
+import dev.vedette.store.platform.heap.HeapGrowth;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
@@ -285,7 +285,7 @@ public final class Scripting implements Scripts {
         if (run == null || run.caller.kind() == Session.Kind.MASTER) {
             return Long.MAX_VALUE;
         }
-        GarbageLimit.LARGE_ARRAYS.collectIfDue();
+        HeapGrowth.LARGE_ARRAYS.collectIfDue();
         return run.leftBytes(memory.headroom.temporaryLeftBytes()) - calls().replyBytes();
     }
 

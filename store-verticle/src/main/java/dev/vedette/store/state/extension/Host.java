@@ -14,7 +14,7 @@ import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.store.extension.KeyView;
 import dev.vedette.store.extension.Shards;
-import dev.vedette.store.platform.heap.GarbageLimit;
+import dev.vedette.store.platform.heap.HeapGrowth;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ByteKey;
@@ -148,7 +148,7 @@ final class Host implements ExtensionHost {
 
     @Override
     public void limitGarbage(long freeBytes) {
-        GarbageLimit.PROMOTED.collectIfScarce(freeBytes);
+        HeapGrowth.PROMOTED.collectIfScarce(freeBytes);
     }
 
     @Override

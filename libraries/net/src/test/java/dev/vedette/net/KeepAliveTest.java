@@ -1,4 +1,4 @@
-package dev.vedette.store.connection;
+package dev.vedette.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -5,17 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-class GarbageLimitTest {
+class HeapGrowthTest {
 
     private long liveMegabytes = 20;
     private long deadMegabytes;
     private int collections;
 
-    private final GarbageLimit garbage =
-            new GarbageLimit(360 << 20, () -> (liveMegabytes + deadMegabytes) << 20, () -> {
-                deadMegabytes = 0;
-                collections++;
-            });
+    private final HeapGrowth garbage = new HeapGrowth(360 << 20, () -> (liveMegabytes + deadMegabytes) << 20, () -> {
+        deadMegabytes = 0;
+        collections++;
+    });
 
     @Test
     void deadArraysStayBoundedAfterTheHeapHasShrunk() {

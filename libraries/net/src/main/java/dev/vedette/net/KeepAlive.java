@@ -1,4 +1,4 @@
-package dev.vedette.store.connection;
+package dev.vedette.net;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
@@ -12,7 +12,7 @@ import jdk.net.ExtendedSocketOptions;
  * the kernel drops the connection after three unanswered probes at a third of that interval. Vert.x alone would use the
  * OS default of two hours.
  */
-final class KeepAlive {
+public final class KeepAlive {
 
     private static final int PROBES = 3;
 
@@ -25,7 +25,7 @@ final class KeepAlive {
 
     private KeepAlive() {}
 
-    static void set(Channel channel, int seconds) {
+    public static void set(Channel channel, int seconds) {
         if (seconds <= 0) {
             return;
         }

@@ -7,7 +7,7 @@ import java.util.function.LongUnaryOperator;
  * Frees garbage before it grows the heap into the memory that off-heap data needs. The allocating thread causes the collection,
  * because it could outrun a background thread. Does nothing in a JVM that the launcher has not configured. Thread-safe.
  */
-public final class GarbageLimit {
+public final class HeapGrowth {
 
     /** Exceeds the young generation that the launcher configures, so that small objects never cause a collection. */
     private static final long GROWTH_BYTES_MIN = 32L << 20;
@@ -19,10 +19,10 @@ public final class GarbageLimit {
      * G1 allocates a large array outside the young generation, and frees a dead one at the next young collection. Commands on long
      * values allocate little else, so that collection may not come until the heap has reached its maximum size.
      */
-    public static final GarbageLimit LARGE_ARRAYS = ofProcess(HeapCompaction::fillYoungGeneration);
+    public static final HeapGrowth LARGE_ARRAYS = ofProcess(HeapCompaction::fillYoungGeneration);
 
     /** Buffers that have outlived a young collection are freed only after marking. That blocks, so no event loop may use this. */
-    public static final GarbageLimit PROMOTED = ofProcess(System::gc);
+    public static final HeapGrowth PROMOTED = ofProcess(System::gc);
 
     private final long toleratedBytes;
     private final LongSupplier usedBytes;
@@ -30,15 +30,15 @@ public final class GarbageLimit {
     /** The lowest heap usage seen since the last collection. */
     private long lowestBytes = Long.MAX_VALUE;
 
-    GarbageLimit(long maxHeapBytes, LongSupplier usedBytes, Runnable collection) {
+    HeapGrowth(long maxHeapBytes, LongSupplier usedBytes, Runnable collection) {
         this.toleratedBytes = Math.clamp(maxHeapBytes / HEAP_SHARE, GROWTH_BYTES_MIN, GROWTH_BYTES_MAX);
         this.usedBytes = usedBytes;
         this.collection = collection;
     }
 
-    private static GarbageLimit ofProcess(Runnable collection) {
+    private static HeapGrowth ofProcess(Runnable collection) {
         LongSupplier used = HeapCompaction.CONCURRENT ? HeapCompaction::usedBytes : () -> 0;
-        return new GarbageLimit(Runtime.getRuntime().maxMemory(), used, collection);
+        return new HeapGrowth(Runtime.getRuntime().maxMemory(), used, collection);
     }
 
     /** Call between pieces of work that produce this kind of garbage. */
