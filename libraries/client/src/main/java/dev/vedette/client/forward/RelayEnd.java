@@ -1,0 +1,199 @@
+package dev.vedette.client.forward;
+
+import dev.vedette.net.KeepAlive;
+import dev.vedette.net.VertxInternals;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.vertx.core.net.NetSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One socket of a {@link Relay}. It is first in Netty's pipeline, because Vert.x would copy the bytes and cannot half-close. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write ends the channel's output, which this handler observes.
+final class RelayEnd extends ChannelInboundHandlerAdapter {
+
+    /** The most bytes of one read, and the unsent bytes at which the other socket stops reading. */
+    static final int BUFFER_BYTES = 32 << 10;
+
+    /** The time that a socket gets to take its last bytes. */
+    static final long FINISH_MILLIS = 30_000;
+
+    private static final long LINGER_MILLIS = 1000;
+    private static final int KEEPALIVE_SECONDS = 300;
+
+    private final DuplexChannel channel;
+    private final ChannelHandlerContext pipeline;
+    private final Semaphore stalls;
+    private final Runnable onInputEnd;
+
+    /** The bytes that arrive before there is a target. */
+    private ByteBuf early = Unpooled.buffer(0);
+
+    private @Nullable RelayEnd target;
+    private boolean stalled;
+    private boolean discarding;
+    private boolean finishing;
+    private boolean received;
+
+    /** @param stalls has a permit for each socket whose bytes may wait in memory */
+    RelayEnd(NetSocket socket, Semaphore stalls, Runnable onInputEnd) {
+        this.stalls = stalls;
+        this.onInputEnd = onInputEnd;
+        channel = (DuplexChannel) VertxInternals.channel(socket);
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 1024, BUFFER_BYTES));
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(BUFFER_BYTES / 2, BUFFER_BYTES));
+        KeepAlive.set(channel, KEEPALIVE_SECONDS);
+        pipeline = channel.pipeline().addFirst(this).firstContext();
+        onClose(this::resume);
+    }
+
+    DuplexChannel channel() {
+        return channel;
+    }
+
+    void onClose(Runnable action) {
+        channel.closeFuture().addListener(_ -> action.run());
+    }
+
+    void sendTo(RelayEnd other) {
+        target = other;
+        resume();
+        other.pipeline.writeAndFlush(early);
+        early = Unpooled.EMPTY_BUFFER;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        received = true;
+        if (discarding) {
+            bytes.release();
+        } else if (target == null) {
+            early.writeBytes(bytes);
+            bytes.release();
+            stallIf(early.readableBytes() > BUFFER_BYTES / 8);
+        } else {
+            target.pipeline.write(bytes);
+            stallIf(!target.channel.isWritable());
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (target != null) {
+            target.pipeline.flush();
+        }
+    }
+
+    private void stallIf(boolean full) {
+        if (full && !stalled && channel.isOpen()) {
+            stalled = stalls.tryAcquire();
+            channel.config().setAutoRead(false);
+            if (!stalled) {
+                close();
+                Optional.ofNullable(target).ifPresent(RelayEnd::close);
+            }
+        }
+    }
+
+    private void resume() {
+        if (stalled) {
+            stalled = false;
+            stalls.release();
+            channel.config().setAutoRead(channel.isOpen());
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (target != null && channel.isWritable()) {
+            target.resume();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            onInputEnd.run();
+            closeIfFinished();
+        } else if (event instanceof ChannelOutputShutdownEvent && target != null) {
+            target.discardInput();
+        } else {
+            context.fireUserEventTriggered(event);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        close();
+    }
+
+    /** Returns whether no bytes have arrived since the last call, although they could have. */
+    boolean wasQuiet() {
+        boolean quiet = !received && !stalled;
+        received = stalled;
+        return quiet;
+    }
+
+    /** Keeps reading, because closing a socket with unread input resets it, and the peer would lose its last bytes. */
+    void discardInput() {
+        discarding = true;
+        resume();
+    }
+
+    /** Sends a FIN after the pending bytes. */
+    ChannelFuture endOutput() {
+        ChannelPromise ended = channel.newPromise();
+        pipeline.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> channel.shutdownOutput(ended));
+        return ended;
+    }
+
+    /** Sends the pending bytes and this text, and closes the socket once the peer has closed its side. */
+    void finish(String lastText) {
+        if (finishing || !channel.isOpen()) {
+            return;
+        }
+        finishing = true;
+        discardInput();
+        closeAfter(FINISH_MILLIS);
+        pipeline.write(Unpooled.copiedBuffer(lastText, StandardCharsets.UTF_8));
+        endOutput().addListener(_ -> {
+            closeAfter(LINGER_MILLIS);
+            closeIfFinished();
+        });
+    }
+
+    private void closeIfFinished() {
+        if (finishing && channel.isShutdown()) {
+            close();
+        }
+    }
+
+    void closeAfter(long millis) {
+        after(millis, this::close);
+    }
+
+    /** Runs the task after a delay, unless the socket has closed by then. */
+    void after(long millis, Runnable task) {
+        var timer = channel.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
+        onClose(() -> timer.cancel(false));
+    }
+
+    void close() {
+        pipeline.close();
+    }
+}
