@@ -322,6 +322,11 @@ public final class ConsoleMain implements Callable<Integer> {
         deploy(joined.join().vertx(), options, encryption);
     }
 
+    /** Returns the console of the parsed flags, for a process that deploys it itself. */
+    ConsoleVerticle verticle(NodeLog ownLog) {
+        return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, ownLog);
+    }
+
     private int setUser(ConsoleOptions options) {
         try {
             System.out.println(access.setUser(options));

@@ -47,14 +47,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerMain {
 
-    private final NodeLog log = new NodeLog("main");
+    private final NodeLog log;
 
-    private ServerMain() {}
+    ServerMain(NodeLog log) {
+        this.log = log;
+    }
 
     /** Starts a node asynchronously. It keeps running until the process exits. */
     public static void main(String[] arguments) {
         JdkPolicy.applyToProcess();
-        new ServerMain().run(arguments);
+        new ServerMain(new NodeLog("main")).run(arguments);
     }
 
     private void run(String... arguments) {
@@ -78,6 +80,11 @@ public final class ServerMain {
             return;
         }
         ProcessLog.install(log);
+        start(prepare(commandLine, arguments.length > 0), clusterFile(commandLine, log));
+    }
+
+    /** Reads the configuration, and sets the process up for it. Exits if it is invalid. */
+    ServerConfig prepare(CommandLine commandLine, boolean hasArguments) {
         if (OperatingSystem.LINUX.isCurrent()) {
             // Names the JDK's default, to skip a service lookup that opens every jar.
             System.getProperties()
@@ -89,14 +96,18 @@ public final class ServerMain {
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));
         }
+        configure(log, config);
+        MemoryWatch.begin(log, ProcessEnd::exit);
+        Banner.starting(log, hasArguments);
+        return config;
+    }
+
+    static void configure(NodeLog log, ServerConfig config) {
         log.configure(config::getString);
         log.writeTo(config.getString("logfile").isEmpty() ? null : config.getPath("logfile"));
         if (config.getBool("syslog-enabled")) {
             log.sendTo(new Syslog(config.getString("syslog-ident"), config.getString("syslog-facility")));
         }
-        MemoryWatch.begin(log, ProcessEnd::exit);
-        Banner.starting(log, arguments.length > 0);
-        start(config, clusterFile(commandLine, log));
     }
 
     private ServerConfig parse(CommandLine commandLine) {
@@ -180,7 +191,8 @@ public final class ServerMain {
         Jars.openOwn();
     }
 
-    private void fail(ServerConfig config, Throwable cause) {
+    /** Reports why the server has not started, and exits. */
+    void fail(ServerConfig config, Throwable cause) {
         for (Throwable reason = cause; reason != null; reason = reason.getCause()) {
             if (reason instanceof FatalConfigException fatal) {
                 report(fatal);

@@ -16,13 +16,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code vedette}: the demo, the client, cluster management, backup, restore, import, data file checks, conversion and AOT caches. */
+/** {@code vedette}: the demo, the forwarder, the client, cluster management, backup, restore, import, data file checks, conversion and AOT caches. */
 @Command(
         name = "vedette",
         mixinStandardHelpOptions = true,
         versionProvider = VedetteMain.Versions.class,
         subcommands = {
             DemoCommand.class,
+            NodeFlags.class,
+            ForwardCommand.class,
             CliCommand.class,
             ClusterCommand.class,
             BackupCommand.class,

@@ -23,6 +23,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and wires the components of a deployed sentinel. The verticle's event loop owns all of them. */
@@ -43,7 +44,12 @@ final class RunningSentinel {
     private final EffectQueue effectQueue;
 
     /** @param encryption the TLS setup, or null if TLS is off */
-    RunningSentinel(Vertx vertx, SentinelOptions options, @Nullable Encryption encryption, Logger log) {
+    RunningSentinel(
+            Vertx vertx,
+            SentinelOptions options,
+            @Nullable Encryption encryption,
+            Supplier<String> moreInfo,
+            Logger log) {
         RuntimeState known = new RuntimeState(options.config(), FailureClock.of(vertx.getOrCreateContext()));
         Reports reports = new Reports(log);
         this.options = options;
@@ -87,7 +93,7 @@ final class RunningSentinel {
         FailoverRisks risks = new FailoverRisks(new AccessProbe(links, credentials), log);
         SentinelServer clients = new SentinelServer(
                 vertx,
-                new ServerView(known, decider, links, risks, hosts, scripts, quorum, options.exit()),
+                new ServerView(known, decider, links, risks, hosts, scripts, quorum, moreInfo, options.exit()),
                 options.executable(),
                 options.configFile().toString(),
                 options.version(),

@@ -10,6 +10,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.nio.file.Files;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ public final class SentinelVerticle extends VerticleBase {
 
     private final SentinelOptions options;
     private final Logger log;
+    private final Supplier<String> moreInfo;
     private volatile @Nullable RunningSentinel running;
 
     /**
@@ -34,6 +37,13 @@ public final class SentinelVerticle extends VerticleBase {
      *     warning
      */
     public SentinelVerticle(SentinelOptions options, Logger log) {
+        this(options, log, () -> "");
+    }
+
+    /** @param moreInfo returns further lines for {@code INFO sentinel}, from the rest of the process */
+    @ApiStatus.Internal
+    public SentinelVerticle(SentinelOptions options, Logger log, Supplier<String> moreInfo) {
+        this.moreInfo = moreInfo;
         this.options = options;
         this.log = log;
     }
@@ -55,7 +65,7 @@ public final class SentinelVerticle extends VerticleBase {
             log.log(Logger.Level.INFO, "TLS connections are encrypted by " + encryption.library());
             CertificateWatch.start(vertx, encryption, options.config().tlsReloadSeconds(), log);
         }
-        RunningSentinel fresh = new RunningSentinel(vertx, options, encryption, log);
+        RunningSentinel fresh = new RunningSentinel(vertx, options, encryption, moreInfo, log);
         running = fresh;
         return fresh.start();
     }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /** Gives the RESP server access to the running sentinel. */
 record ServerView(
@@ -33,6 +34,7 @@ record ServerView(
         HostResolver hosts,
         NotificationScripts runningScripts,
         QuorumGroups quorum,
+        Supplier<String> moreInfo,
         IntConsumer end)
         implements SentinelAccess {
 

@@ -40,7 +40,12 @@ public record CommandLine(
 
     /** Parses the arguments of main. */
     public static CommandLine of(String... mainArguments) {
-        List<String> arguments = new ArrayList<>(RawArguments.of(mainArguments));
+        return ofBytes(RawArguments.of(mainArguments));
+    }
+
+    /** Parses arguments that have one byte per char. */
+    public static CommandLine ofBytes(List<String> all) {
+        List<String> arguments = new ArrayList<>(all);
         String clusterConfig = take(CLUSTER_CONFIG, arguments);
         Map<ClusterKeyFile, String> clusterKeys = new EnumMap<>(ClusterKeyFile.class);
         for (ClusterKeyFile file : ClusterKeyFile.values()) {

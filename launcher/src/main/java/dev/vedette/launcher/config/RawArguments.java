@@ -23,9 +23,14 @@ public final class RawArguments {
 
     /** Runs a picocli command with byte-exact arguments and paths. Returns its exit status. */
     public static int execute(Object program, String... arguments) {
-        return new picocli.CommandLine(program)
-                .registerConverter(Path.class, name -> BytePath.of(ByteText.encode(name)))
+        return parser(program)
                 .execute(of(arguments).stream().map(ByteText::decode).toArray(String[]::new));
+    }
+
+    /** Returns a picocli parser that creates byte-exact paths. */
+    public static picocli.CommandLine parser(Object program) {
+        return new picocli.CommandLine(program)
+                .registerConverter(Path.class, name -> BytePath.of(ByteText.encode(name)));
     }
 
     private static boolean isPlain(String argument) {

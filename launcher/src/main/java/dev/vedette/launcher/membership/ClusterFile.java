@@ -5,12 +5,15 @@ import com.hazelcast.config.InterfacesConfig;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.XmlConfigBuilder;
 import com.hazelcast.internal.util.AddressUtil;
+import dev.vedette.file.Resources;
 import dev.vedette.launcher.log.JulBridge;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -94,8 +97,22 @@ public final class ClusterFile {
      *     the file
      */
     public static ClusterFile read(Path path) throws IOException {
+        return parse(path, bytes(path));
+    }
+
+    /** Returns the shipped configuration with these members. */
+    public static ClusterFile ofHosts(String clusterName, List<String> hosts, InetAddress own) throws IOException {
+        try (InputStream shipped = Resources.open(ClusterFile.class, "/cluster.xml")) {
+            ClusterFile file = parse(Path.of("cluster.xml"), shipped.readAllBytes());
+            file.config.setClusterName(clusterName).setProperty("hazelcast.local.localAddress", own.getHostAddress());
+            file.config.getNetworkConfig().getInterfaces().setEnabled(false);
+            file.config.getNetworkConfig().getJoin().getTcpIpConfig().setMembers(hosts);
+            return file;
+        }
+    }
+
+    private static ClusterFile parse(Path path, byte[] text) throws IOException {
         JulBridge.install();
-        byte[] text = bytes(path);
         Config config;
         try {
             checkXml(text);

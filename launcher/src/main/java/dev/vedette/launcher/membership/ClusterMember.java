@@ -152,7 +152,7 @@ public final class ClusterMember {
     }
 
     private static boolean isOfThisHost(InetAddress address) throws IOException {
-        return NetworkInterface.getByInetAddress(address) != null;
+        return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     }
 
     /** Returns this process's configured event bus port or, if that is in use, the highest free port in the range. */

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,10 +134,17 @@ public final class ServerNode {
      * Starts listening, loads the data and begins serving. Fails if the port is in use or the data cannot be loaded.
      */
     public Future<Void> start() {
+        return start(() -> "");
+    }
+
+    /** @param moreInfo returns lines of INFO from the rest of the process, for the metrics */
+    public Future<Void> start(Supplier<String> moreInfo) {
         log.setRole(config.master() == null ? 'M' : 'S');
         ReplicationVerticle replication = new ReplicationVerticle(addresses, ReplicationSettings.of(config, null), log);
         Future<Void> locked = dataDirectory.acquire(config.directory());
-        return MonitoringPort.open(vertx, config, store)
+        Supplier<Future<String>> info = () -> store.info().map(text -> text + moreInfo.get());
+        return MonitoringPort.open(
+                        vertx, config.getString("metrics-bind"), config.getInt("metrics-port"), info, store::unready)
                 .compose(opened -> {
                     monitoring = opened;
                     return vertx.deployVerticle(replication);

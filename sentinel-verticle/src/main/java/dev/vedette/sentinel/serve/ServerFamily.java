@@ -288,6 +288,7 @@ final class ServerFamily {
         for (String risk : access.failoverRisks()) {
             line(text, "failover_risk" + number++, risk);
         }
+        text.append(access.moreInfo().get());
     }
 
     /** Appends the main fields of SENTINEL MASTER and CKQUORUM for each master, for consumers that read only INFO. */

@@ -144,7 +144,7 @@ public final class CredentialOptions {
     }
 
     /** Returns the first line of the file, or the argument if there is no file. */
-    static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
+    public static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
         if (file == null) {
             return argument;
         }
@@ -181,8 +181,7 @@ public final class CredentialOptions {
     }
 
     /** Returns null without {@code --tls}. */
-    @Nullable
-    Encryption encryption() throws ToolException {
+    public @Nullable Encryption encryption() throws ToolException {
         if (!tls || loadedEncryption != null) {
             return loadedEncryption;
         }

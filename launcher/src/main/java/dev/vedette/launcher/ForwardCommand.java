@@ -1,0 +1,179 @@
+package dev.vedette.launcher;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.client.forward.Forwarder;
+import dev.vedette.client.forward.ForwarderOptions;
+import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.log.ProcessLog;
+import dev.vedette.launcher.node.MemoryWatch;
+import dev.vedette.launcher.node.MonitoringPort;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.machine.ProcessLimits;
+import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ConnectionOptions;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.wire.tls.CertificateWatch;
+import dev.vedette.wire.tls.Encryption;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** {@code vedette forward}: runs a {@link Forwarder} until SIGTERM or SIGINT. */
+@Command(
+        name = "forward",
+        mixinStandardHelpOptions = true,
+        versionProvider = VedetteMain.Versions.class,
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        modelTransformer = ForwardCommand.WithoutTimeout.class,
+        header = "Gives an application one address for the current master.",
+        description = {
+            "",
+            "Run it beside the application. It follows Vedette's or Redis's sentinels, and forwards each connection's bytes to their master.",
+            "",
+            "The password and the TLS flags apply to its own queries. Clients log in to the master themselves.",
+            ""
+        })
+final class ForwardCommand implements Callable<Integer> {
+
+    private static final int RELOAD_SECONDS = 60;
+
+    /** A client needs two. The rest is left to the JVM. */
+    private static final int DESCRIPTORS_PER_CLIENT = 3;
+
+    @Option(
+            names = "--sentinel",
+            required = true,
+            split = ",",
+            paramLabel = "HOST[:PORT]",
+            description = "The sentinels. Repeatable. List all, so that a start does not depend on one host.")
+    private List<String> sentinels = List.of();
+
+    @Option(
+            names = "--master-name",
+            paramLabel = "NAME",
+            description = "The name under which they monitor the master. Default: ${DEFAULT-VALUE}")
+    private String masterName = "mymaster";
+
+    @Option(names = "--bind", paramLabel = "ADDRESS", description = "Address to listen on. Default: ${DEFAULT-VALUE}")
+    private String host = "127.0.0.1";
+
+    @Option(
+            names = {"--port", "--master-port"},
+            paramLabel = "PORT",
+            description = "Port to listen on. Default: ${DEFAULT-VALUE}")
+    private int port = ForwarderOptions.DEFAULT_PORT;
+
+    @Option(
+            names = "--master-wait-milliseconds",
+            paramLabel = "MS",
+            description = "How long a new connection waits for a master. Default: ${DEFAULT-VALUE}")
+    private long waitMillis = ForwarderOptions.DEFAULT_WAIT_MILLIS;
+
+    @Option(
+            names = "--maxclients",
+            paramLabel = "COUNT",
+            description = "The most connections. Default: ${DEFAULT-VALUE}")
+    private int maxClients = ForwarderOptions.DEFAULT_MAX_CLIENTS;
+
+    @Option(names = "--metrics-port", paramLabel = "PORT", description = "Serve /metrics and /health on this port.")
+    private int metricsPort;
+
+    @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
+    private @Nullable String sentinelUser;
+
+    @Option(
+            names = "--sentinel-password",
+            paramLabel = "PASSWORD",
+            description = "Password on the sentinels. Default: that of the servers")
+    private @Nullable String sentinelPassword;
+
+    @Option(names = "--sentinel-password-file", paramLabel = "FILE", description = "File with that password.")
+    private @Nullable Path sentinelPasswordFile;
+
+    @Mixin
+    private CredentialOptions access = new CredentialOptions();
+
+    private final NodeLog log = new NodeLog("forward");
+
+    /** Removes the tools' {@code --timeout}, because an idle connection stays open here. */
+    static final class WithoutTimeout implements picocli.CommandLine.IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            return command.remove(command.findOption("--timeout"));
+        }
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ProcessLog.install(log);
+        ForwarderOptions options;
+        try {
+            options = options();
+        } catch (ToolException invalid) {
+            ProcessEnd.standardError(ByteText.encode("vedette forward: " + invalid.getMessage() + "\n"));
+            return invalid.status();
+        }
+        MemoryWatch.begin(log, ProcessEnd::exit);
+        Vertx vertx = NodeVertx.start(1, log);
+        Encryption encryption = options.encryption();
+        if (encryption != null) {
+            CertificateWatch.start(vertx, encryption, RELOAD_SECONDS, log);
+        }
+        Forwarder forwarder = new Forwarder(vertx, options, log);
+        ShutdownSignals.handle(log, _ -> forwarder.close());
+        MonitoringPort.open(
+                        vertx,
+                        host,
+                        metricsPort,
+                        () -> Future.succeededFuture(forwarder.info()),
+                        () -> Future.succeededFuture(
+                                forwarder.master() == null ? "No sentinel has named a master." : ""))
+                .compose(_ -> forwarder
+                        .listen(host, port)
+                        .recover(cause -> Future.failedFuture(
+                                "Failed listening on port " + port + " of " + host + ": " + cause.getMessage())))
+                .onSuccess(actual -> log.log(Level.INFO, "Ready to accept connections at " + Endpoint.of(host, actual)))
+                .onFailure(cause -> {
+                    log.log(Level.WARNING, String.valueOf(cause.getMessage()));
+                    ProcessEnd.exit(1);
+                });
+        Thread.currentThread().join(); // Blocks until a signal or a failure exits the process.
+        return 0;
+    }
+
+    private ForwarderOptions options() throws ToolException {
+        access.validate();
+        CredentialOptions.require(
+                waitMillis > 0 && maxClients > 0, "--master-wait-milliseconds and --maxclients must be positive");
+        CredentialOptions.require(metricsPort >= 0 && metricsPort <= 65_535, "--metrics-port must be a port number");
+        List<Endpoint> addresses = new ArrayList<>();
+        for (String sentinel : sentinels) {
+            addresses.add(ConnectionOptions.parse(sentinel, SentinelConfig.DEFAULT_PORT));
+        }
+        Login ofServers = access.serverLogin();
+        Login given = Login.ofText(sentinelUser, CredentialOptions.secret(sentinelPassword, sentinelPasswordFile));
+        Login ofSentinels = given.password() != null ? given : new Login(given.user(), ofServers.password(), true);
+        int limit = (int) Math.min(maxClients, ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
+        return new ForwarderOptions(
+                ByteText.encode(masterName),
+                addresses,
+                () -> ofSentinels,
+                () -> ofServers,
+                access.encryption(),
+                limit,
+                waitMillis);
+    }
+}

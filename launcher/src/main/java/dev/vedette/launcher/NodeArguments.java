@@ -1,0 +1,90 @@
+package dev.vedette.launcher;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.launcher.config.RawArguments;
+import dev.vedette.launcher.group.NodeOptions;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.TlsSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Divides the arguments of {@code vedette node} among the node, its console and its server. */
+final class NodeArguments {
+
+    private static final String CONSOLE_PREFIX = "--console-";
+
+    final NodeFlags flags = new NodeFlags();
+    final ConsoleMain console = new ConsoleMain();
+    final picocli.CommandLine nodeParser = RawArguments.parser(flags);
+    final picocli.CommandLine consoleParser = RawArguments.parser(console);
+
+    /** One byte per char. */
+    final List<String> ofServer = new ArrayList<>();
+
+    /** Throws picocli's {@code ParameterException} for an invalid flag of the node or the console. */
+    NodeArguments(List<String> arguments) {
+        List<String> ofNode = new ArrayList<>();
+        List<String> ofConsole = new ArrayList<>();
+        Deque<String> rest = new ArrayDeque<>(arguments);
+        while (!rest.isEmpty()) {
+            String argument = rest.remove();
+            if (argument.startsWith(CONSOLE_PREFIX)) {
+                take(consoleParser, "--" + argument.substring(CONSOLE_PREFIX.length()), rest, ofConsole);
+            } else if (option(nodeParser, argument) != null) {
+                take(nodeParser, argument, rest, ofNode);
+            } else {
+                ofServer.addAll(
+                        argument.matches("(?s)--[\\w-]+=.*") ? List.of(argument.split("=", 2)) : List.of(argument));
+            }
+        }
+        nodeParser.parseArgs(ofNode.toArray(String[]::new));
+        consoleParser.parseArgs(ofConsole.toArray(String[]::new));
+    }
+
+    private static void take(picocli.CommandLine parser, String flag, Deque<String> rest, List<String> taken) {
+        OptionSpec option = option(parser, flag);
+        taken.add(ByteText.decode(flag));
+        if (option != null && option.arity().max() > 0 && !flag.contains("=") && !rest.isEmpty()) {
+            taken.add(ByteText.decode(rest.remove()));
+        }
+    }
+
+    private static @Nullable OptionSpec option(picocli.CommandLine parser, String flag) {
+        return parser.getCommandSpec().optionsMap().get(flag.split("=", 2)[0]);
+    }
+
+    /** Gives the console's flags the defaults that follow from the node's. */
+    void completeConsole(ServerConfig config, NodeOptions node) throws IOException {
+        Predicate<String> given = consoleParser.getParseResult()::hasMatchedOption;
+        if (!given.test("--dir")) {
+            console.files.directory = Files.createDirectories(config.directory().resolve("console"));
+        }
+        if (!given.test("--host") && node.peers().ownAddress().isLoopbackAddress()) {
+            console.web.host = node.peers().ownAddress().getHostAddress();
+        }
+        if (!given.test("--sentinel")) {
+            console.nodes.sentinels =
+                    node.sentinels().stream().map(Endpoint::toString).toList();
+        }
+        if (!given.test("--password") && !given.test("--logins") && !given.test("--user")) {
+            console.nodes.password = ByteText.decode(config.getString("requirepass"));
+        }
+        if (!given.test("--tls") && config.getBool("tls-replication")) {
+            TlsSettings tls = TlsSettings.of(name -> String.valueOf(config.show(name)), config::resolve);
+            TlsSettings.Identity identity = Objects.requireNonNullElse(tls.asClient(), tls.own());
+            console.nodes.tls = true;
+            console.nodes.ca = tls.caFile();
+            console.nodes.certificate = identity.certificate();
+            console.nodes.key = identity.key();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.vedette.launcher;
+
+import dev.vedette.client.forward.ForwarderOptions;
+import dev.vedette.launcher.group.NodeOptions;
+import dev.vedette.launcher.group.Peers;
+import dev.vedette.sentinel.config.SentinelConfig;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The flags of {@code vedette node} itself. {@link NodeMain} runs the command. */
+@Command(
+        name = "node",
+        mixinStandardHelpOptions = true,
+        versionProvider = VedetteMain.Versions.class,
+        sortOptions = false,
+        customSynopsis = "vedette node [redis.conf] --peers HOSTS [OPTIONS] [--DIRECTIVE VALUE]...",
+        header = "Runs one host of a highly available group.",
+        description = {
+            "",
+            "One process holds a server, a sentinel, the console, and a port that leads to the current master. Run it on each of three hosts:",
+            "",
+            "  vedette node --dir DIR --bind 10.0.0.1 --peers 10.0.0.1,10.0.0.2,10.0.0.3 \\",
+            "    --cluster-secret-file FILE --requirepass PASSWORD",
+            ""
+        },
+        footer = {
+            "",
+            "Every other argument is that of vedette-server, such as --dir, --bind, --requirepass or --cluster-secret-file."
+                    + " Quorum mode, appendonly yes and appendfsync always are the defaults.",
+            "",
+            "Each flag of vedette-console is available with a prefix, such as --console-host or --console-port."
+        })
+final class NodeFlags {
+
+    private static final int PORT_MAX = 65_535;
+
+    @Option(
+            names = "--peers",
+            required = true,
+            split = ",",
+            paramLabel = "HOST",
+            description = "All hosts of the group, including this one. They use the same ports.")
+    List<String> peers = List.of();
+
+    @Option(
+            names = "--witness",
+            description =
+                    "Store no data, and only vote. Two servers and a witness replicate asynchronously, so a failover can lose writes.")
+    boolean witness;
+
+    @Option(
+            names = "--master-port",
+            paramLabel = "PORT",
+            description = "Port that leads to the master; 0 for none. Default: ${DEFAULT-VALUE}")
+    int masterPort = ForwarderOptions.DEFAULT_PORT;
+
+    @Option(
+            names = "--master-wait-milliseconds",
+            paramLabel = "MS",
+            description = "How long a new connection there waits for a master. Default: ${DEFAULT-VALUE}")
+    long masterWaitMillis = ForwarderOptions.DEFAULT_WAIT_MILLIS;
+
+    @Option(
+            names = "--sentinel-port",
+            paramLabel = "PORT",
+            description = "The sentinels' port. Default: ${DEFAULT-VALUE}")
+    int sentinelPort = SentinelConfig.DEFAULT_PORT;
+
+    @Option(
+            names = "--master-name",
+            paramLabel = "NAME",
+            description = "The master's name for Sentinel clients. Default: ${DEFAULT-VALUE}")
+    String masterName = "mymaster";
+
+    @Option(
+            names = "--down-after-milliseconds",
+            paramLabel = "MS",
+            description =
+                    "How long a master may be unresponsive before a failover. Default: the last value, at first 5000")
+    @Nullable
+    Long downAfterMillis;
+
+    @Option(names = "--no-console", description = "Do not serve the web console.")
+    boolean noConsole;
+
+    /** Validates the flags. The exception's message is for the operator. */
+    NodeOptions options(List<String> bindAddresses) throws IOException {
+        if (masterPort < 0 || sentinelPort < 1 || Math.max(masterPort, sentinelPort) > PORT_MAX) {
+            throw new IOException("--master-port and --sentinel-port must be port numbers.");
+        } else if (masterWaitMillis <= 0 || downAfterMillis != null && downAfterMillis <= 0) {
+            throw new IOException("--master-wait-milliseconds and --down-after-milliseconds must be positive.");
+        } else if (!masterName.matches("[\\w.-]+")) {
+            throw new IOException("--master-name may have only letters, digits, dots, hyphens and underscores.");
+        }
+        return new NodeOptions(
+                Peers.of(peers, bindAddresses),
+                witness,
+                masterName,
+                sentinelPort,
+                masterPort,
+                masterWaitMillis,
+                downAfterMillis);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.vedette.launcher;
+
+import dev.vedette.console.ConsoleVerticle;
+import dev.vedette.file.ConfigurationFile;
+import dev.vedette.launcher.config.CommandLine;
+import dev.vedette.launcher.config.RawArguments;
+import dev.vedette.launcher.group.GroupNode;
+import dev.vedette.launcher.group.NodeOptions;
+import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.log.ProcessLog;
+import dev.vedette.launcher.membership.ClusterFile;
+import dev.vedette.launcher.membership.ClusterKeys;
+import dev.vedette.launcher.membership.ClusterMember;
+import dev.vedette.launcher.membership.Membership;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.machine.Jars;
+import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.JdkPolicy;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * The entry point of {@code vedette node}.
+ *
+ * <p>Exit status: 0 after a requested shutdown, 1 if the start failed, 2 for an invalid flag.
+ */
+@ApiStatus.Internal
+public final class NodeMain {
+
+    private final NodeLog log = new NodeLog("main");
+    private final ServerMain server = new ServerMain(log);
+
+    private NodeMain() {}
+
+    /** Returns once the node has started. It keeps running until the process exits. */
+    public static void main(String[] arguments) {
+        JdkPolicy.applyToProcess();
+        JdkPolicy.beforeTlsUse();
+        new NodeMain().run(RawArguments.of(arguments));
+    }
+
+    private void run(List<String> given) {
+        try {
+            ProcessLog.install(log);
+            NodeArguments arguments = new NodeArguments(given);
+            if (picocli.CommandLine.printHelpIfRequested(arguments.nodeParser.getParseResult())) {
+                ProcessEnd.exit(0);
+            }
+            start(arguments);
+            return;
+        } catch (ParameterException invalid) {
+            ProcessEnd.standardError(ByteText.encode(invalid.getMessage() + "\nSee 'vedette node --help'.\n"));
+            ProcessEnd.exit(2);
+        } catch (FileSystemException failure) {
+            log.log(Level.WARNING, "Cannot use " + failure.getFile() + ": " + ConfigurationFile.reason(failure));
+        } catch (IOException | FatalConfigException failure) {
+            log.log(Level.WARNING, String.valueOf(failure.getMessage()));
+        } catch (InterruptedException | RuntimeException failure) {
+            log.log(Level.WARNING, "The node cannot start", failure);
+        }
+        ProcessEnd.exit(1);
+    }
+
+    private void start(NodeArguments arguments) throws IOException, FatalConfigException, InterruptedException {
+        int directory = arguments.ofServer.lastIndexOf("--dir") + 1;
+        if (directory > 0 && directory < arguments.ofServer.size()) {
+            Files.createDirectories(BytePath.of(arguments.ofServer.get(directory)));
+        }
+        CommandLine commandLine = CommandLine.ofBytes(arguments.ofServer);
+        ServerConfig config = server.prepare(commandLine, true);
+        NodeOptions options = arguments.flags.options(config.bindAddresses());
+        ClusterFile cluster = clusterFile(commandLine, options);
+        GroupNode node = new GroupNode(config, options, log, logOf('X', config), ProcessEnd::exit);
+        Promise<ClusterMember> member = Promise.promise();
+        if (!arguments.flags.noConsole) {
+            arguments.completeConsole(config, options);
+            ConsoleVerticle console = arguments.console.verticle(logOf('W', config));
+            member.future()
+                    .compose(joined -> joined.vertx().deployVerticle(console))
+                    .onFailure(failure -> log.log(
+                            Level.WARNING,
+                            "The node continues without its console, whose flags start with --console-: "
+                                    + failure.getMessage()));
+        }
+        ShutdownSignals.handle(log, node::shutdown);
+        Membership.begin(cluster, NodeVertx.options(1), node.memberAttribute(), log, member::complete);
+        node.start(member.future()).onFailure(cause -> server.fail(config, cause));
+        Jars.openOwn();
+    }
+
+    private ClusterFile clusterFile(CommandLine commandLine, NodeOptions options) throws IOException {
+        ClusterFile given = ServerMain.clusterFile(commandLine, log);
+        if (given != null) {
+            return given;
+        }
+        // The port separates groups that share hosts.
+        return ClusterFile.ofHosts(
+                        "vedette-" + options.sentinelPort(),
+                        options.peers().hosts(),
+                        options.peers().ownAddress())
+                .with(ClusterKeys.read(commandLine.clusterKeys(), System.getenv()));
+    }
+
+    private static NodeLog logOf(char role, ServerConfig config) {
+        NodeLog part = new NodeLog("node");
+        part.setRole(role);
+        ServerMain.configure(part, config);
+        return part;
+    }
+}

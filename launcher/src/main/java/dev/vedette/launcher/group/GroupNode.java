@@ -1,0 +1,193 @@
+package dev.vedette.launcher.group;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.forward.Forwarder;
+import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.membership.ClusterMember;
+import dev.vedette.launcher.node.Installation;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.launcher.node.NotifySocket;
+import dev.vedette.launcher.node.ServerNode;
+import dev.vedette.launcher.node.Version;
+import dev.vedette.launcher.node.WarmUpSwitch;
+import dev.vedette.sentinel.SentinelOptions;
+import dev.vedette.sentinel.SentinelVerticle;
+import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.MasterAddress;
+import dev.vedette.store.config.ServerConfig;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A server, a sentinel and a forwarder in one process. Each has its own event loop, so that a busy store silences no other. */
+public final class GroupNode {
+
+    private static final long HANDOVER_MILLIS = 5000;
+    private static final long HANDOVER_POLL_MILLIS = 50;
+
+    private final ServerConfig config;
+    private final NodeOptions options;
+    private final NodeLog log;
+    private final NodeLog sentinelLog;
+    private final IntConsumer exit;
+    private final NodeAccess access;
+    private final NodeFiles files;
+    private final Forwarder forwarder;
+    private final Vertx sentinelVertx;
+    private volatile @Nullable String sentinelDeployment;
+    private volatile @Nullable ServerNode server;
+
+    /**
+     * Validates the configuration, and opens the master port. The exceptions' messages are for the operator.
+     *
+     * @param exit ends the process with a status
+     */
+    public GroupNode(ServerConfig config, NodeOptions options, NodeLog log, NodeLog sentinelLog, IntConsumer exit)
+            throws IOException {
+        this.config = config;
+        this.options = options;
+        this.log = log;
+        this.sentinelLog = sentinelLog;
+        this.exit = exit;
+        ServerDefaults.apply(config, options.peers());
+        access = new NodeAccess(config);
+        files = new NodeFiles(config, options, access);
+        files.open();
+        forwarder = MasterPort.open(config, options, access, sentinelLog);
+        sentinelVertx = NodeVertx.start(1, sentinelLog);
+    }
+
+    /** Returns the Hazelcast member attribute that identifies this node's server. */
+    public String memberAttribute() {
+        return options.witness() ? "" : options.peers().self() + ":" + access.serverPort();
+    }
+
+    /**
+     * Blocks until the node is in its group and knows its role.
+     *
+     * @param member completes when the process has joined the Hazelcast cluster
+     * @return a future that completes when the server has loaded its data
+     */
+    public Future<Void> start(Future<ClusterMember> member)
+            throws IOException, InterruptedException, FatalConfigException {
+        PeerExchange exchange = new PeerExchange(sentinelVertx, options, access, readData());
+        GroupStart steps = new GroupStart(exchange, options.peers().self(), access.serverPort(), log);
+        if (!files.hasJoined()) {
+            startSentinel(exchange);
+            if (steps.await(false) instanceof StartRules.Join(GroupView group)) {
+                stopSentinel().await();
+                files.join(group);
+                log.log(
+                        Level.INFO,
+                        "Joined the group '" + options.masterName() + "', whose master is " + group.master());
+            } else {
+                throw new IOException(
+                        "SENTINEL MONITOR was sent to a node that had not joined its group. Start the node again.");
+            }
+        }
+        exchange.groupHasWriteQuorum = files.groupHasWriteQuorum();
+        ServerDefaults.setWriteQuorum(config, exchange.groupHasWriteQuorum);
+        log.log(
+                Level.WARNING,
+                (options.witness() ? "This witness votes, but stores no data. " : "")
+                        + ServerDefaults.guarantee(config));
+        SentinelVerticle sentinel = startSentinel(exchange);
+        member.compose(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
+                .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the cluster", failure));
+        if (!(steps.await(ServerDefaults.hasWriteQuorum(config)) instanceof StartRules.Serve serve)) {
+            throw new IOException("SENTINEL REMOVE was sent to a starting node. Start the node again.");
+        }
+        exchange.serving = true;
+        if (options.witness()) {
+            NotifySocket.of(config.getString("supervised"), System.getenv(), log)
+                    .ready();
+            return Future.succeededFuture();
+        }
+        return startServer(serve.master(), member);
+    }
+
+    private DataSummary readData() throws IOException, FatalConfigException {
+        if (!DataProbe.hasFiles(config)) {
+            return DataSummary.EMPTY;
+        } else if (options.witness()) {
+            throw new IOException(config.directory()
+                    + " has a dump or an AOF, which a witness would ignore. Omit --witness, or move them away.");
+        } else if (files.hasJoined()) {
+            return DataSummary.UNREAD;
+        }
+        log.log(Level.INFO, "Reading the data in " + config.directory() + " to compare it with the other nodes'");
+        return DataProbe.read(config);
+    }
+
+    private SentinelVerticle startSentinel(PeerExchange exchange) throws IOException {
+        SentinelOptions settings = new SentinelOptions(
+                files.configureSentinel(),
+                files.sentinelFile(),
+                Installation.program("vedette").toString(),
+                Version.VEDETTE,
+                () -> {},
+                status -> (status == 0 ? shutdown("") : Future.succeededFuture()).onSuccess(_ -> exit.accept(status)));
+        SentinelVerticle sentinel =
+                new SentinelVerticle(settings, sentinelLog, () -> exchange.info() + forwarder.info());
+        Future<String> deployment = sentinelVertx.deployVerticle(sentinel);
+        sentinelDeployment = deployment.otherwiseEmpty().await();
+        if (deployment.failed()) {
+            throw new IOException(deployment.cause().getMessage(), deployment.cause());
+        }
+        return sentinel;
+    }
+
+    private Future<Void> stopSentinel() {
+        String deployment = sentinelDeployment;
+        return deployment == null
+                ? Future.succeededFuture()
+                : sentinelVertx.undeploy(deployment).otherwiseEmpty();
+    }
+
+    private Future<Void> startServer(Endpoint.@Nullable Tcp master, Future<ClusterMember> member) {
+        config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
+        ServerNode node = ServerNode.of(
+                NodeVertx.start(1, log),
+                config,
+                log,
+                status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
+        server = node;
+        return node.start(forwarder::info).onSuccess(_ -> {
+            WarmUpSwitch.install(config, node, log);
+            member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));
+        });
+    }
+
+    /** Hands the master's role to a replica if possible, and shuts down as {@link ServerNode#shutdown} does. Thread-safe. */
+    public Future<Void> shutdown(String signal) {
+        ServerNode node = server;
+        return node == null
+                ? stopOthers()
+                : handOver(node).transform(_ -> node.shutdown(signal)).compose(_ -> stopOthers());
+    }
+
+    /** A replica refuses the command, and so does a master without replicas. */
+    private Future<?> handOver(ServerNode node) {
+        return node.store()
+                .administer(List.of(List.of("FAILOVER", "TIMEOUT", Long.toString(HANDOVER_MILLIS))))
+                .compose(reply -> awaitOtherMaster(reply.toString().startsWith("+OK") ? HANDOVER_MILLIS : 0));
+    }
+
+    private Future<Void> awaitOtherMaster(long millis) {
+        boolean replaced = forwarder.master() instanceof Endpoint.Tcp master
+                && !Peers.normalize(master.host()).equals(options.peers().self());
+        return replaced || millis <= 0
+                ? Future.succeededFuture()
+                : sentinelVertx
+                        .timer(HANDOVER_POLL_MILLIS)
+                        .compose(_ -> awaitOtherMaster(millis - HANDOVER_POLL_MILLIS));
+    }
+
+    private Future<Void> stopOthers() {
+        return forwarder.close().transform(_ -> stopSentinel());
+    }
+}

@@ -1,0 +1,159 @@
+package dev.vedette.launcher.group;
+
+import dev.vedette.file.ConfigurationFile;
+import dev.vedette.launcher.system.StateFileLock;
+import dev.vedette.sentinel.config.ConfigFile;
+import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.sentinel.config.SentinelConfigReader;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.wire.tls.TlsSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A node's generated configuration files. The node is in a group once its sentinel.conf monitors a master. All methods block. */
+final class NodeFiles {
+
+    private static final long DOWN_AFTER_MILLIS = 5000;
+    private static final long FAILOVER_TIMEOUT_MILLIS = 30_000;
+    private static final String ASYNCHRONOUS = "write-quorum off";
+
+    /** The server's directives that its sentinel shares. */
+    private static final List<String> SHARED = Stream.concat(
+                    Stream.of(
+                            "dir",
+                            "protected-mode",
+                            "loglevel",
+                            "bind-source-addr",
+                            "availability-zone",
+                            "voter-election-timeout",
+                            "tls-auto-reload-interval"),
+                    TlsSettings.DIRECTIVES.stream())
+            .toList();
+
+    /** The lines that each start replaces. The others hold the sentinel's state and the operator's settings. */
+    private static final Pattern DERIVED =
+            Pattern.compile("(?dim)^(" + String.join("|", SHARED) + "|bind|port|tls-port|requirepass|user default"
+                    + "|sentinel (resolve-hostnames|announce-\\w+|auth-user|auth-pass|sentinel-pass)) .*\n?");
+
+    private final ServerConfig server;
+    private final NodeOptions options;
+    private final NodeAccess access;
+    private final Path sentinelFile;
+    private final Path groupFile;
+
+    NodeFiles(ServerConfig server, NodeOptions options, NodeAccess access) {
+        this.server = server;
+        this.options = options;
+        this.access = access;
+        sentinelFile = server.directory().resolve("sentinel.conf");
+        groupFile = server.directory().resolve("group.conf");
+    }
+
+    Path sentinelFile() {
+        return sentinelFile;
+    }
+
+    /** Locks the directory for this process, and creates a sentinel.conf that only its user can read. */
+    void open() throws IOException {
+        if (!StateFileLock.acquire(sentinelFile)) {
+            throw new IOException("Another node is using " + server.directory() + ". Give each node its own dir.");
+        }
+        if (!Files.exists(sentinelFile)) {
+            Files.createFile(
+                    sentinelFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+    }
+
+    boolean hasJoined() throws IOException {
+        List<String> names = Pattern.compile("(?im)^\\s*sentinel\\s+monitor\\s+(\\S+)")
+                .matcher(new ConfigFile(sentinelFile).read())
+                .results()
+                .map(line -> line.group(1))
+                .toList();
+        if (!names.isEmpty() && !names.contains(options.masterName())) {
+            throw new IOException(
+                    sentinelFile + " monitors " + String.join(", ", names) + ". Pass that as --master-name.");
+        }
+        return !names.isEmpty();
+    }
+
+    boolean groupHasWriteQuorum() throws IOException {
+        return !Files.exists(groupFile) || !Files.readAllLines(groupFile).contains(ASYNCHRONOUS);
+    }
+
+    /** Joins durably. The sentinel must be stopped. */
+    void join(GroupView group) throws IOException {
+        write(
+                groupFile,
+                List.of(
+                        "# The group's default, written by vedette node.",
+                        group.writeQuorum() ? "write-quorum majority" : ASYNCHRONOUS));
+        List<String> lines =
+                new ArrayList<>(List.of(new ConfigFile(sentinelFile).read().strip()));
+        lines.add(ofMaster(
+                "monitor",
+                group.master().host(),
+                group.master().port(),
+                options.peers().hosts().size() / 2 + 1));
+        lines.add(ofMaster("down-after-milliseconds", DOWN_AFTER_MILLIS));
+        lines.add(ofMaster("failover-timeout", FAILOVER_TIMEOUT_MILLIS));
+        lines.add(ofMaster("config-epoch", group.epoch()));
+        group.replicas().forEach(replica -> lines.add(ofMaster("known-replica", replica.host(), replica.port())));
+        write(sentinelFile, lines);
+    }
+
+    /** Renews the derived lines, and returns the result. The sentinel must be stopped. */
+    SentinelConfig configureSentinel() throws IOException {
+        List<String> lines = new ArrayList<>(List.of(DERIVED.matcher(new ConfigFile(sentinelFile).read())
+                .replaceAll("")
+                .strip()));
+        for (String name : SHARED) {
+            String value = String.valueOf(server.show(name));
+            if (!value.isEmpty()) {
+                lines.add(line(name, value));
+            }
+        }
+        boolean tls = access.encryption() != null;
+        String names = options.peers().hasNames() ? "yes" : "no";
+        lines.add(line("bind", server.bindAddresses().toArray()));
+        lines.add(line("port", tls ? 0 : options.sentinelPort()));
+        lines.add(line("tls-port", tls ? options.sentinelPort() : 0));
+        lines.add(line("sentinel announce-ip", options.peers().self()));
+        lines.add(line("sentinel resolve-hostnames", names));
+        lines.add(line("sentinel announce-hostnames", names));
+        Optional<String> password = Optional.ofNullable(access.serverLogin().password());
+        password.ifPresent(text -> lines.add(line("requirepass", text)));
+        if (hasJoined()) {
+            password.ifPresent(text -> lines.add(ofMaster("auth-pass", text)));
+            Optional.ofNullable(access.serverLogin().user()).ifPresent(user -> lines.add(ofMaster("auth-user", user)));
+            Optional.ofNullable(options.downAfterMillis())
+                    .ifPresent(millis -> lines.add(ofMaster("down-after-milliseconds", millis)));
+        }
+        write(sentinelFile, lines);
+        return SentinelConfigReader.load(sentinelFile, "", server.directory());
+    }
+
+    private String ofMaster(String option, Object... values) {
+        return line("sentinel " + option + " " + options.masterName(), values);
+    }
+
+    private static String line(String start, Object... values) {
+        return Stream.of(values)
+                .map(value -> Quoting.word(value.toString()))
+                .collect(Collectors.joining(" ", start + " ", ""));
+    }
+
+    private static void write(Path file, List<String> lines) throws IOException {
+        new ConfigurationFile(file).write(ByteText.bytes(String.join("\n", lines) + "\n"));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.vedette.launcher.group;
+
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The hosts of a group.
+ *
+ * @param hosts sorted, and including this one
+ * @param ownAddress the local address that {@code self} resolves to
+ */
+public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
+
+    private static final int HOSTS_MIN = 3;
+
+    /** Finds this host: the only peer at whose address the server listens. The exception's message is for the operator. */
+    public static Peers of(List<String> given, List<String> bindAddresses) throws IOException {
+        List<String> hosts =
+                given.stream().map(Peers::normalize).distinct().sorted().toList();
+        for (String host : hosts) {
+            if (!host.matches("[a-z0-9_][a-z0-9_.-]*") && !NetUtil.isValidIpV6Address(host)) {
+                throw new IOException("'" + host
+                        + "' in --peers is not an IP address or a host name. Omit ports: all nodes use the same.");
+            }
+        }
+        if (hosts.size() < HOSTS_MIN) {
+            throw new IOException(
+                    "--peers must list at least three different hosts, including this one. One of them may run with --witness.");
+        }
+        Map<String, InetAddress> own = new TreeMap<>();
+        for (String host : hosts) {
+            for (InetAddress address : resolve(host)) {
+                if (listensAt(address, bindAddresses)) {
+                    own.putIfAbsent(host, address);
+                }
+            }
+        }
+        if (own.size() != 1) {
+            throw new IOException("Exactly one of --peers must be an address that this node listens at, but 'bind "
+                    + String.join(" ", bindAddresses) + "' matches "
+                    + (own.isEmpty() ? "none" : String.join(" and ", own.keySet()))
+                    + ". Pass this host's entry as --bind.");
+        }
+        Map.Entry<String, InetAddress> self = own.entrySet().iterator().next();
+        return new Peers(hosts, self.getKey(), self.getValue());
+    }
+
+    /** Gives each spelling of a host the same text. */
+    static String normalize(String host) {
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host.strip());
+        return literal == null ? host.strip().toLowerCase(Locale.ROOT) : NetUtil.toAddressString(literal);
+    }
+
+    /** Converts an argument of {@code bind} to a host. */
+    static String bindHost(String argument) {
+        return argument.replaceFirst("^-", "").replace("::*", "::").replace("*", "0.0.0.0");
+    }
+
+    boolean hasNames() {
+        return hosts.stream().anyMatch(host -> NetUtil.createInetAddressFromIpAddressString(host) == null);
+    }
+
+    private static boolean listensAt(InetAddress address, List<String> bindAddresses) throws IOException {
+        boolean local = address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        return bindAddresses.stream()
+                .flatMap(argument -> resolve(bindHost(argument)).stream())
+                .anyMatch(bound -> bound.equals(address) || bound.isAnyLocalAddress() && local);
+    }
+
+    private static List<InetAddress> resolve(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException notStartedYet) {
+            return List.of();
+        }
+    }
+}
