@@ -8,6 +8,7 @@ Kinds of deployment:
   five        quorum with five servers
   mixed       quorum with one server and one sentinel of an earlier version; RELEASED_HOME names its built checkout
   shards      Vedette in cluster mode with write-quorum majority: three shards of three servers
+  nodes       `vedette node` on three hosts. Each client knows one address: a master port, or `vedette forward` on its own host.
 
 Needs root, iproute2, nftables and util-linux. All traffic stays in network namespaces that are removed on exit.
 Exits with status 1 if Vedette's history has an anomaly, or if a round could not be completed.
@@ -26,6 +27,7 @@ from consistency.rounds import Totals, run_round
 from fixture.cluster import Cluster
 from fixture.group import Group
 from fixture.network import Namespaces, interrupt_on_signals
+from fixture.node_group import NodeGroup
 from fixture.program import Program, vedette
 from fixture.replicated import Layout, Replicated
 from fixture.resp import ErrorReply
@@ -39,7 +41,14 @@ KINDS = {"redis": Layout(Program("Redis", PEER)),
          "hazelcast": replace(QUORUM, hazelcast=True),
          "five": replace(QUORUM, servers=5),
          "mixed": replace(QUORUM, other_programs={"n2": RELEASED, "s2": RELEASED}),
-         "shards": replace(QUORUM, shards=3)}
+         "shards": replace(QUORUM, shards=3),
+         "nodes": replace(QUORUM, nodes=True, hazelcast=True, directives=(), password="history")}
+
+
+def deploy(layout: Layout, network: Namespaces) -> Replicated:
+    if layout.shards:
+        return Cluster(layout, network, keep=True)
+    return NodeGroup(layout, network, keep=True) if layout.nodes else Group(layout, network, keep=True)
 
 
 def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
@@ -49,10 +58,8 @@ def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
     pending = [(name, number) for name in results for number in range(options.first_round, options.first_round + options.rounds)]
     while pending:
         try:
-            with Namespaces() as network:
-                deployment = Cluster(layout, network, keep=True) if layout.shards else Group(layout, network, keep=True)
-                with deployment:
-                    deployment.keep = not run_rounds(kind, deployment, pending, results, options) or options.keep
+            with Namespaces() as network, deploy(layout, network) as deployment:
+                deployment.keep = not run_rounds(kind, deployment, pending, results, options) or options.keep
         except (Unmet, OSError, ErrorReply) as problem:
             sys.exit(f"The {kind} deployment did not start: {problem}")
     return results

@@ -15,7 +15,6 @@ from fixture.waiting import LIMIT_S, eventually, require
 
 from .workload import IdleConnections, Workload
 
-SENTINEL_LINKS: list[Link] = [(a, b) for a, b in itertools.permutations(["s1", "s2", "s3"], 2)]
 HAZELCAST_PORTS = f"{HAZELCAST_PORT}-{HAZELCAST_PORT + HAZELCAST_PORT_COUNT - 1}"
 FAILOVER_EVENTS = ["+odown", "+try-failover", "+selected-slave", "+failover-state-send-slaveof-noone", "+promoted-slave"]
 
@@ -41,6 +40,9 @@ class Round:
 
     def links_around(self, *side: Node) -> list[Link]:
         return self.network.links_around([node.host for node in side])
+
+    def sentinel_links(self) -> list[Link]:
+        return [(a.host, b.host) for a, b in itertools.permutations(self.group.sentinels, 2)]
 
     def other_sentinel(self, sentinel: Node) -> Node:
         return self.group.sentinels[self.group.sentinels.index(sentinel) - 1]
@@ -73,8 +75,12 @@ class Round:
         self.fail_over_by_partition(self.links_around(self.master), meanwhile)
 
 
+def has_sentinel_hosts(layout: Layout) -> bool:
+    return not layout.shards and not layout.nodes
+
+
 def partition(this: Round) -> None:
-    sentinels = [this.chosen_sentinel()] if this.deployment.sentinels else []
+    sentinels = [this.chosen_sentinel()] if has_sentinel_hosts(this.deployment.layout) else []
     this.fail_over_by_partition(this.links_around(this.master, *sentinels))
 
 
@@ -173,7 +179,7 @@ def hazelcast_split(this: Round) -> None:
         return [node.log().count("Unreachable cluster hosts") for node in this.group.sentinels]
 
     before = warnings()
-    this.network.drop("hazelcast", SENTINEL_LINKS, HAZELCAST_PORTS)
+    this.network.drop("hazelcast", this.sentinel_links(), HAZELCAST_PORTS)
     if this.number % 2:
         eventually("the Hazelcast split", lambda: require(warnings() != before, "no member has logged it"))
     this.isolate_master()
@@ -192,7 +198,7 @@ def direct_links_cut(this: Round) -> None:
         eventually("SDOWN", lambda: require_all_see(lambda node: "s_down" in master_as_seen_by(node)["flags"]))
         this.network.heal("direct")
 
-    this.network.drop("direct", SENTINEL_LINKS, str(SENTINEL_PORT))
+    this.network.drop("direct", this.sentinel_links(), str(SENTINEL_PORT))
     eventually("the direct links to fail", lambda: require_all_see(is_alone))
     this.workload.await_writes(this.tag, this.workload.now())
     if this.deployment.layout.hazelcast:
@@ -219,6 +225,48 @@ def migration(this: Round) -> None:
     cluster.migrate(this.tag, this.tag)
 
 
+def unplugged_host(this: Round) -> None:
+    with this.idle_connections() as idle, this.network.unplugged(this.master.host):
+        this.await_failover()
+        idle.send()
+        this.workload.await_writes(this.tag, this.workload.now(), count=5)
+
+
+def wiped_host(this: Round) -> None:
+    """Restarts a node without its data and its votes: the master in odd rounds, and a replica in even ones."""
+    victim = this.master if this.number % 2 else this.replicas[0]
+    sentinel = this.group.sentinels[this.group.servers.index(victim)]
+    former_id = sentinel.call("SENTINEL", "MYID")
+    with victim.killed():
+        victim.erase_disk()
+    require(eventually(f"{victim} to restart", lambda: sentinel.call("SENTINEL", "MYID")) != former_id, f"{victim} has kept its ID")
+    if victim is this.master:
+        this.await_failover()
+
+
+def rolling_restart(this: Round) -> None:
+    """Restarts the master first in odd rounds, and last in even ones. The other nodes must accept writes while one is down."""
+    for node in [this.master, *this.replicas] if this.number % 2 else [*this.replicas, this.master]:
+        node.require_running()
+        node.stop()
+        require(node.process.returncode == 0, f"{node} exited with status {node.process.returncode}")
+        this.workload.await_writes(this.tag, this.workload.now())
+        node.start()
+        this.deployment.await_healthy()
+
+
+def crash_all(this: Round) -> None:
+    """Kills all nodes at once. In even rounds, the master returns only after the others have accepted writes."""
+    for node in this.group.servers:
+        node.process.kill()
+    with this.master.killed():
+        for node in this.replicas:
+            node.kill()
+            node.start()
+        if this.number % 2 == 0:
+            this.await_failover()
+
+
 @dataclass(frozen=True)
 class Case:
     inject: Callable[[Round], None]
@@ -233,12 +281,16 @@ CASES = {
     "two-partitions": Case(two_partitions),
     "kill-master": Case(kill_master),
     "planned-failover": Case(planned_failover),
-    "empty-disk": Case(empty_disk, lambda layout: not layout.shards),
-    "empty-voter": Case(empty_voter, lambda layout: layout.quorum and not layout.shards),
-    "replace-replica": Case(replace_replica, lambda layout: not layout.shards),
-    "kill-raft-leader": Case(kill_raft_leader, lambda layout: layout.quorum and not layout.shards),
+    "empty-disk": Case(empty_disk, has_sentinel_hosts),
+    "empty-voter": Case(empty_voter, lambda layout: layout.quorum and has_sentinel_hosts(layout)),
+    "replace-replica": Case(replace_replica, has_sentinel_hosts),
+    "kill-raft-leader": Case(kill_raft_leader, lambda layout: layout.quorum and has_sentinel_hosts(layout)),
     "hazelcast-split": Case(hazelcast_split, lambda layout: layout.hazelcast and not layout.shards),
     "direct-links-cut": Case(direct_links_cut, lambda layout: not layout.shards),
     "migration": Case(migration, lambda layout: layout.shards > 0),
+    "unplugged-host": Case(unplugged_host, lambda layout: layout.nodes),
+    "wiped-host": Case(wiped_host, lambda layout: layout.nodes),
+    "rolling-restart": Case(rolling_restart, lambda layout: layout.nodes),
+    "crash-all": Case(crash_all, lambda layout: layout.nodes),
     "pause": Case(pause),
 }

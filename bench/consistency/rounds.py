@@ -9,6 +9,7 @@ from fixture.waiting import eventually, require
 
 from .cases import Case, Round
 from .checker import Anomaly, Kind, Values, check
+from .forwarded import ForwardedWorkload
 from .history import Operation, Outcome, tokens
 from .workload import Workload
 
@@ -38,18 +39,13 @@ class Totals:
 def run_round(deployment: Replicated, case: Case, name: str, number: int, rate: float,
               pause_s: float, least_s: float) -> tuple[list[Operation], list[Anomaly]]:
     """Raises Unmet if the fault has no effect, writes do not resume, or the replicas do not converge."""
-    workload = Workload(deployment, f"{name}{number}", rate, case.local_writes)
-
-    def await_writes() -> None:
-        since = workload.now()
-        for tag in deployment.tags:
-            workload.await_writes(tag, since, count=40 // len(deployment.tags))
-
+    clients = ForwardedWorkload if deployment.layout.nodes else Workload
+    workload = clients(deployment, f"{name}{number}", rate, case.local_writes)
     try:
-        await_writes()
+        workload.await_progress()
         case.inject(Round(deployment, workload, number, pause_s))
         deployment.await_healthy()
-        await_writes()
+        workload.await_progress()
         time.sleep(max(0.0, least_s - workload.now()))
     finally:
         workload.stop()

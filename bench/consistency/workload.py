@@ -43,13 +43,17 @@ class Workload:
         self.newest_number = 0
         self.threads: list[threading.Thread] = []
         self.crashes: list[BaseException] = []
-        self.period_s = (ROAMING_CLIENTS + 2 * len(deployment.tags)) / rate
+        self.period_s = (ROAMING_CLIENTS + 2 * self.active_hosts()) / rate
         for number in range(ROAMING_CLIENTS):
             self.start_client(f"roaming{number}", CLIENT_HOST, deployment.tags[number % len(deployment.tags)], True)
         for tag in deployment.tags:
             for node in deployment.members(tag):
                 self.start_client(f"local-{node.host}", node.host, tag, local_writes)
                 self.start_client(f"reader-{node.host}", node.host, tag, False)
+
+    def active_hosts(self) -> int:
+        """Returns the number of hosts whose local clients have a master."""
+        return len(self.deployment.tags)
 
     def now(self) -> float:
         return time.monotonic() - self.origin
@@ -89,11 +93,8 @@ class Workload:
 
     def connect_to_master(self, source: str, node: str, timeout_s: float) -> Connection:
         connection = self.deployment.nodes[node].connect(timeout_s, source)
-        try:
+        with connection.closed_on_failure():
             require(connection.call("ROLE")[0] == "master", f"{node} is not a master")
-        except BaseException:
-            connection.close()
-            raise
         return connection
 
     def choose(self, rng: random.Random, tag: str, writes: bool) -> tuple[list[Step], str]:
@@ -140,6 +141,12 @@ class Workload:
             return writes[0]
 
         return eventually("writes" + (f" on a master other than {not_on}" if not_on else ""), probe)
+
+    def await_progress(self) -> None:
+        """Waits for new writes in every shard."""
+        since = self.now()
+        for tag in self.deployment.tags:
+            self.await_writes(tag, since, count=40 // len(self.deployment.tags))
 
 
 class IdleConnections:

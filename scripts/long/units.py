@@ -71,7 +71,7 @@ def programs() -> Iterator[Unit]:
     if os.environ.get("ARGS"):
         yield Unit("history", "bench/check_history.py $ARGS", "build", "namespaces")
     else:
-        for kind in "redis", "quorum", "hazelcast", "five", "shards":
+        for kind in "redis", "quorum", "hazelcast", "five", "shards", "nodes":
             for part, (first, rounds) in enumerate([(1, 2), (3, 2), (5, 1)], 1):
                 yield Unit(f"history/{kind}-{part}", f"bench/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
                            "build", "namespaces")
