@@ -6,11 +6,14 @@ const { setTimeout: delay } = require("node:timers/promises");
 const { Queue, Worker } = require("bullmq");
 const { Cluster } = require("ioredis");
 
-const [mode, stopFile, ...ports] = process.argv.slice(2);
-const seeds = ports.map((port) => ({ host: "127.0.0.1", port: Number(port) }));
+const [mode, stopFile, ...addresses] = process.argv.slice(2);
+const seeds = addresses.map((port) => ({ host: "127.0.0.1", port: Number(port) }));
 
 /** @returns {import("bullmq").ConnectionOptions} */
 function connection() {
+  if (mode === "url") {
+    return { url: addresses[0] };
+  }
   return mode === "cluster" ? new Cluster(seeds) : { name: "mymaster", sentinels: seeds };
 }
 

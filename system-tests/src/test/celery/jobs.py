@@ -6,10 +6,13 @@ import time
 
 from celery import Celery  # type: ignore
 
-MODE, STOP_FILE, *PORTS = sys.argv[1:]
+MODE, STOP_FILE, *ADDRESSES = sys.argv[1:]
 
-app = Celery("jobs", broker=";".join(f"sentinel://127.0.0.1:{port}" for port in PORTS))
-app.conf.broker_transport_options = {"master_name": "mymaster"}
+if MODE == "url":
+    app = Celery("jobs", broker=ADDRESSES[0])
+else:
+    app = Celery("jobs", broker=";".join(f"sentinel://127.0.0.1:{port}" for port in ADDRESSES))
+    app.conf.broker_transport_options = {"master_name": "mymaster"}
 
 
 def report(line: str) -> None:
@@ -24,7 +27,7 @@ def job(number: int) -> None:
 
 def produce() -> None:
     """Starts the worker, adds jobs until the stop file exists, and exits if the worker does."""
-    worker = subprocess.Popen([sys.executable, __file__, "worker", STOP_FILE, *PORTS])
+    worker = subprocess.Popen([sys.executable, *sys.argv], env={**os.environ, "JOBS_WORKER": "yes"})
     try:
         number = 0
         while worker.poll() is None and not os.path.exists(STOP_FILE):
@@ -41,7 +44,7 @@ def produce() -> None:
         worker.terminate()
 
 
-if MODE == "worker":
+if "JOBS_WORKER" in os.environ:
     app.worker_main(["worker"])
 else:
     produce()

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.system.jobs.ScriptQueue.Target;
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Job queues with default settings survive planned failovers and a rolling restart. The long round adds Celery, which has no
- * cluster client, more failovers, and a cluster without a write quorum.
+ * cluster client, more failovers, and a cluster without a write quorum. It also runs Celery and BullMQ on a plain URL,
+ * through {@code vedette forward}.
  */
 // While a replica restarts, writes get NOREPLICAS unless the voters remove it from the in-sync set in time.
 @Isolated("allows no error reply, which needs voters that are not starved of CPU")
@@ -55,19 +60,61 @@ class JobQueuesIT {
                 AutoCloseable _ = () -> queues.forEach(JobQueue::close)) {
             deployment.start(mode, "appendonly yes");
             queues.add(LettuceQueue.start(deployment));
-            if (Need.NODE.isMet()) {
-                queues.add(ScriptQueue.bullMq(deployment, directory));
-            }
+            startScripts(deployment, Target.seedsOf(deployment), directory);
             if (LONG && !deployment.isCluster()) {
-                queues.add(ScriptQueue.celery(deployment, directory));
-            }
-            awaitWork(deployment);
-            failOver(deployment);
-            restartAll(deployment);
-            for (JobQueue queue : queues) {
-                checkJobs(queue);
+                runWithPlainUrls(deployment, directory);
+            } else {
+                runPlannedChanges(deployment);
             }
         }
+    }
+
+    private void startScripts(Deployment deployment, Target target, Path directory) throws Exception {
+        if (Need.NODE.isMet()) {
+            queues.add(ScriptQueue.bullMq(target, directory));
+        }
+        if (LONG && !deployment.isCluster()) {
+            queues.add(ScriptQueue.celery(target, directory));
+        }
+        awaitWork(deployment);
+    }
+
+    /** Ends by checking and removing all queues. */
+    private void runPlannedChanges(Deployment deployment) throws IOException {
+        failOver(deployment);
+        restartAll(deployment);
+        for (JobQueue queue : queues) {
+            checkJobs(queue);
+        }
+        queues.forEach(JobQueue::close);
+        queues.clear();
+    }
+
+    /** Each set of queues has its own database, so that no worker takes another set's jobs. */
+    private void runWithPlainUrls(Deployment deployment, Path directory) throws Exception {
+        int port = Ports.reserve();
+        List<String> sentinels = deployment.sentinels().stream()
+                .map(sentinel -> "--sentinel=" + sentinel.address())
+                .toList();
+        try (RunningProgram forwarder = Program.bin("vedette", "forward", "--port", port, sentinels)
+                .in(directory)
+                .start()) {
+            forwarder.awaitPong(port);
+            startScripts(deployment, Target.url(port, 1), directory);
+            runPlannedChanges(deployment);
+            startScripts(deployment, Target.url(port, 2), directory);
+            crashMaster(deployment);
+        }
+    }
+
+    /** Requires only that work resumes, because Celery drops a job that a crash interrupts. */
+    private void crashMaster(Deployment deployment) throws IOException {
+        Node old = deployment.master();
+        deployment.setOnSentinels("down-after-milliseconds", 2000);
+        old.signal("KILL");
+        old.awaitExit();
+        Eventually.match("a failover", deployment::announcedMaster, master -> !master.equals(old));
+        awaitNewJobs();
     }
 
     private void failOver(Deployment deployment) throws IOException {
@@ -126,13 +173,17 @@ class JobQueuesIT {
         awaitWork(deployment);
     }
 
-    private void awaitWork(Deployment deployment) throws IOException {
-        deployment.awaitHealthy();
+    private void awaitNewJobs() throws IOException {
         for (JobQueue queue : queues) {
             int added = queue.progress().added().size();
             Eventually.match(
                     queue + " processes new jobs", () -> queue.progress().done().size(), done -> done > added + 5);
         }
+    }
+
+    private void awaitWork(Deployment deployment) throws IOException {
+        deployment.awaitHealthy();
+        awaitNewJobs();
         for (Node replica : deployment.replicas()) {
             Eventually.equal(
                     "the applications on " + replica,

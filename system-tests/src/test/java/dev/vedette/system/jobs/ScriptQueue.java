@@ -12,31 +12,39 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A job queue in another process. Its arguments are {@code cluster} or {@code sentinel}, a stop file, and the ports to connect
- * to. It prints {@code added N} and {@code done N} for each job, and {@code stopped} once it has seen the stop file.
+ * A job queue in another process. Its arguments are a {@link Target}'s mode, a stop file, and the target's addresses. It prints
+ * {@code added N} and {@code done N} for each job, and {@code stopped} once it has seen the stop file.
  */
 record ScriptQueue(String name, RunningProgram process, Path stopFile) implements JobQueue {
 
-    static JobQueue bullMq(Deployment deployment, Path directory) throws Exception {
-        return start("BullMQ", "node", NpmProject.install("bullmq", "jobs.js"), deployment, directory);
+    /** Either {@code cluster} or {@code sentinel} with ports, or {@code url} with one URL. */
+    record Target(String mode, List<?> addresses) {
+
+        static Target seedsOf(Deployment deployment) {
+            return new Target(deployment.isCluster() ? "cluster" : "sentinel", deployment.seedPorts());
+        }
+
+        static Target url(int port, int database) {
+            return new Target("url", List.of("redis://127.0.0.1:" + port + "/" + database));
+        }
+    }
+
+    static JobQueue bullMq(Target target, Path directory) throws Exception {
+        return start("BullMQ", "node", NpmProject.install("bullmq", "jobs.js"), target, directory);
     }
 
     /** Needs Debian's python3-celery and python3-redis. */
-    static JobQueue celery(Deployment deployment, Path directory) throws IOException {
+    static JobQueue celery(Target target, Path directory) throws IOException {
         return start(
-                "Celery",
-                "/usr/bin/python3",
-                Checkout.file("system-tests/src/test/celery/jobs.py"),
-                deployment,
-                directory);
+                "Celery", "/usr/bin/python3", Checkout.file("system-tests/src/test/celery/jobs.py"), target, directory);
     }
 
-    private static JobQueue start(String name, String interpreter, Path script, Deployment deployment, Path directory)
+    private static JobQueue start(String library, String interpreter, Path script, Target target, Path directory)
             throws IOException {
-        Path home = Files.createDirectory(directory.resolve(name));
+        String name = library + "-" + target.mode();
+        Path home = Files.createTempDirectory(directory, name);
         Path stopFile = home.resolve("stop");
-        Program program = Program.of(
-                interpreter, script, deployment.isCluster() ? "cluster" : "sentinel", stopFile, deployment.seedPorts());
+        Program program = Program.of(interpreter, script, target.mode(), stopFile, target.addresses());
         return new ScriptQueue(name, program.start(home.resolve("out"), home.resolve("err")), stopFile);
     }
 
