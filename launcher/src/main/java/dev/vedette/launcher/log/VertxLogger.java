@@ -37,7 +37,7 @@ final class VertxLogger implements LogDelegate {
 
     /**
      * Logs connection resets without naming the peer. They come from event bus connections, which set no exception
-     * handler.
+     * handler. Vert.x passes only the exception's message unless its debug level is on.
      */
     private static final String CONNECTION = "io.vertx.core.net.impl.ConnectionBase";
 
@@ -46,6 +46,9 @@ final class VertxLogger implements LogDelegate {
      * them.
      */
     private static final String CLUSTER = "io.vertx.spi.cluster.";
+
+    /** Fails the writes that are still queued when a connection closes. */
+    private static final String SOCKET_WRITE = "io.vertx.core.net.impl.DelegatingChannelPromise";
 
     private final String name;
 
@@ -129,7 +132,7 @@ final class VertxLogger implements LogDelegate {
     }
 
     private void log(Level level, Object message, @Nullable Throwable thrown) {
-        if (isPartitionNoise(thrown)) {
+        if (isPartitionNoise(String.valueOf(message), thrown)) {
             String text = thrown == null ? String.valueOf(message) : message + ": " + thrown;
             ProcessLog.target().log(Level.DEBUG, ProcessLog.named(name, text));
         } else {
@@ -138,10 +141,10 @@ final class VertxLogger implements LogDelegate {
         ProcessLog.failed(thrown);
     }
 
-    private boolean isPartitionNoise(@Nullable Throwable thrown) {
+    private boolean isPartitionNoise(String message, @Nullable Throwable thrown) {
         return name.startsWith(CLUSTERED_BUS)
                 || name.startsWith(CLUSTER)
-                || name.equals(CONNECTION) && thrown instanceof IOException
+                || name.equals(CONNECTION) && (thrown instanceof IOException || message.contains("Connection reset"))
                 || isBrokenPublish(thrown);
     }
 
@@ -151,6 +154,8 @@ final class VertxLogger implements LogDelegate {
     private static boolean isBrokenPublish(@Nullable Throwable thrown) {
         return thrown instanceof IllegalStateException
                 && Arrays.stream(thrown.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().equals(CLUSTERED_BUS + "OutboundConnection"));
+                        .anyMatch(frame -> frame.getClassName().equals(CLUSTERED_BUS + "OutboundConnection")
+                                || frame.getClassName().equals(SOCKET_WRITE)
+                                        && "Promise already completed".equals(thrown.getMessage()));
     }
 }

@@ -138,7 +138,7 @@ final class HostWatch {
                     problem = switch (wanted) {
                         case MEMBER ->
                             "the member at port " + first(which)
-                                    + " is in another cluster; check that cluster-name matches";
+                                    + " has not joined this cluster; if that persists, check that cluster-name matches";
                         case OPEN -> "port " + first(which) + " belongs to another program, or to a paused member";
                         case REFUSED, NO_RESPONSE -> "the host is up, but no member is running on it";
                     };

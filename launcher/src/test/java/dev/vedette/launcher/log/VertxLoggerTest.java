@@ -2,8 +2,10 @@ package dev.vedette.launcher.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.Promise;
 import io.vertx.core.spi.logging.LogDelegate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +52,24 @@ class VertxLoggerTest {
     @Test
     void whatACutBreaksIsNoWarning() throws IOException {
         logger(CONNECTION).error("reset", new IOException("Connection reset"));
+        logger(CONNECTION).error("Connection reset");
         logger("io.vertx.core.eventbus.impl.clustered.OutboundConnection").warn("Connecting to server failed");
         logger("io.vertx.spi.cluster.hazelcast.HazelcastClusterManager").error("left", new IllegalStateException());
         assertEquals("", logged());
+    }
+
+    @Test
+    void aPromiseThatFailsTwiceIsAWarningUnlessASocketWriteFailedIt() throws Exception {
+        Promise<Void> publish = Promise.promise();
+        publish.fail("first");
+        var twice = assertThrows(IllegalStateException.class, () -> publish.fail("second"));
+        logger("ContextImpl").error("in our code", twice);
+        String write =
+                Class.forName("io.vertx.core.net.impl.DelegatingChannelPromise").getName();
+        twice.setStackTrace(new StackTraceElement[] {new StackTraceElement(write, "tryFailure", null, 0)});
+        logger("ContextImpl").error("in a write", twice);
+        assertTrue(logged().contains("in our code"), logged());
+        assertFalse(logged().contains("in a write"), logged());
     }
 
     @Test
