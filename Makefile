@@ -90,6 +90,8 @@ test-checker: ## Unit-test the history checker, the benchmark suite and the runn
 test-chart: ## Test the rendered Helm chart and the image's scripts, after a build. Needs neither root nor the image.
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'the rendered chart'; then \
 		cd packaging/tests && python3 -m unittest -b test_rendering; fi
+	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'nodes.yaml' && $(NEED) linux 'nodes.yaml' && $(NEED) util_linux 'nodes.yaml'; then \
+		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_command_lines; fi
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) linux "the image's scripts" && $(NEED) util_linux "the image's scripts"; then \
 		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_scaling test_member; fi
 

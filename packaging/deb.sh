@@ -30,15 +30,16 @@ for program in vedette vedette-server vedette-sentinel vedette-console; do
 done
 cp packaging/debian/vedette-takeover "$root/usr/bin/"
 
-# Configuration. Programs write to the first two, so postinst puts them in their place and dpkg does not watch them.
+# Configuration. Programs write to the first three, so postinst puts them in their place and dpkg does not watch them.
 configuration() {
   sed -e 's,^dir \./$,dir /var/lib/vedette,' -e "s,^logfile \"\"$,logfile /var/log/vedette/vedette-$2.log," \
     "conf/$1" > "$root/usr/share/vedette/$1"
 }
 configuration redis.conf server
 configuration sentinel.conf sentinel
+cp packaging/debian/node.conf "$root/usr/share/vedette/"
 cp cluster.xml "$root/etc/vedette/"
-for service in server sentinel console; do
+for service in server sentinel console node; do
   cp "packaging/debian/vedette-$service.default" "$root/etc/default/vedette-$service"
 done
 cp packaging/debian/vedette.logrotate "$root/etc/logrotate.d/vedette"

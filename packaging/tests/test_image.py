@@ -58,3 +58,19 @@ class ImageTest(unittest.TestCase):
             identities.add(run(*sentinel, "myid"))
             self.assertEqual(0, container.stop())
         self.assertEqual(1, len(identities))
+
+    def test_a_node_and_a_forwarder_drop_root_but_the_tools_do_not(self):
+        volume = engine().new_volume()
+        (volume / "node.conf").write_text("bind 127.0.0.1\n")
+        for line, arguments in [("Waiting for", ["node", "/data/node.conf", "--peers", "127.0.0.1,127.0.0.2,127.0.0.3"]),
+                                ("Ready to accept", ["forward", "--sentinel", "127.0.0.1"])]:
+            container = Container(engine().new_address(), {"/data": volume}, {})
+            run("chown", "0:0", volume)
+            container.run("vedette", "--version")
+            self.assertEqual(0, volume.stat().st_uid)
+            container.start("vedette", *arguments)
+            self.addCleanup(container.stop, signal.SIGKILL)
+            wait_until(f"the log has '{line}'", lambda: line in container.log.read_text()
+                       or self.assertTrue(container.is_running(), container.log.read_text()))
+            self.assertEqual(999, os.stat(f"/proc/{container.pid()}").st_uid)
+            self.assertEqual(0, container.stop())

@@ -17,13 +17,23 @@ common_directives() {
 }
 
 lines=()
+program=(vedette-server)
 
 start_server() {
   [ -z "$password" ] || lines+=("masterauth $(quote "$password")")
   enforce_passwords
   write_zone_directive
   write "$data/redis.conf" "$(common_directives)" "${lines[@]}"
-  exec vedette-server "$data/redis.conf" "$@"
+  exec "${program[@]}" "$data/redis.conf" "$@"
+}
+
+start_node() {
+  if [ -n "${CLUSTER_SECRET:-}" ]; then
+    export VEDETTE_CLUSTER_SECRET_FILE=$data/cluster.secret
+    write "$VEDETTE_CLUSTER_SECRET_FILE" "$CLUSTER_SECRET"
+  fi
+  program=(vedette node)
+  start_server "$@"
 }
 
 # Succeeds if this server has lost its volume, and one of its replicas has keys, or may have once it has started.
