@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
-from suite import (charts, checkout, cli, eviction, failovers, histories, jit, large, page, partitions, pool, programs, publishing, results,
-                   session, tables, usage)
+from suite import (charts, checkout, cli, eviction, failovers, forwarding, histories, jit, large, nodes, page, partitions, pool, programs,
+                   publishing, results, session, tables, usage)
 from suite.plan import SUMMARY, Plan, select, turns
 from suite.programs import HOME, OURS, Program
 from suite.results import P99, RATE, RESIDENT, Results, Row
@@ -37,6 +37,9 @@ def tied_run(*terms: str, versions: dict[str, str] = VERSIONS) -> Results:
                 run.add(f"{case}/{phase}", phase, OURS, dict.fromkeys([large.PEAK, large.USED, eviction.MAXMEMORY], 100))
             for phase in ["thinned", "emptied"]:
                 run.add(f"{case}/{phase}", phase, OURS, dict.fromkeys([RESIDENT, large.USED], 100))
+        elif section == "node":
+            for server in (OURS, nodes.SEPARATE if case == nodes.MEMORY else forwarding.HAPROXY):
+                run.add(case, case, server, {RESIDENT if case == nodes.MEMORY else RATE: 100})
         else:
             for server in versions:
                 run.add(case, case, server, dict.fromkeys(METRICS.get(section, [RATE]), 100))
@@ -287,8 +290,14 @@ class PageTest(unittest.TestCase):
 
     def test_the_full_tables_have_every_compared_row(self) -> None:
         run = tied_run()
-        compared = [row for row in run.rows if not row.belongs_to("history") and not row.belongs_to("eviction")]
+        compared = [row for row in run.rows if not any(map(row.belongs_to, ["history", "eviction", "node"]))]
         self.assertEqual(len(compared), page.full_tables(run).count("tie |\n"))
+
+    def test_a_node_is_published_beside_its_own_baselines(self) -> None:
+        run = tied_run()
+        change(run, "node/forward/p16", RATE, forwarding.HAPROXY, 125)
+        change(run, nodes.MEMORY, RESIDENT, nodes.SEPARATE, 200)
+        self.assertRegex(page.summary(publishing.merge([run])), r"(?s)Against HAProxy.*behind, 0.80.*Against Separate.*ahead, 0.50")
 
     def test_the_worst_eviction_phase_is_reported(self) -> None:
         run = tied_run()

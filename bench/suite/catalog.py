@@ -34,7 +34,7 @@ BEFORE = value("--before", "more_peers", "a built checkout to measure too", lamb
 BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
     Benchmark(QUICK, "Small values, a cold server, failovers and quorum mode; under 10 min. --only selects other cases",
               session.QUICK_CASES, SUITE),
-    Benchmark(SUMMARY, "The published cases; needs root; 33 min, and 21 for eviction. --publish also writes every published figure",
+    Benchmark(SUMMARY, "The published cases; needs root; 36 min, and 21 for eviction. --publish also writes every published figure",
               session.PUBLISHED_CASES, SUITE),
     Benchmark(Plan("large", dataset_gib=large.DEFAULT_GIB), "3 GiB of large values or in one collection: rate, p99, memory; 25 min",
               options=[value("--gb", "dataset_gib", "GiB of data", positive)]),
@@ -96,6 +96,8 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[CASES, DOWN_AFTER, KEEP,
                        value("--kinds", "kinds", "of vedette, clustered (with Hazelcast) and redis (the peers)", names),
                        switch("--min-replicas", "min_replicas", "set min-replicas-to-write 1 and min-replicas-max-lag 2")]),
+    Benchmark(Plan("node"), "The forwarder's rate beside HAProxy's, and a node's memory beside three processes; needs haproxy; 3 min",
+              peers=None),
     Benchmark(Plan("hosts", round_seconds=60), "Event-bus recovery after partitions; needs root, and 200 MB per host", peers=None,
               options=[KEEP, value("--counts", "host_counts", "numbers of hosts", counts)]),
 

@@ -11,7 +11,7 @@ from .tables import cell, comparison, number, table, verdict
 
 TITLES = {"commands": "Commands", "cold": "A cold server", "workloads": "Scripts", "large": "Large datasets", "memory": "Resident memory",
           "eviction": "Eviction", "failover": "Failover", "quorum": "Quorum mode", "single-client": "One client in quorum mode",
-          "history": "Lost writes under faults"}
+          "node": "Nodes and forwarding", "history": "Lost writes under faults"}
 MAIN_METRICS = {RATE, P99, RESIDENT, large.PEAK, large.SNAPSHOT, large.RESTART, failovers.FIRST_WRITE, failovers.GAP, failovers.LOST,
                 single_client.MEDIAN}
 NOT_MEASURED = "Not measured in this run."

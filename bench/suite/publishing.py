@@ -5,7 +5,7 @@ from pathlib import Path
 
 from fixture.network import require_namespaces
 
-from . import charts, checkout, histories, page
+from . import charts, checkout, forwarding, histories, nodes, page
 from .plan import SUMMARY
 from .programs import HOME, OURS
 from .results import Results
@@ -21,7 +21,7 @@ def merge(runs: Sequence[Results]) -> Results:
         methods={section: run.methods[section] for section, run in sources.items()},
         seconds={section: run.seconds[section] for section, run in sources.items()},
         steal_percent={case: percent for run in runs for case, percent in run.steal_percent.items()},
-        rows=[replace(row, samples={name: samples for name, samples in row.samples.items() if name in versions})
+        rows=[replace(row, samples={name: samples for name, samples in row.samples.items() if name in (*versions, *nodes.BASELINES)})
               for case in PUBLISHED_CASES for section, run in sources.items() for row in run.section(section) if row.belongs_to(case)])
 
 
@@ -53,6 +53,8 @@ def prepare(cases: Sequence[str]) -> None:
         page.with_block(path, (HOME / path).read_text(encoding="utf-8"), "")
     if any(case in histories.CASES for case in cases):
         require_namespaces()
+    if any(case in forwarding.CASES for case in cases):
+        forwarding.require_haproxy()
     charts.install_renderer()
     if not checkout.is_built():
         checkout.build("make", "build")

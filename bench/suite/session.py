@@ -16,8 +16,8 @@ from typing import NamedTuple
 from fixture.waiting import require
 
 from . import (checkout, churn, clusters, cold, commands, console, cores, cutovers, documents, embedded, eviction, failovers, first_calls,
-               footprint, histories, hosts, large, limits, lua, partitions, persistence, proportion, quorums, replication, single_client,
-               startup, sweep, tails, texts, tls, usage, vectors, workloads)
+               footprint, histories, hosts, large, limits, lua, nodes, partitions, persistence, proportion, quorums, replication,
+               single_client, startup, sweep, tails, texts, tls, usage, vectors, workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -50,6 +50,7 @@ SECTIONS = {
     "failover": Section(failovers.method, failovers.measure, failovers.CASES),
     "quorum": Section(quorums.method, quorums.measure, quorums.CASES),
     "single-client": Section(single_client.method, single_client.measure, single_client.CASES),
+    "node": Section(nodes.method, nodes.measure, nodes.CASES, nodes.tables),
     "cluster": Section(clusters.method, clusters.measure, clusters.CASES),
     "history": Section(histories.method, histories.measure, histories.CASES, histories.fault_table),
     "large": Section(large.method, large.measure, large.CASES, independent_cases=True),
@@ -75,7 +76,7 @@ SECTIONS |= {
     "embedded": Section(embedded.method, embedded.measure, embedded.CASES),
 }
 QUICK_CASES = select(ALL_CASES, ["empty", "1m", "set/p1", "set/p16", "job-queue/p1", "cold", "kill", "planned", quorums.WRITES])
-PUBLISHED_CASES = select(ALL_CASES, [*QUICK_CASES, "single-client", "history", "large", "eviction"])
+PUBLISHED_CASES = select(ALL_CASES, [*QUICK_CASES, "single-client", "node", "history", "large", "eviction"])
 
 
 def table_of(results: Results, name: str) -> str:
