@@ -88,7 +88,10 @@ final class ForwardCommand implements Callable<Integer> {
             description = "The most connections. Default: ${DEFAULT-VALUE}")
     private int maxClients = ForwarderOptions.DEFAULT_MAX_CLIENTS;
 
-    @Option(names = "--metrics-port", paramLabel = "PORT", description = "Serve /metrics and /health on this port.")
+    @Option(
+            names = "--metrics-port",
+            paramLabel = "PORT",
+            description = "Serve /metrics and /health/ready on this port.")
     private int metricsPort;
 
     @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
@@ -139,8 +142,7 @@ final class ForwardCommand implements Callable<Integer> {
                         host,
                         metricsPort,
                         () -> Future.succeededFuture(forwarder.info()),
-                        () -> Future.succeededFuture(
-                                forwarder.master() == null ? "No sentinel has named a master." : ""))
+                        () -> Future.succeededFuture(forwarder.obstacle()))
                 .compose(_ -> forwarder
                         .listen(host, port)
                         .recover(cause -> Future.failedFuture(
@@ -158,6 +160,7 @@ final class ForwardCommand implements Callable<Integer> {
         access.validate();
         CredentialOptions.require(
                 waitMillis > 0 && maxClients > 0, "--master-wait-milliseconds and --maxclients must be positive");
+        CredentialOptions.require(port >= 0 && port <= 65_535, "--port must be a port number");
         CredentialOptions.require(metricsPort >= 0 && metricsPort <= 65_535, "--metrics-port must be a port number");
         List<Endpoint> addresses = new ArrayList<>();
         for (String sentinel : sentinels) {
@@ -174,6 +177,7 @@ final class ForwardCommand implements Callable<Integer> {
                 () -> ofServers,
                 access.encryption(),
                 limit,
+                ForwarderOptions.DEFAULT_BUFFER_BYTES,
                 waitMillis);
     }
 }

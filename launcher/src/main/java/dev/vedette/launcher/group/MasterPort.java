@@ -40,6 +40,7 @@ final class MasterPort {
                         access::serverLogin,
                         encryption,
                         maxClients,
+                        ForwarderOptions.DEFAULT_BUFFER_BYTES,
                         options.masterWaitMillis()),
                 log);
         boolean everywhere = false;

@@ -33,13 +33,16 @@ record TransportChoice(
     private static final String NO_IO_WAIT = "io.netty.iouring.enterNoIoWaitEnabled";
 
     static TransportChoice of() {
+        return of(System.getProperty(PROPERTY, System.getenv().getOrDefault(VARIABLE, "")));
+    }
+
+    static TransportChoice of(String wanted) {
         if (System.getProperty(NO_IO_WAIT) == null) {
             System.setProperty(NO_IO_WAIT, "true");
         }
         if (System.getProperty(MULTISHOT_POLLS) == null) {
             System.setProperty(MULTISHOT_POLLS, "false"); // must precede Netty's io_uring initialization
         }
-        String wanted = System.getProperty(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
         String name = wanted.toLowerCase(Locale.ROOT);
         return switch (name) {
             case "nio" -> nio(null);

@@ -87,6 +87,32 @@ class RemoteClientsIT {
     }
 
     @Test
+    void aForwarderMakesNoRemoteClientLocal() throws Exception {
+        String tls = "port 0\ntls-auth-clients no\ntls-replication yes\n"
+                + String.join("\n", Certificates.in(directory).issue("node").directives("node"));
+        Files.writeString(directory.resolve("redis.conf"), tls + "\ntls-port 6379\nenable-debug-command local");
+        Files.writeString(
+                directory.resolve("sentinel.conf"),
+                tls + "\ntls-port 26379\nsentinel monitor mymaster 127.0.0.1 6379 1");
+        String script = """
+                ip link set lo up; ip address add 192.0.2.1/32 dev lo
+                redis-server redis.conf &
+                redis-server sentinel.conf --sentinel &
+                exec "$0" forward --sentinel 127.0.0.1 --bind 0.0.0.0 --tls --cacert ca.crt
+                """;
+        try (RunningProgram forwarder = Program.of("unshare", "--net", "sh", "-ec", script, Checkout.bin("vedette"))
+                .in(directory)
+                .start()) {
+            forwarder.awaitOutput("Ready to accept connections at");
+            String client = " -p 6390 --tls --cacert ca.crt";
+            assertEquals("OK", cli(forwarder, LOCAL + client + " DEBUG SLEEP 0"));
+            cli(forwarder, REMOTE + client + " SET key value");
+            assertEquals("0", cli(forwarder, LOCAL + client + " EXISTS key"));
+            assertReply("only local clients are forwarded", forwarder, REMOTE + " -p 6390 PING");
+        }
+    }
+
+    @Test
     void protectedModeOfASentinel() throws Exception {
         try (RunningProgram node = start("vedette-sentinel", "protected-mode yes\n")) {
             cli(node, REMOTE + " SENTINEL MONITOR m 127.0.0.1 1 2");

@@ -18,10 +18,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,10 @@ public final class Forwarder {
 
     private static final long POLL_MILLIS = 100;
     private static final long CLOSE_MILLIS = 2000;
-    private static final String NO_SENTINEL = "no sentinel has named a master";
+    private static final int TICKS_PER_CHECK = 5;
+    private static final int TICKS_PER_WARNING = 100;
+    private static final String ABANDONED = "MASTERDOWN No master was available before the client closed its side";
+    private static final String NO_REPLY = "the master has not replied";
 
     private final Vertx vertx;
     private final Context loop;
@@ -47,16 +49,16 @@ public final class Forwarder {
     private final Set<Relay> waiting = ConcurrentHashMap.newKeySet();
 
     /** The waiting relays that no check or connection attempt is handling. */
-    private final Set<Relay> queue = new LinkedHashSet<>();
+    private final SequencedSet<Relay> queue = new LinkedHashSet<>();
 
-    /** Bounds the bytes that wait for slow sockets to a quarter of the JVM's limit. */
-    private final Semaphore stalls =
-            new Semaphore((int) (Runtime.getRuntime().maxMemory() / 4 / (2 * RelayEnd.BUFFER_BYTES)));
-
+    private final Stalls stalls;
     private final LongAdder accepted = new LongAdder();
     private final LongAdder rejected = new LongAdder();
+    private final LongAdder evicted = new LongAdder();
     private volatile @Nullable RoleCheck master;
-    private String obstacle = NO_SENTINEL;
+    private volatile String obstacle = "no sentinel has named a master";
+    private long ticks;
+    private long nextWarningTick;
     private boolean closing;
 
     /** Starts polling the sentinels. */
@@ -64,6 +66,7 @@ public final class Forwarder {
         this.vertx = vertx;
         this.options = options;
         this.log = log;
+        stalls = new Stalls(options.bufferBytes(), () -> count(evicted, "the buffers for slow connections are full"));
         loop = VertxInternals.eventLoopContext(vertx);
         ClientOptions plain =
                 ClientOptions.connectingWithin(QueryLink.TIMEOUT_MILLIS).withKeepAlive();
@@ -88,6 +91,11 @@ public final class Forwarder {
         return current == null ? null : current.endpoint();
     }
 
+    /** Returns why new clients must wait, or an empty string. */
+    public String obstacle() {
+        return obstacle;
+    }
+
     /** Returns the statistics as lines of INFO. */
     public String info() {
         return "forwarder_master:" + Objects.toString(master(), "")
@@ -95,6 +103,7 @@ public final class Forwarder {
                 + "\r\nforwarder_waiting_clients:" + waiting.size()
                 + "\r\nforwarder_maxclients:" + options.maxClients()
                 + "\r\nforwarder_connections_received:" + accepted
+                + "\r\nforwarder_evicted_clients:" + evicted
                 + "\r\nforwarder_rejected_connections:" + rejected + "\r\n";
     }
 
@@ -104,8 +113,8 @@ public final class Forwarder {
             closing = true;
             List.copyOf(waiting).forEach(relay -> reject(relay, "MASTERDOWN The forwarder is shutting down"));
             relays.forEach(Relay::retire);
+            vertx.setTimer(CLOSE_MILLIS, _ -> relays.forEach(Relay::abort));
             return Future.join(relays.stream().map(Relay::closed).toList())
-                    .timeout(CLOSE_MILLIS, TimeUnit.MILLISECONDS)
                     .transform(_ ->
                             Future.join(listeners.stream().map(NetServer::close).toList()))
                     .transform(_ -> Future.join(queries.close(), sockets.close()))
@@ -124,22 +133,29 @@ public final class Forwarder {
         }
         vertx.setTimer(POLL_MILLIS, _ -> tick());
         watch.poll();
+        String cause = obstacle.isEmpty() ? NO_REPLY : obstacle;
         for (Relay relay : waiting) {
             if (relay.ageMillis() > options.waitMillis()) {
-                reject(relay, "MASTERDOWN No master was available for " + options.waitMillis() + " ms: " + obstacle);
-            } else if (relay.ageMillis() > QueryLink.TIMEOUT_MILLIS / 4) {
-                relay.delay();
+                reject(relay, "MASTERDOWN No master was available for " + options.waitMillis() + " ms: " + cause);
+            } else if (relay.isAbandoned()) {
+                reject(relay, ABANDONED);
             }
         }
-        admit();
+        boolean due = ++ticks % TICKS_PER_CHECK == 0 && !listeners.isEmpty();
+        if (due || !queue.isEmpty()) {
+            Optional.ofNullable(master).ifPresent(this::check);
+        }
     }
 
     private void accept(NetSocket socket) {
         AcceptPause.watch(socket, log);
         accepted.increment();
-        if (closing || relays.size() >= options.maxClients()) {
-            rejected.increment();
-            socket.end(Buffer.buffer(closing ? "" : "-ERR max number of clients reached\r\n"));
+        if (closing || VertxInternals.channel(socket).remoteAddress() == null) {
+            socket.close(); // A connection that is already reset may have no address.
+            return;
+        } else if (relays.size() >= options.maxClients()) {
+            count(rejected, "the limit is " + options.maxClients() + " clients");
+            socket.end(Buffer.buffer("-ERR max number of clients reached\r\n"));
             return;
         }
         Relay relay = new Relay(socket, stalls);
@@ -151,59 +167,75 @@ public final class Forwarder {
 
     private void switchTo(Endpoint address) {
         log.log(Level.INFO, "Forwarding to the master " + address);
-        Optional.ofNullable(master).ifPresent(RoleCheck::close);
+        RoleCheck former = master;
         master = new RoleCheck(new QueryLink(queries, address, options.serverLogin()), log);
-        obstacle = "the master has not replied";
+        obstacle = NO_REPLY;
         relays.forEach(Relay::retire);
         queue.addAll(waiting);
-        admit();
+        check(master);
+        Optional.ofNullable(former).ifPresent(RoleCheck::close);
     }
 
-    /** One check serves all clients that have arrived before it starts. */
-    private void admit() {
-        RoleCheck target = master;
-        if (target == null || target.isRunning() || queue.isEmpty()) {
-            return;
-        }
-        List<Relay> batch = List.copyOf(queue);
-        queue.clear();
+    private void check(RoleCheck target) {
         target.run().onSuccess(problem -> {
-            if (problem.isEmpty()) {
-                batch.forEach(relay -> connect(relay, target));
+            if (target == master) {
+                obstacle = problem;
+                if (problem.equals(RoleCheck.DEMOTED)) {
+                    relays.forEach(Relay::retire);
+                }
                 admit();
-            } else {
-                batch.forEach(relay -> retry(relay, target, problem));
             }
         });
     }
 
-    private void connect(Relay relay, RoleCheck target) {
-        sockets.openSocket(target.endpoint())
-                .onFailure(_ -> retry(relay, target, "the master accepts no connection"))
-                .onSuccess(socket -> {
-                    if (target != master || !waiting.remove(relay)) {
-                        socket.close();
-                    } else if (relay.wouldBecomeLocal(socket)) {
-                        socket.close();
-                        reject(relay, "DENIED The master has a loopback address, so only local clients are forwarded");
-                    } else {
-                        relay.connect(socket);
-                    }
-                });
+    private void admit() {
+        RoleCheck target = master;
+        while (target != null && obstacle.isEmpty() && !queue.isEmpty()) {
+            Relay relay = queue.removeFirst();
+            sockets.openSocket(target.endpoint())
+                    .onFailure(_ -> retry(relay, target, "the master accepts no connection"))
+                    .onSuccess(socket -> connect(relay, target, new RelayEnd(socket, stalls, RelayEnd::close)));
+        }
+    }
+
+    /** Checks the role after the socket is open, because a server that is demoted disconnects only the clients that it already has. */
+    private void connect(Relay relay, RoleCheck target, RelayEnd server) {
+        boolean denied = relay.wouldBecomeLocal(server);
+        target.run().onSuccess(problem -> {
+            if (!problem.isEmpty() || target != master || !waiting.remove(relay)) {
+                server.close();
+                retry(relay, target, problem);
+            } else if (relay.isAbandoned()) {
+                server.close();
+                reject(relay, ABANDONED);
+            } else if (denied) {
+                server.close();
+                reject(relay, "DENIED The master has a loopback address, so only local clients are forwarded");
+            } else {
+                relay.connect(server);
+            }
+        });
     }
 
     private void retry(Relay relay, RoleCheck target, String problem) {
         if (target == master && waiting.contains(relay)) {
             obstacle = problem;
             queue.add(relay);
-            relay.delay();
         }
     }
 
     private void reject(Relay relay, String error) {
         waiting.remove(relay);
         queue.remove(relay);
-        rejected.increment();
+        count(rejected, error);
         relay.refuse(error);
+    }
+
+    private void count(LongAdder closedClients, String cause) {
+        closedClients.increment();
+        if (ticks >= nextWarningTick) {
+            nextWarningTick = ticks + TICKS_PER_WARNING;
+            log.log(Level.WARNING, "The forwarder has closed a connection: " + cause);
+        }
     }
 }

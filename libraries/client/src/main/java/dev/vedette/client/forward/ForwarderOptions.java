@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentinels the first sentinels, which name the others
  * @param encryption null for plain text
+ * @param bufferBytes limits the bytes that wait for slow sockets, in all connections together
  * @param waitMillis how long a new connection waits for a master
  */
 public record ForwarderOptions(
@@ -21,9 +22,11 @@ public record ForwarderOptions(
         Supplier<Login> serverLogin,
         @Nullable Encryption encryption,
         int maxClients,
+        long bufferBytes,
         long waitMillis) {
 
     public static final int DEFAULT_PORT = 6390;
     public static final int DEFAULT_MAX_CLIENTS = 10_000;
+    public static final long DEFAULT_BUFFER_BYTES = Runtime.getRuntime().maxMemory() / 4;
     public static final long DEFAULT_WAIT_MILLIS = 30_000;
 }

@@ -22,6 +22,9 @@ final class MasterWatch {
     /** Fewer failed polls in a row are usual during a restart. */
     private static final int LOGGED_FAILURE = 20;
 
+    /** The leader of a failover may fail before the other sentinels have its result, so its last reply applies for this long. */
+    private static final long VIEW_NANOS = 5_000_000_000L;
+
     private record View(Endpoint master, long epoch) {}
 
     private static final class Sentinel {
@@ -29,10 +32,10 @@ final class MasterWatch {
         boolean polling;
         long polls;
 
-        /** Null unless the last poll has succeeded. */
         @Nullable
         View view;
 
+        long repliedNanos;
         long failures;
 
         Sentinel(QueryLink link) {
@@ -71,14 +74,17 @@ final class MasterWatch {
     private void poll(Sentinel sentinel) {
         // During a failover, Redis's SENTINEL MASTER shows the new epoch with the old address.
         List<List<String>> commands = Stream.of("MASTER", "GET-MASTER-ADDR-BY-NAME", "SENTINELS")
-                .limit(sentinel.view == null || sentinel.polls % POLLS_PER_DISCOVERY == 0 ? 3 : 2)
+                .limit(sentinel.failures > 0 || sentinel.polls % POLLS_PER_DISCOVERY == 0 ? 3 : 2)
                 .map(subcommand -> List.of("SENTINEL", subcommand, options.masterName()))
                 .toList();
         sentinel.polling = true;
         sentinel.link.query(commands).compose(this::read).onComplete(result -> {
             sentinel.polling = false;
             sentinel.polls++;
-            sentinel.view = result.result();
+            if (result.succeeded()) {
+                sentinel.view = result.result();
+                sentinel.repliedNanos = System.nanoTime();
+            }
             sentinel.failures = result.succeeded() ? 0 : sentinel.failures + 1;
             if (sentinel.failures == LOGGED_FAILURE) {
                 log.log(
@@ -129,9 +135,13 @@ final class MasterWatch {
     /** A minority may be outdated. Only a majority can lower the epoch, as after the group was set up again. */
     private void choose() {
         List<View> views = sentinels.values().stream()
+                .filter(sentinel -> sentinel.failures == 0 || System.nanoTime() - sentinel.repliedNanos < VIEW_NANOS)
                 .flatMap(sentinel -> Stream.ofNullable(sentinel.view))
                 .toList();
-        boolean majority = views.size() > sentinels.size() / 2;
+        long replying = sentinels.values().stream()
+                .filter(sentinel -> sentinel.polls > 0 && sentinel.failures == 0)
+                .count();
+        boolean majority = replying > sentinels.size() / 2;
         if (!majority && sentinels.values().stream().anyMatch(sentinel -> sentinel.polls == 0)) {
             return;
         }

@@ -4,8 +4,10 @@ import dev.vedette.client.Client;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -18,6 +20,7 @@ final class QueryLink {
     private final Endpoint endpoint;
     private final Supplier<Login> login;
     private Future<Connection> connection = Future.failedFuture("not connected");
+    private boolean closed;
 
     QueryLink(Client client, Endpoint endpoint, Supplier<Login> login) {
         this.client = client;
@@ -30,13 +33,25 @@ final class QueryLink {
     }
 
     Future<List<Reply>> query(List<List<String>> commands) {
-        if (!connection.succeeded() || connection.result().isClosed()) {
+        if (!closed && (!connection.succeeded() || connection.result().isClosed())) {
             connection = client.connect(endpoint, login.get(), TIMEOUT_MILLIS);
         }
-        return connection.compose(open -> open.within(TIMEOUT_MILLIS, open.pipeline(commands)));
+        return connection.compose(open -> open.within(TIMEOUT_MILLIS, send(open, commands)));
+    }
+
+    /** A server that is full or in protected mode sends one error and disconnects. That error is the reply to each command. */
+    private static Future<List<Reply>> send(Connection open, List<List<String>> commands) {
+        List<Future<Reply>> replies =
+                open.sendAll(commands.stream().map(ByteText::bytes).toList());
+        return Future.all(replies)
+                .map(all -> all.<Reply>list())
+                .recover(cause -> replies.getFirst().result() instanceof Reply.Error refusal
+                        ? Future.succeededFuture(Collections.nCopies(commands.size(), refusal))
+                        : Future.failedFuture(cause));
     }
 
     void close() {
+        closed = true;
         connection.onSuccess(Connection::close);
     }
 }

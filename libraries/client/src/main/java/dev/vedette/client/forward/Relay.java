@@ -1,31 +1,25 @@
 package dev.vedette.client.forward;
 
-import dev.vedette.net.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetSocket;
 import java.net.InetSocketAddress;
-import java.util.Objects;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One client's connection and, once it is admitted, its connection to the master. */
 final class Relay {
 
-    /** A replaced master that sends nothing for this long has sent its last reply. */
-    private static final long QUIET_MILLIS = 500;
+    /** Until then, a FIN is taken for a half-close after the last command, as netcat sends it. */
+    private static final long HALF_CLOSE_MILLIS = 500;
 
     private final long acceptedNanos = System.nanoTime();
-    private final Semaphore stalls;
     private final RelayEnd client;
     private final Promise<Void> closed = Promise.promise();
     private @Nullable RelayEnd master;
-    private boolean delayed;
 
-    Relay(NetSocket socket, Semaphore stalls) {
-        this.stalls = stalls;
-        client = new RelayEnd(socket, stalls, this::passOnEnd);
+    Relay(NetSocket socket, Stalls stalls) {
+        client = new RelayEnd(socket, stalls, _ -> passOnEnd());
         client.onClose(() -> {
             if (master == null) {
                 closed.complete();
@@ -45,26 +39,20 @@ final class Relay {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acceptedNanos);
     }
 
-    /** Records that no master was available. If the client gives up now, its commands must not run long after its timeout. */
-    void delay() {
-        delayed = true;
-        passOnEnd();
+    /** Returns whether a waiting client has given up. Its commands must not run long after its timeout. */
+    boolean isAbandoned() {
+        return client.channel().isInputShutdown() && ageMillis() > HALF_CLOSE_MILLIS;
     }
 
     private void passOnEnd() {
-        if (!client.channel().isInputShutdown()) {
-            return;
-        }
-        if (master != null) {
+        if (master != null && client.channel().isInputShutdown()) {
             var _ = master.endOutput();
-        } else if (delayed) {
-            client.close();
         }
     }
 
     /** Returns whether the master would take a remote client for a local one, which protected mode and other settings trust. */
-    boolean wouldBecomeLocal(NetSocket toMaster) {
-        return isLoopback(VertxInternals.channel(toMaster).localAddress())
+    boolean wouldBecomeLocal(RelayEnd server) {
+        return isLoopback(server.channel().localAddress())
                 && !isLoopback(client.channel().remoteAddress());
     }
 
@@ -73,16 +61,14 @@ final class Relay {
                 && internet.getAddress().isLoopbackAddress();
     }
 
-    /** Starts forwarding. Call before the socket's first read. */
-    void connect(NetSocket toMaster) {
-        RelayEnd server = new RelayEnd(
-                toMaster, stalls, () -> Objects.requireNonNull(master).close());
+    /** Starts forwarding. The server may already have sent an error and disconnected. */
+    void connect(RelayEnd server) {
         master = server;
         // A master that refuses further bytes may still have replies in transit.
         server.channel().config().setAutoClose(false);
-        server.onClose(() -> client.finish(""));
         server.sendTo(client);
         client.sendTo(server);
+        server.onClose(() -> client.finish(""));
         passOnEnd();
     }
 
@@ -94,19 +80,11 @@ final class Relay {
     void retire() {
         if (master != null) {
             client.discardInput();
-            master.closeAfter(RelayEnd.FINISH_MILLIS);
-            var _ = master.wasQuiet();
-            closeWhenQuiet(master);
+            master.drain();
         }
     }
 
-    private static void closeWhenQuiet(RelayEnd server) {
-        server.after(QUIET_MILLIS, () -> {
-            if (server.wasQuiet()) {
-                server.close();
-            } else {
-                closeWhenQuiet(server);
-            }
-        });
+    void abort() {
+        client.closeBoth();
     }
 }

@@ -17,8 +17,8 @@ import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One socket of a {@link Relay}. It is first in Netty's pipeline, because Vert.x would copy the bytes and cannot half-close. */
@@ -29,27 +29,31 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     static final int BUFFER_BYTES = 32 << 10;
 
     /** The time that a socket gets to take its last bytes. */
-    static final long FINISH_MILLIS = 30_000;
+    private static final long FINISH_MILLIS = 30_000;
 
-    private static final long LINGER_MILLIS = 1000;
+    /** A peer that sends nothing for this long has sent its last bytes. */
+    private static final long QUIET_MILLIS = 500;
+
+    /** Limits the wait for a peer that is never quiet, as in a subscription. Periods of backpressure do not count. */
+    private static final int BUSY_PERIODS_MAX = 6;
+
     private static final int KEEPALIVE_SECONDS = 300;
 
     private final DuplexChannel channel;
     private final ChannelHandlerContext pipeline;
-    private final Semaphore stalls;
-    private final Runnable onInputEnd;
+    private final Stalls stalls;
+    private final Consumer<RelayEnd> onInputEnd;
 
     /** The bytes that arrive before there is a target. */
     private ByteBuf early = Unpooled.buffer(0);
 
     private @Nullable RelayEnd target;
-    private boolean stalled;
     private boolean discarding;
     private boolean finishing;
+    private boolean draining;
     private boolean received;
 
-    /** @param stalls has a permit for each socket whose bytes may wait in memory */
-    RelayEnd(NetSocket socket, Semaphore stalls, Runnable onInputEnd) {
+    RelayEnd(NetSocket socket, Stalls stalls, Consumer<RelayEnd> onInputEnd) {
         this.stalls = stalls;
         this.onInputEnd = onInputEnd;
         channel = (DuplexChannel) VertxInternals.channel(socket);
@@ -100,22 +104,15 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     }
 
     private void stallIf(boolean full) {
-        if (full && !stalled && channel.isOpen()) {
-            stalled = stalls.tryAcquire();
+        if (full && channel.isOpen()) {
             channel.config().setAutoRead(false);
-            if (!stalled) {
-                close();
-                Optional.ofNullable(target).ifPresent(RelayEnd::close);
-            }
+            stalls.add(this);
         }
     }
 
     private void resume() {
-        if (stalled) {
-            stalled = false;
-            stalls.release();
-            channel.config().setAutoRead(channel.isOpen());
-        }
+        stalls.remove(this);
+        channel.config().setAutoRead(channel.isOpen());
     }
 
     @Override
@@ -128,7 +125,7 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            onInputEnd.run();
+            onInputEnd.accept(this);
             closeIfFinished();
         } else if (event instanceof ChannelOutputShutdownEvent && target != null) {
             target.discardInput();
@@ -142,11 +139,25 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         close();
     }
 
-    /** Returns whether no bytes have arrived since the last call, although they could have. */
-    boolean wasQuiet() {
-        boolean quiet = !received && !stalled;
-        received = stalled;
-        return quiet;
+    /** Closes the socket after the peer's last bytes. */
+    void drain() {
+        if (!draining) {
+            draining = true;
+            after(FINISH_MILLIS, this::close);
+            closeWhenQuiet(BUSY_PERIODS_MAX);
+        }
+    }
+
+    private void closeWhenQuiet(int periods) {
+        boolean stalled = !channel.config().isAutoRead();
+        received = false;
+        after(QUIET_MILLIS, () -> {
+            if (stalled || (received && periods > 1)) {
+                closeWhenQuiet(stalled ? periods : periods - 1);
+            } else {
+                close();
+            }
+        });
     }
 
     /** Keeps reading, because closing a socket with unread input resets it, and the peer would lose its last bytes. */
@@ -162,17 +173,17 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         return ended;
     }
 
-    /** Sends the pending bytes and this text, and closes the socket once the peer has closed its side. */
+    /** Sends the pending bytes and this text, and closes the socket once the peer has closed its side or is quiet. */
     void finish(String lastText) {
         if (finishing || !channel.isOpen()) {
             return;
         }
         finishing = true;
         discardInput();
-        closeAfter(FINISH_MILLIS);
+        after(FINISH_MILLIS, this::close);
         pipeline.write(Unpooled.copiedBuffer(lastText, StandardCharsets.UTF_8));
         endOutput().addListener(_ -> {
-            closeAfter(LINGER_MILLIS);
+            drain();
             closeIfFinished();
         });
     }
@@ -183,14 +194,16 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         }
     }
 
-    void closeAfter(long millis) {
-        after(millis, this::close);
-    }
-
     /** Runs the task after a delay, unless the socket has closed by then. */
-    void after(long millis, Runnable task) {
+    private void after(long millis, Runnable task) {
         var timer = channel.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
         onClose(() -> timer.cancel(false));
+    }
+
+    /** Closes this socket and its target, and discards their pending bytes. */
+    void closeBoth() {
+        close();
+        Optional.ofNullable(target).ifPresent(RelayEnd::close);
     }
 
     void close() {

@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
 /** Checks that the server which the sentinels name is a master now, because they learn of a change after its clients do. */
 final class RoleCheck {
 
+    static final String DEMOTED = "the master has become a replica";
+
     private static final List<List<String>> COMMANDS = List.of(List.of("INFO", "replication"), List.of("PING"));
 
     private final QueryLink link;
     private final System.Logger log;
-    private boolean running;
+    private Future<String> running = Future.succeededFuture("");
+    private @Nullable Future<String> next;
     private boolean warned;
 
     RoleCheck(QueryLink link, System.Logger log) {
@@ -28,19 +31,26 @@ final class RoleCheck {
         return link.endpoint();
     }
 
-    boolean isRunning() {
-        return running;
+    /**
+     * Returns why new clients should wait, or an empty string. The future never fails. Callers share a query, but never one that
+     * started before their call.
+     */
+    Future<String> run() {
+        if (running.isComplete()) {
+            running = query();
+            return running;
+        } else if (next == null) {
+            next = running.andThen(_ -> next = null).compose(_ -> run());
+        }
+        return next;
     }
 
-    /** Returns why new clients should wait, or an empty string. The future never fails. */
-    Future<String> run() {
-        running = true;
+    private Future<String> query() {
         return link.query(COMMANDS)
                 .map(replies -> obstacle(replies.get(0), replies.get(1)))
                 .otherwise(cause -> cause instanceof Login.RejectedException
                         ? unchecked(cause.getMessage())
-                        : "the master is unreachable")
-                .andThen(_ -> running = false);
+                        : "the master is unreachable");
     }
 
     private String obstacle(Reply info, Reply ping) {
@@ -51,7 +61,9 @@ final class RoleCheck {
         }
         InfoFields fields = InfoFields.parse(String.valueOf(info.text()));
         if (!fields.text("role").equals("master")) {
-            return "the master has become a replica";
+            return DEMOTED;
+        } else if (fields.text("master_failover_state").equals("waiting-for-sync")) {
+            return "a planned failover is in progress";
         }
         String quorum = fields.text("quorum_status");
         boolean tooFew = fields.number("quorum_in_sync_count", 0) < fields.number("quorum_min_in_sync", 0);

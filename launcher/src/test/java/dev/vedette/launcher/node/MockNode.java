@@ -1,0 +1,104 @@
+package dev.vedette.launcher.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Replies to a forwarder's queries as a server and as a sentinel. A connection that sends TAKE is passed to the test. */
+final class MockNode implements AutoCloseable {
+
+    record View(MockNode master, int epoch) {}
+
+    final int port = Ports.reserve();
+    final BlockingQueue<Socket> taken = new LinkedBlockingQueue<>();
+    final AtomicInteger polls = new AtomicInteger();
+    volatile String info = "role:master";
+    volatile String refusal = "";
+    volatile View view = new View(this, 0);
+    volatile List<MockNode> sentinels = List.of();
+
+    private final ServerSocket listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+
+    interface Work {
+        void run() throws IOException;
+    }
+
+    MockNode() throws IOException {
+        inBackground(() -> {
+            while (true) {
+                Socket socket = listener.accept();
+                sockets.add(socket);
+                inBackground(() -> serve(socket));
+            }
+        });
+    }
+
+    static Thread inBackground(Work work) {
+        return Thread.ofPlatform().daemon().start(() -> {
+            try {
+                work.run();
+            } catch (IOException closed) {
+                // The tests check the other end of the socket.
+            }
+        });
+    }
+
+    private void serve(Socket socket) throws IOException {
+        TestClient peer = new TestClient(socket);
+        View polled = view;
+        while (refusal.isEmpty()) {
+            List<Reply> command = peer.read().elements();
+            String name =
+                    String.valueOf(command.get(command.size() == 3 ? 1 : 0).text());
+            switch (name) {
+                case "TAKE" -> {
+                    taken.add(socket);
+                    return;
+                }
+                case "MASTER" -> {
+                    polls.incrementAndGet();
+                    polled = view;
+                    peer.send("config-epoch", "" + polled.epoch());
+                }
+                case "GET-MASTER-ADDR-BY-NAME" -> peer.send("127.0.0.1", "" + polled.master().port);
+                case "SENTINELS" -> {
+                    writeLine(peer, "*" + sentinels.size());
+                    for (MockNode other : sentinels) {
+                        peer.send("ip", "127.0.0.1", "port", "" + other.port);
+                    }
+                }
+                case "INFO" -> {
+                    String text = "# Replication\r\n" + info + "\r\n";
+                    writeLine(peer, "$" + text.length() + "\r\n" + text);
+                }
+                default -> writeLine(peer, "+" + port);
+            }
+        }
+        writeLine(peer, refusal);
+        peer.endOutput();
+    }
+
+    private static void writeLine(TestClient peer, String line) throws IOException {
+        peer.write((line + "\r\n").getBytes(ISO_8859_1));
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+}
