@@ -70,6 +70,16 @@ public interface VedetteDeployment extends AutoCloseable {
     /** Returns the {@linkplain VedetteNode#uri URI} of the current master. */
     URI uri();
 
+    /**
+     * Returns a {@code redis://} URI that leads to the current master until the deployment is closed. The first call starts a
+     * forwarder. In a failover, it closes the open connections, and new ones wait up to the {@linkplain VedetteOptions#setTimeout timeout}.
+     *
+     * @throws IllegalStateException if there are no sentinels
+     */
+    default URI forwardedUri() {
+        throw new UnsupportedOperationException("This deployment has no forwarder");
+    }
+
     /** Returns each sentinel's {@code host:port}. */
     Set<String> sentinelAddresses();
 

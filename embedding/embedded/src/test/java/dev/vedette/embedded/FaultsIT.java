@@ -12,15 +12,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.ProcessChurn;
 import dev.vedette.testkit.QuickRound;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -153,6 +157,45 @@ class FaultsIT {
             redis.heal();
             redis.awaitStable();
             assertEquals("kept", on(old, jedis -> jedis.get("key")));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"IN_PROCESS", "CHILD_PROCESS"})
+    void theForwardedUriFollowsFailovers(LaunchMode mode) {
+        VedetteOptions options = new VedetteOptions()
+                .setLaunchMode(mode)
+                .setReplicas(2)
+                .setSentinels(3)
+                .setPassword("sécret")
+                .addSentinelConfig("requirepass öther");
+        URI uri;
+        try (VedetteDeployment redis = VedetteDeployment.start(options)) {
+            uri = redis.forwardedUri();
+            try (Jedis before = new Jedis(uri, 60_000)) {
+                redis.partition(redis.master(), redis.sentinels().get(0));
+                VedetteNode promoted = redis.awaitFailover();
+                assertEquals(promoted.port(), serverPort(uri));
+                assertThrows(JedisConnectionException.class, before::ping);
+            }
+            redis.reset();
+            redis.master().kill();
+            assertEquals(serverPort(uri), redis.awaitFailover().port());
+            assertEquals(uri, redis.forwardedUri());
+        }
+        Ports.assertClosed(uri.getPort());
+    }
+
+    private static int serverPort(URI uri) {
+        try (Jedis jedis = new Jedis(uri, 60_000)) {
+            return Integer.parseInt(jedis.configGet("port").getOrDefault("port", ""));
+        }
+    }
+
+    @Test
+    void aForwardedUriNeedsSentinels() {
+        try (VedetteDeployment redis = VedetteDeployment.start()) {
+            assertFails(IllegalStateException.class, "needs sentinels", redis::forwardedUri);
         }
     }
 

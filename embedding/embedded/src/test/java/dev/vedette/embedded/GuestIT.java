@@ -60,8 +60,8 @@ class GuestIT {
             List<Object> before = List.of(Map.copyOf(System.getProperties()), List.of(root.getHandlers()));
             try (VedetteDeployment redis = VedetteDeployment.start(
                             new VedetteOptions().setReplicas(1).setSentinels(1));
-                    Socket socket =
-                            new Socket(redis.master().host(), redis.master().port())) {
+                    Socket socket = new Socket(
+                            redis.master().host(), redis.forwardedUri().getPort())) {
                 socket.getOutputStream().write(new byte[] {'I', 'N', 'C', 'R', ' ', 'a', '\n'});
                 System.out.println((char) socket.getInputStream().read());
             }

@@ -18,4 +18,7 @@ public @interface VedetteUri {
 
     /** Whether to inject the {@linkplain VedetteDeployment#sentinelUri sentinels' URI} instead. */
     boolean sentinel() default false;
+
+    /** Whether to inject the {@linkplain VedetteDeployment#forwardedUri URI that follows failovers} instead. */
+    boolean forwarded() default false;
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.testkit.QuickRound;
+import java.net.URI;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -18,7 +19,7 @@ class WriteQuorumIT {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     @Test
-    void anIsolatedMasterAcknowledgesNothing(VedetteDeployment redis) {
+    void anIsolatedMasterAcknowledgesNothing(VedetteDeployment redis, @VedetteUri(forwarded = true) URI forwarded) {
         VedetteNode old = redis.master();
         try (Jedis jedis = new Jedis(old.uri(), TIMEOUT_MILLIS)) {
             jedis.set("before", "v");
@@ -30,6 +31,9 @@ class WriteQuorumIT {
         try (Jedis jedis = new Jedis(redis.awaitFailover().uri(), TIMEOUT_MILLIS)) {
             assertEquals("v", jedis.get("before"));
             assertNull(jedis.get("during"));
+        }
+        try (Jedis jedis = new Jedis(forwarded, TIMEOUT_MILLIS)) {
+            assertEquals("OK", jedis.set("after", "v"));
         }
     }
 

@@ -167,6 +167,15 @@ public final class HostedDeployment implements VedetteDeployment {
     }
 
     @Override
+    public URI forwardedUri() {
+        if (options.getSentinels() == 0) {
+            throw new IllegalStateException("A forwarded URI needs sentinels, such as replicas = 2 and sentinels = 3");
+        }
+        return ClientSettings.uri(
+                "redis", options.getPassword(), "127.0.0.1:" + call("forwarder").get(0));
+    }
+
+    @Override
     public Set<String> sentinelAddresses() {
         Set<String> addresses = new LinkedHashSet<>();
         sentinels().forEach(sentinel -> addresses.add(sentinel.address()));

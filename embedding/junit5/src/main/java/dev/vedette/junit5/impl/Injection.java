@@ -31,7 +31,13 @@ final class Injection {
         if (type != URI.class && type != String.class) {
             throw new ExtensionConfigurationException("@VedetteUri needs the type URI or String: " + element);
         }
-        URI uri = annotation.get().sentinel() ? deployment.sentinelUri() : deployment.uri();
+        VedetteUri wanted = annotation.get();
+        if (wanted.sentinel() && wanted.forwarded()) {
+            throw new ExtensionConfigurationException("@VedetteUri takes either sentinel or forwarded: " + element);
+        }
+        URI uri = wanted.sentinel()
+                ? deployment.sentinelUri()
+                : wanted.forwarded() ? deployment.forwardedUri() : deployment.uri();
         return type == URI.class ? uri : uri.toString();
     }
 

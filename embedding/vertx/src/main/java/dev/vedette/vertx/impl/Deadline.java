@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.net.NodeProcess;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,15 @@ final class Deadline {
         return uninterruptibly(nanos -> result.get(nanos, TimeUnit.NANOSECONDS));
     }
 
-    void join(Thread thread) throws IOException {
+    /** Waits until the process has closed its sockets and its threads have ended. */
+    void join(NodeProcess process) throws IOException {
+        await(process.closed());
+        for (Thread thread : process.threads()) {
+            join(thread);
+        }
+    }
+
+    private void join(Thread thread) throws IOException {
         // A group lists a thread that is just starting or ending, which join(Duration) may reject as not started.
         boolean ended = uninterruptibly(nanos -> {
             TimeUnit.NANOSECONDS.timedJoin(thread, nanos);

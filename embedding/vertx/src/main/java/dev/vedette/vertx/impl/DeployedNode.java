@@ -183,10 +183,7 @@ final class DeployedNode {
     void awaitEnded(Deadline deadline) throws IOException {
         if (run != null) {
             try {
-                deadline.await(run.process.closed());
-                for (Thread thread : run.process.threads()) {
-                    deadline.join(thread);
-                }
+                deadline.join(run.process);
             } catch (IOException e) {
                 throw new IOException("The " + this + " has not stopped: " + e.getMessage(), e);
             }

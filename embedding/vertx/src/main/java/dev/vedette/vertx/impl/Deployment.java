@@ -33,6 +33,7 @@ final class Deployment {
     private final DeploymentRoles topology;
     private final ClusterTopology cluster;
     private @Nullable Path temporaryDirectory;
+    private @Nullable DeployedForwarder forwarder;
     private boolean started;
     /** The master of each shard when the deployment was last found stable. */
     private List<DeployedNode> stableMasters = List.of();
@@ -167,6 +168,14 @@ final class Deployment {
         return plan.isCluster() ? cluster.masters(stableMasters) : List.of(topology.master(stableMasters.getFirst()));
     }
 
+    /** Starts the forwarder on the first call. */
+    int forwarderPort() throws IOException {
+        if (forwarder == null) {
+            forwarder = new DeployedForwarder(plan, sentinels, shared.loggers().apply("dev.vedette.forwarder"));
+        }
+        return forwarder.port();
+    }
+
     DeployedNode masterOf(String key) throws IOException {
         return plan.isCluster()
                 ? cluster.masterOf(HashSlot.of(key.getBytes(StandardCharsets.UTF_8)))
@@ -185,6 +194,9 @@ final class Deployment {
             topology.checkReplication(masters.getFirst());
             topology.checkSentinels(masters.getFirst());
             topology.checkVoters(masters.getFirst());
+        }
+        if (forwarder != null) {
+            forwarder.checkFollows(masters.getFirst());
         }
         promoted = masters.stream()
                 .filter(master -> !stableMasters.contains(master))
@@ -305,7 +317,7 @@ final class Deployment {
                 }
             }
         } finally {
-            try {
+            try (DeployedForwarder _ = forwarder) {
                 kill(nodes());
             } finally {
                 for (DeployedNode node : nodes()) {

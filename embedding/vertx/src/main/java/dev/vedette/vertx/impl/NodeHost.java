@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   open NAME=VALUE...                               each node's port and directory; see {@link Plan}
  *   masters                                          the port of each shard's master
  *   master-of KEY                                    port
+ *   forwarder                                        port
  *   check-stable, check-failover, check-replication  master's port, unmet condition or empty string
  *   is-running PORT                                  true or false
  *   kill, shutdown, restart, pause, resume, heal PORT
@@ -51,6 +52,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
                 case "master-of" ->
                     List.of(Integer.toString(
                             deployment().masterOf(arguments.getFirst()).port()));
+                case "forwarder" -> List.of(Integer.toString(deployment().forwarderPort()));
                 case "check-stable", "check-failover", "check-replication" -> check(name);
                 case "is-running" ->
                     List.of(Boolean.toString(node(arguments.getFirst()).isRunning()));

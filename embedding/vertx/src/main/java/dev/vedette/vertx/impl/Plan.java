@@ -1,5 +1,7 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.client.Login;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -79,6 +81,18 @@ record Plan(
             }
         }
         return config;
+    }
+
+    /** Returns the sentinels' last {@code requirepass}. */
+    Login sentinelLogin() {
+        Login login = Login.NONE;
+        for (String line : ByteText.encode(sentinelConfig).split("\n", -1)) {
+            List<String> words = Words.split(line);
+            if (words != null && words.size() == 2 && words.getFirst().equalsIgnoreCase("requirepass")) {
+                login = new Login(null, words.getLast(), true);
+            }
+        }
+        return login;
     }
 
     boolean isCluster() {
