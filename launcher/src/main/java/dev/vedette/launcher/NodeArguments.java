@@ -1,6 +1,5 @@
 package dev.vedette.launcher;
 
-import dev.vedette.client.Endpoint;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.group.NodeOptions;
 import dev.vedette.store.config.ServerConfig;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 
 /** Divides the arguments of {@code vedette node} among the node, its console and its server. */
 final class NodeArguments {
@@ -37,10 +37,18 @@ final class NodeArguments {
         Deque<String> rest = new ArrayDeque<>(arguments);
         while (!rest.isEmpty()) {
             String argument = rest.remove();
-            if (argument.startsWith(CONSOLE_PREFIX)) {
+            if (argument.matches("(?s)--console-(set-user|cluster-|help|version).*")) {
+                throw new ParameterException(
+                        consoleParser, argument + " does not apply to a node. Run vedette-console.");
+            } else if (argument.startsWith(CONSOLE_PREFIX)) {
                 take(consoleParser, "--" + argument.substring(CONSOLE_PREFIX.length()), rest, ofConsole);
             } else if (option(nodeParser, argument) != null) {
                 take(nodeParser, argument, rest, ofNode);
+            } else if (argument.matches("--(?!save$)[\\w-]+") && !rest.isEmpty()) {
+                // A directive's first value may look like a flag or a file.
+                ofServer.addAll(List.of(argument, rest.remove()));
+            } else if (argument.matches("[^-].*\\.conf")) {
+                ofServer.addFirst(argument);
             } else {
                 ofServer.addAll(
                         argument.matches("(?s)--[\\w-]+=.*") ? List.of(argument.split("=", 2)) : List.of(argument));
@@ -72,8 +80,10 @@ final class NodeArguments {
             console.web.host = node.peers().ownAddress().getHostAddress();
         }
         if (!given.test("--sentinel")) {
-            console.nodes.sentinels =
-                    node.sentinels().stream().map(Endpoint::toString).toList();
+            // As on the event bus, an IPv6 address has no brackets. Otherwise each sentinel would be listed twice.
+            console.nodes.sentinels = node.peers().hosts().stream()
+                    .map(host -> host + ":" + node.sentinelPort())
+                    .toList();
         }
         if (!given.test("--password") && !given.test("--logins") && !given.test("--user")) {
             console.nodes.password = ByteText.decode(config.getString("requirepass"));

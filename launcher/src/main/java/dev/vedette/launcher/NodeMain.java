@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.ParameterException;
@@ -73,7 +74,9 @@ public final class NodeMain {
     private void start(NodeArguments arguments) throws IOException, FatalConfigException, InterruptedException {
         int directory = arguments.ofServer.lastIndexOf("--dir") + 1;
         if (directory > 0 && directory < arguments.ofServer.size()) {
-            Files.createDirectories(BytePath.of(arguments.ofServer.get(directory)));
+            // A relative path would apply on top of the file's dir, which CONFIG REWRITE sets.
+            Path absolute = BytePath.resolve(BytePath.workingDirectory(), arguments.ofServer.get(directory));
+            arguments.ofServer.set(directory, BytePath.text(Files.createDirectories(absolute)));
         }
         CommandLine commandLine = CommandLine.ofBytes(arguments.ofServer);
         ServerConfig config = server.prepare(commandLine, true);

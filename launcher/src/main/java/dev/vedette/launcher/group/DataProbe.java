@@ -13,12 +13,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Summarizes a directory's data by loading it into a temporary server, which has no port and saves nothing. */
 final class DataProbe {
@@ -46,8 +48,29 @@ final class DataProbe {
                 && (Files.exists(manifest) || Files.exists(config.getPath("appendfilename")));
     }
 
-    /** Blocks for as long as a start takes. */
-    static DataSummary read(ServerConfig original) throws IOException, FatalConfigException {
+    /** Blocks for as long as a start takes. Throws if the node's default of appendonly would hide a newer dump. */
+    static DataSummary read(ServerConfig config) throws IOException, FatalConfigException {
+        DataSummary data = load(config, hasAof(config));
+        if (hasAof(config)
+                && !config.isGiven("appendonly")
+                && isDumpNewer(config)
+                && !data.covers(load(config, false))) {
+            throw new IOException(config.getPath("dbfilename")
+                    + " is newer than the AOF beside it, and has other data. Move the outdated one away.");
+        }
+        return data;
+    }
+
+    private static boolean isDumpNewer(ServerConfig config) {
+        long dumpMillis = config.getPath("dbfilename").toFile().lastModified();
+        // A load can rewrite the manifest and the checkpoints, so their times do not count.
+        File[] parts = config.getPath("appenddirname").toFile().listFiles((_, name) -> name.matches(".*\\.(aof|rdb)"));
+        return Stream.ofNullable(parts)
+                .flatMap(Stream::of)
+                .allMatch(part -> part.length() == 0 || part.lastModified() <= dumpMillis);
+    }
+
+    private static DataSummary load(ServerConfig original, boolean fromAof) throws IOException, FatalConfigException {
         // A replica keeps the stored replication ID, and expires no key.
         ServerConfig config = ServerConfig.of(
                 original.directory(),
@@ -55,7 +78,7 @@ final class DataProbe {
                 "save \"\"",
                 "replicaof 127.0.0.1 0",
                 "enable-debug-command yes",
-                "appendonly " + (hasAof(original) ? "yes" : "no"));
+                "appendonly " + (fromAof ? "yes" : "no"));
         LOADING_DIRECTIVES.forEach(name -> config.assign(name, String.valueOf(original.show(name))));
         NodeLog silent = new NodeLog("probe");
         silent.setLevel("nothing");

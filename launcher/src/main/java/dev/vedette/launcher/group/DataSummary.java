@@ -38,7 +38,7 @@ record DataSummary(String digest, String replid, long offset) {
 
     /** Returns whether replacing the other data with this loses no write. */
     boolean covers(DataSummary other) {
-        boolean laterState = replid.equals(other.replid) && offset >= other.offset;
+        boolean laterState = replid.equals(other.replid) && offset > other.offset;
         return other.isEmpty() || !other.equals(UNREAD) && (digest.equals(other.digest) || laterState);
     }
 

@@ -5,8 +5,10 @@ import dev.vedette.client.forward.Forwarder;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.membership.ClusterMember;
 import dev.vedette.launcher.node.Installation;
+import dev.vedette.launcher.node.MonitoringPort;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.NotifySocket;
+import dev.vedette.launcher.node.PidFile;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
@@ -19,27 +21,29 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.util.List;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A server, a sentinel and a forwarder in one process. Each has its own event loop, so that a busy store silences no other. */
 public final class GroupNode {
 
-    private static final long HANDOVER_MILLIS = 5000;
-    private static final long HANDOVER_POLL_MILLIS = 50;
-
     private final ServerConfig config;
     private final NodeOptions options;
     private final NodeLog log;
     private final NodeLog sentinelLog;
     private final IntConsumer exit;
+    private final @Nullable Path pidFile;
     private final NodeAccess access;
     private final NodeFiles files;
     private final Forwarder forwarder;
     private final Vertx sentinelVertx;
     private volatile @Nullable String sentinelDeployment;
-    private volatile @Nullable ServerNode server;
+    private volatile Function<String, Future<Void>> stopServer = _ -> Future.succeededFuture();
 
     /**
      * Validates the configuration, and opens the master port. The exceptions' messages are for the operator.
@@ -53,12 +57,34 @@ public final class GroupNode {
         this.log = log;
         this.sentinelLog = sentinelLog;
         this.exit = exit;
+        pidFile = config.getString("pidfile").isEmpty() ? null : config.getPath("pidfile");
         ServerDefaults.apply(config, options.peers());
         access = new NodeAccess(config);
         files = new NodeFiles(config, options, access);
         files.open();
+        if (options.witness()) {
+            log.log(
+                    Level.WARNING,
+                    "This witness votes, but stores no data. Two servers replicate asynchronously, so a failover can lose acknowledged writes.");
+        } else {
+            checkServerPort();
+        }
         forwarder = MasterPort.open(config, options, access, sentinelLog);
         sentinelVertx = NodeVertx.start(1, sentinelLog);
+        PidFile.create(pidFile, log);
+    }
+
+    /** The server starts last. Until then, another one at its address would pass for it, and may be writing to the same files. */
+    private void checkServerPort() throws IOException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(options.peers().ownAddress(), access.serverPort()));
+        } catch (BindException taken) {
+            throw new IOException(
+                    "Failed listening on port " + access.serverPort() + " of "
+                            + options.peers().self() + ": " + taken.getMessage(),
+                    taken);
+        }
     }
 
     /** Returns the Hazelcast member attribute that identifies this node's server. */
@@ -91,10 +117,7 @@ public final class GroupNode {
         }
         exchange.groupHasWriteQuorum = files.groupHasWriteQuorum();
         ServerDefaults.setWriteQuorum(config, exchange.groupHasWriteQuorum);
-        log.log(
-                Level.WARNING,
-                (options.witness() ? "This witness votes, but stores no data. " : "")
-                        + ServerDefaults.guarantee(config));
+        log.log(Level.WARNING, ServerDefaults.guarantee(config));
         SentinelVerticle sentinel = startSentinel(exchange);
         member.compose(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the cluster", failure));
@@ -105,9 +128,15 @@ public final class GroupNode {
         if (options.witness()) {
             NotifySocket.of(config.getString("supervised"), System.getenv(), log)
                     .ready();
-            return Future.succeededFuture();
+            return MonitoringPort.open(
+                            sentinelVertx,
+                            config.getString("metrics-bind"),
+                            config.getInt("metrics-port"),
+                            () -> Future.succeededFuture(forwarder.info()),
+                            () -> Future.succeededFuture(""))
+                    .mapEmpty();
         }
-        return startServer(serve.master(), member);
+        return startServer(serve.master(), exchange, member);
     }
 
     private DataSummary readData() throws IOException, FatalConfigException {
@@ -148,14 +177,17 @@ public final class GroupNode {
                 : sentinelVertx.undeploy(deployment).otherwiseEmpty();
     }
 
-    private Future<Void> startServer(Endpoint.@Nullable Tcp master, Future<ClusterMember> member) {
+    private Future<Void> startServer(
+            Endpoint.@Nullable Tcp master, PeerExchange exchange, Future<ClusterMember> member) {
         config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
         ServerNode node = ServerNode.of(
                 NodeVertx.start(1, log),
                 config,
                 log,
                 status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
-        server = node;
+        ShutdownHandover handover =
+                new ShutdownHandover(sentinelVertx, options.peers(), access.serverPort(), exchange, forwarder);
+        stopServer = signal -> handover.run(node.store()).transform(_ -> node.shutdown(signal));
         return node.start(forwarder::info).onSuccess(_ -> {
             WarmUpSwitch.install(config, node, log);
             member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));
@@ -164,30 +196,13 @@ public final class GroupNode {
 
     /** Hands the master's role to a replica if possible, and shuts down as {@link ServerNode#shutdown} does. Thread-safe. */
     public Future<Void> shutdown(String signal) {
-        ServerNode node = server;
-        return node == null
-                ? stopOthers()
-                : handOver(node).transform(_ -> node.shutdown(signal)).compose(_ -> stopOthers());
-    }
-
-    /** A replica refuses the command, and so does a master without replicas. */
-    private Future<?> handOver(ServerNode node) {
-        return node.store()
-                .administer(List.of(List.of("FAILOVER", "TIMEOUT", Long.toString(HANDOVER_MILLIS))))
-                .compose(reply -> awaitOtherMaster(reply.toString().startsWith("+OK") ? HANDOVER_MILLIS : 0));
-    }
-
-    private Future<Void> awaitOtherMaster(long millis) {
-        boolean replaced = forwarder.master() instanceof Endpoint.Tcp master
-                && !Peers.normalize(master.host()).equals(options.peers().self());
-        return replaced || millis <= 0
-                ? Future.succeededFuture()
-                : sentinelVertx
-                        .timer(HANDOVER_POLL_MILLIS)
-                        .compose(_ -> awaitOtherMaster(millis - HANDOVER_POLL_MILLIS));
+        return Future.<Void>future(stopped ->
+                        sentinelVertx.runOnContext(_ -> stopServer.apply(signal).onComplete(stopped)))
+                .compose(_ -> stopOthers());
     }
 
     private Future<Void> stopOthers() {
+        PidFile.remove(pidFile, log);
         return forwarder.close().transform(_ -> stopSentinel());
     }
 }

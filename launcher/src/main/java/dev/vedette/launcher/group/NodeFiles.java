@@ -41,9 +41,8 @@ final class NodeFiles {
             .toList();
 
     /** The lines that each start replaces. The others hold the sentinel's state and the operator's settings. */
-    private static final Pattern DERIVED =
-            Pattern.compile("(?dim)^(" + String.join("|", SHARED) + "|bind|port|tls-port|requirepass|user default"
-                    + "|sentinel (resolve-hostnames|announce-\\w+|auth-user|auth-pass|sentinel-pass)) .*\n?");
+    private static final String DERIVED = String.join("|", SHARED) + "|bind|port|tls-port|requirepass|user default"
+            + "|sentinel (resolve-hostnames|announce-\\w+|sentinel-(user|pass))";
 
     private final ServerConfig server;
     private final NodeOptions options;
@@ -71,6 +70,12 @@ final class NodeFiles {
         if (!Files.exists(sentinelFile)) {
             Files.createFile(
                     sentinelFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        Path map = server.resolve("quorum-" + access.serverPort() + ".json");
+        if (Files.exists(map) && !hasJoined()) {
+            throw new IOException(map
+                    + " belongs to a quorum group whose sentinel's files are missing. To keep that group, move this host's"
+                    + " sentinel.conf and Raft directory beside it. To found a new group with the data, delete it.");
         }
     }
 
@@ -114,9 +119,10 @@ final class NodeFiles {
 
     /** Renews the derived lines, and returns the result. The sentinel must be stopped. */
     SentinelConfig configureSentinel() throws IOException {
-        List<String> lines = new ArrayList<>(List.of(DERIVED.matcher(new ConfigFile(sentinelFile).read())
-                .replaceAll("")
-                .strip()));
+        String login = "sentinel auth-(user|pass) " + Pattern.quote(options.masterName());
+        String kept =
+                new ConfigFile(sentinelFile).read().replaceAll("(?dim)^(" + DERIVED + "|" + login + ") .*\n?", "");
+        List<String> lines = new ArrayList<>(List.of(kept.strip()));
         for (String name : SHARED) {
             String value = String.valueOf(server.show(name));
             if (!value.isEmpty()) {

@@ -94,14 +94,17 @@ final class PeerExchange {
     }
 
     private Future<Boolean> isServerEmpty(String host) {
-        List<List<String>> commands = List.of(List.of("INFO"), List.of("FT._LIST"));
-        return client.query(Endpoint.of(host, access.serverPort()), access.serverLogin(), commands, TIMEOUT_MILLIS)
+        return queryServer(host, List.of(List.of("INFO"), List.of("FT._LIST")))
                 .map(replies -> DataSummary.showsNoData(
                         fields(replies.get(0)), !replies.get(1).elements().isEmpty()))
                 .otherwise(false);
     }
 
-    private static InfoFields fields(Reply info) {
+    Future<List<Reply>> queryServer(String host, List<List<String>> commands) {
+        return client.query(Endpoint.of(host, access.serverPort()), access.serverLogin(), commands, TIMEOUT_MILLIS);
+    }
+
+    static InfoFields fields(Reply info) {
         return InfoFields.parse(String.valueOf(info.text()));
     }
 

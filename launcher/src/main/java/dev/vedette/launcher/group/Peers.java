@@ -35,14 +35,20 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
                     "--peers must list at least three different hosts, including this one. One of them may run with --witness.");
         }
         Map<String, InetAddress> own = new TreeMap<>();
+        Map<Boolean, String> byLoopback = new TreeMap<>();
         for (String host : hosts) {
             for (InetAddress address : resolve(host)) {
+                byLoopback.put(address.isLoopbackAddress(), host);
                 if (listensAt(address, bindAddresses)) {
                     own.putIfAbsent(host, address);
                 }
             }
         }
-        if (own.size() != 1) {
+        if (byLoopback.size() > 1) {
+            throw new IOException(
+                    byLoopback.get(true) + " in --peers is a loopback address here, which other hosts cannot reach."
+                            + " Use the host's network address, or correct /etc/hosts.");
+        } else if (own.size() != 1) {
             throw new IOException("Exactly one of --peers must be an address that this node listens at, but 'bind "
                     + String.join(" ", bindAddresses) + "' matches "
                     + (own.isEmpty() ? "none" : String.join(" and ", own.keySet()))

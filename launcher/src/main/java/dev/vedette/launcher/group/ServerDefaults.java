@@ -14,9 +14,11 @@ final class ServerDefaults {
 
     /** Throws if the nodes could not work together with this configuration. */
     static void apply(ServerConfig config, Peers peers) throws IOException {
-        DEFAULTS.forEach((name, value) -> unlessGiven(config, name, value));
+        DEFAULTS.forEach(config::changeDefault);
+        // No failover is possible until a replica has synced, and an emptied master does not start.
+        config.changeDefault("repl-diskless-sync-delay", "0");
         if (config.getInt("port") == 0 && config.getInt("tls-port") != 0) {
-            unlessGiven(config, "tls-replication", "yes");
+            config.changeDefault("tls-replication", "yes");
         }
         // CONFIG REWRITE stores the derived values, so the file's may be outdated, or from another host.
         config.assign("replica-announce-ip", peers.self());
@@ -34,12 +36,12 @@ final class ServerDefaults {
                 && config.getBool("protected-mode")
                 && !peers.ownAddress().isLoopbackAddress()) {
             throw new IOException(
-                    "Without a password, protected mode would refuse the other nodes. Set requirepass, or protected-mode no.");
+                    "Without a password, protected mode would refuse the other nodes. Set requirepass, or masterauth with ACL users, or protected-mode no.");
         }
     }
 
     static void setWriteQuorum(ServerConfig config, boolean ofGroup) {
-        unlessGiven(config, "write-quorum", ofGroup ? "majority" : "off");
+        config.changeDefault("write-quorum", ofGroup ? "majority" : "off");
     }
 
     static boolean hasWriteQuorum(ServerConfig config) {
@@ -55,11 +57,5 @@ final class ServerDefaults {
         return config.getBool("appendonly") && config.getString("appendfsync").equals("always")
                 ? "Quorum mode is on, and each write is fsynced before it is acknowledged."
                 : "Quorum mode is on. Without appendonly yes and appendfsync always, a crash of all hosts can lose writes, and needs an operator.";
-    }
-
-    private static void unlessGiven(ServerConfig config, String name, String value) {
-        if (!config.isGiven(name)) {
-            config.assign(name, value);
-        }
     }
 }

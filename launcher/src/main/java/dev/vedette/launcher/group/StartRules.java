@@ -80,8 +80,15 @@ record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerRepor
         if (!behind.isEmpty()) {
             return new Wait(behind + " to confirm that all peers are present");
         }
+        // The sentinels would discover the replicas too late for an early failover. One with older data must not be
+        // promoted yet.
+        List<Endpoint.Tcp> replicas = servers.stream()
+                .filter(server -> !server.equals(self)
+                        && (server.data().isEmpty() || server.data().covers(self.data())))
+                .map(server -> Endpoint.of(server.host(), port))
+                .toList();
         return first.get().equals(self)
-                ? new Join(new GroupView(ownServer(), 0, List.of(), servers.size() >= QUORUM_SERVERS_MIN))
+                ? new Join(new GroupView(ownServer(), 0, replicas, servers.size() >= QUORUM_SERVERS_MIN))
                 : new Wait(first.get().host() + " to become the first master");
     }
 

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and removes the PID file. A null path means that none is configured. */
-final class PidFile {
+public final class PidFile {
 
     private PidFile() {}
 
     /** Writes the file. As in Redis, a failure is only logged. */
-    static void create(@Nullable Path file, System.Logger log) {
+    public static void create(@Nullable Path file, System.Logger log) {
         if (file == null) {
             return;
         }
@@ -25,7 +25,7 @@ final class PidFile {
         }
     }
 
-    static void remove(@Nullable Path file, System.Logger log) {
+    public static void remove(@Nullable Path file, System.Logger log) {
         if (file == null) {
             return;
         }

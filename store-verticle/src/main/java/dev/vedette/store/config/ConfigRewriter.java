@@ -82,7 +82,10 @@ public final class ConfigRewriter {
         boolean kept = List.of("io-threads", "repl-diskless-sync-delay").contains(directive.name())
                 && config.isGiven(directive.name());
         for (RewriteLine line : wanted) {
-            editor.put(directive.name(), line.text(), line.forced() || kept || forcing);
+            editor.put(
+                    directive.name(),
+                    line.text(),
+                    line.forced() || kept || config.hasOtherDefault(directive) || forcing);
         }
         editor.remove(directive.name());
     }

@@ -52,6 +52,7 @@ public final class ServerConfig {
     private final List<ConfigLine> sentinelLines = new ArrayList<>();
     private final Set<Directive> included = new HashSet<>();
     private final Set<Directive> given = new HashSet<>();
+    private final Set<Directive> otherDefaults = new HashSet<>();
     private final Path workingDirectory;
     private @Nullable Path file;
     private boolean sentinel;
@@ -135,6 +136,7 @@ public final class ServerConfig {
         copy.sentinelLines.addAll(sentinelLines);
         copy.included.addAll(included);
         copy.given.addAll(given);
+        copy.otherDefaults.addAll(otherDefaults);
         copy.file = file;
         copy.sentinel = sentinel;
         copy.savePointsRead = savePointsRead;
@@ -472,6 +474,19 @@ public final class ServerConfig {
             throw new IllegalArgumentException(name + ": " + refused.reason());
         }
         values.put(directive, ((ParsedValue.Accepted) read).value());
+    }
+
+    /** Assigns the value unless the directive is given. CONFIG REWRITE then stores the directive, whatever its value. */
+    @ApiStatus.Internal
+    public void changeDefault(String name, String value) {
+        otherDefaults.add(directive(name));
+        if (!isGiven(name)) {
+            assign(name, value);
+        }
+    }
+
+    boolean hasOtherDefault(Directive directive) {
+        return otherDefaults.contains(directive);
     }
 
     /** Records the master set by REPLICAOF, or null for none, so that CONFIG REWRITE persists it. */

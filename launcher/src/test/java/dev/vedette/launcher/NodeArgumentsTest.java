@@ -1,0 +1,53 @@
+package dev.vedette.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.ParameterException;
+
+class NodeArgumentsTest {
+
+    private static NodeArguments parse(String line) {
+        return new NodeArguments(List.of(("--peers 10.0.0.1,10.0.0.2,10.0.0.3 " + line).split(" ")));
+    }
+
+    @Test
+    void eachArgumentReachesItsOwner() {
+        NodeArguments parsed = parse("--bind a b --master-port=7 --console-port 8 --port=9 --save --witness");
+        assertEquals(List.of("--bind", "a", "b", "--port", "9", "--save"), parsed.ofServer);
+        assertEquals(7, parsed.flags.masterPort);
+        assertEquals(8, parsed.console.web.port);
+        assertTrue(parsed.flags.witness);
+    }
+
+    @Test
+    void theFileMayComeLast() {
+        assertEquals(List.of("redis.conf", "--include", "more.conf"), parse("--include more.conf redis.conf").ofServer);
+    }
+
+    @Test
+    void aPasswordMayLookLikeAFlag() {
+        for (String password : List.of("--witness", "-h", "--a=b", "--console-port")) {
+            NodeArguments parsed = parse("--requirepass " + password);
+            assertEquals(List.of("--requirepass", password), parsed.ofServer);
+            assertFalse(parsed.flags.witness);
+        }
+    }
+
+    @Test
+    void invalidFlagsAreRefused() {
+        for (String line : List.of("--master-port", "--console-typo 1", "--console-set-user ann:viewer")) {
+            assertThrows(ParameterException.class, () -> parse(line), line);
+        }
+        for (String line : List.of("--master-port 65536", "--down-after-milliseconds 0", "--master-name a,b")) {
+            IOException refusal =
+                    assertThrows(IOException.class, () -> parse(line).flags.options(List.of("10.0.0.1")));
+            assertTrue(refusal.toString().contains(line.substring(0, line.indexOf(' '))), line);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.vedette.launcher.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.sentinel.config.SentinelSettings;
+import dev.vedette.store.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeFilesTest {
+
+    private static final GroupView GROUP = new GroupView(Endpoint.of("10.0.0.1", 6379), 7, List.of(), false);
+
+    @TempDir
+    Path directory;
+
+    private NodeFiles files(String masterName, String... lines) throws Exception {
+        ServerConfig config = ServerConfig.of(directory, lines);
+        Peers peers = Peers.of(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), List.of("10.0.0.2"));
+        return new NodeFiles(
+                config, new NodeOptions(peers, false, masterName, 26379, 0, 1, null), new NodeAccess(config));
+    }
+
+    @Test
+    void aRestartRenewsThePasswordAndKeepsTheRest() throws Exception {
+        NodeFiles first = files("m", "masterauth former-password");
+        first.open();
+        assertFalse(first.hasJoined());
+        first.join(GROUP);
+        first.configureSentinel();
+        Path file = first.sentinelFile();
+        Files.write(
+                file,
+                List.of("sentinel monitor m2 10.0.0.9 1 2", "sentinel auth-pass m2 own"),
+                StandardOpenOption.APPEND);
+
+        NodeFiles second = files("m", "masterauth 'new \"one\" #'");
+        List<SentinelSettings.Master> masters =
+                second.configureSentinel().settings().masters();
+        assertEquals(7, masters.get(0).configEpoch());
+        assertEquals("new \"one\" #", masters.get(0).options().authPass());
+        assertEquals("own", masters.get(1).options().authPass());
+        assertFalse(second.groupHasWriteQuorum());
+        assertFalse(Files.readString(file).contains("former-password"));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        assertThrows(IOException.class, files("renamed")::hasJoined);
+    }
+
+    @Test
+    void aQuorumServersDirectoryNeedsItsSentinelsFiles() throws Exception {
+        Files.writeString(directory.resolve("quorum-6379.json"), "{}");
+        assertTrue(assertThrows(IOException.class, files("m")::open).toString().contains("quorum-6379.json"));
+    }
+}
