@@ -322,9 +322,15 @@ public final class ConsoleMain implements Callable<Integer> {
         deploy(joined.join().vertx(), options, encryption);
     }
 
-    /** Returns the console of the parsed flags, for a process that deploys it itself. */
+    /** Returns the console of the parsed flags, for {@code vedette node}. */
     ConsoleVerticle verticle(NodeLog ownLog) {
-        return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, ownLog);
+        ConsoleOptions options = options();
+        if (!options.needsLogin() && !web.readOnly && nodes.password != null && !nodes.password.isEmpty()) {
+            ownLog.log(
+                    Level.WARNING,
+                    "Every user of this host can run commands in the console without the password. On a shared host, pass --console-users FILE or --no-console.");
+        }
+        return new ConsoleVerticle(options, encryption(), web.tlsReloadSeconds, ownLog);
     }
 
     private int setUser(ConsoleOptions options) {

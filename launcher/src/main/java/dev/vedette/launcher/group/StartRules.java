@@ -80,8 +80,7 @@ record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerRepor
         if (!behind.isEmpty()) {
             return new Wait(behind + " to confirm that all peers are present");
         }
-        // The sentinels would discover the replicas too late for an early failover. One with older data must not be
-        // promoted yet.
+        // Listed for an early failover, except those with older data, which must not be promoted yet.
         List<Endpoint.Tcp> replicas = servers.stream()
                 .filter(server -> !server.equals(self)
                         && (server.data().isEmpty() || server.data().covers(self.data())))
