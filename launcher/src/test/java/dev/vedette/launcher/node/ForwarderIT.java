@@ -196,13 +196,13 @@ class ForwarderIT {
         start("");
         Ends ends = connect();
         first.info = "role:slave";
-        inBackground(() -> {
-            while (true) {
-                ends.server.getOutputStream().write('m');
-                awaitPolls(sentinel, 1);
-            }
-        });
-        assertTrue(ends.client.getInputStream().readNBytes(100).length < 100);
+        int messages = 0;
+        do {
+            assertTrue(messages < 100, "the connection is still open");
+            awaitPolls(sentinel, 1);
+            ends.server.getOutputStream().write('m');
+            messages++;
+        } while (ends.client.getInputStream().read() != -1);
         assertEquals("the master has become a replica", forwarder.obstacle());
     }
 

@@ -65,7 +65,10 @@ class NodeIT {
         Eventually.equal("the value at the master port", "kept", () -> call(3, masterPort, "GET", "k"));
         awaitReplica(1, 2);
         Eventually.equal("the number of servers and sentinels on the console's event bus", 5L, this::nodesOnBus);
-        assertTrue(fetch("127.0.0.1:" + metricsPort + "/metrics").contains("vedette_forward"));
+        Eventually.match(
+                "the witness serves its forwarder's metrics",
+                () -> fetch("127.0.0.1:" + metricsPort + "/metrics"),
+                metrics -> metrics.contains("vedette_forward"));
 
         second.signal("TERM");
         assertEquals(0, second.awaitExit());
@@ -107,7 +110,12 @@ class NodeIT {
     void unrelatedDataIsAnErrorThatNamesItsHosts() throws IOException {
         giveDump(1, "one");
         byte[] dump = giveDump(3, "another");
-        for (RunningProgram node : List.of(start(1), start(2), start(3))) {
+        // A node stays reachable for only seconds after a conflict, so the last one must not compete with two starts.
+        RunningProgram first = start(1);
+        RunningProgram third = start(3);
+        first.awaitOutput("Waiting for " + host(2) + " (unreachable) to");
+        third.awaitOutput("Waiting for " + host(2) + " (unreachable) to");
+        for (RunningProgram node : List.of(first, start(2), third)) {
             node.awaitOutput(host(1) + ", " + host(3) + " have unrelated data");
             assertEquals(1, node.awaitExit());
         }
@@ -178,6 +186,10 @@ class NodeIT {
 
     private void awaitReplica(int node, int master) {
         awaitInfo(node, "master_host:" + host(master), "master_link_status:up");
+        Eventually.match(
+                "it is online at the master",
+                () -> call(master, serverPort, "INFO", "replication"),
+                info -> info.contains("ip=" + host(node) + ",port=" + serverPort + ",state=online"));
         Eventually.match(
                 "its sentinel knows the others",
                 () -> call(node, sentinelPort, "INFO"),

@@ -34,6 +34,8 @@ class ForwardCommandIT {
                             seed.address(),
                             "--port",
                             port,
+                            "--master-wait-milliseconds",
+                            Eventually.LIMIT.toMillis(),
                             "--metrics-port",
                             metricsPort)
                     .in(directory)
