@@ -187,7 +187,9 @@ public final class GroupNode {
                 status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
         ShutdownHandover handover =
                 new ShutdownHandover(sentinelVertx, options.peers(), access.serverPort(), exchange, forwarder);
-        stopServer = signal -> handover.run(node.store()).transform(_ -> node.shutdown(signal));
+        stopServer = signal -> handover.run(node.store())
+                .onFailure(cause -> log.log(Level.WARNING, "Stopping without a handover: " + cause.getMessage()))
+                .transform(_ -> node.shutdown(signal));
         return node.start(forwarder::info).onSuccess(_ -> {
             WarmUpSwitch.install(config, node, log);
             member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));

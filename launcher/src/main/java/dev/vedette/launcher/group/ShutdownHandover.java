@@ -17,7 +17,7 @@ record ShutdownHandover(Vertx vertx, Peers peers, int port, PeerExchange exchang
     private static final long LIMIT_MILLIS = 5000;
     private static final long POLL_MILLIS = 50;
 
-    /** Completes when the forwarder follows another master, or the attempt has ended. */
+    /** Succeeds when the forwarder follows another master, and otherwise fails with the reason. */
     Future<Void> run(StoreVerticle store) {
         if (isReplaced()) {
             return Future.succeededFuture();
@@ -29,7 +29,7 @@ record ShutdownHandover(Vertx vertx, Peers peers, int port, PeerExchange exchang
                         .filter(peer -> peer.getValue().result() > 0)
                         .min(Comparator.comparing(peer -> peer.getValue().result()))
                         .map(peer -> failOver(store, peer.getKey()))
-                        .orElse(Future.succeededFuture()));
+                        .orElse(Future.failedFuture("no other node has a replica that is in sync")));
     }
 
     /** Returns 0 for a host that must not be promoted. */
@@ -46,12 +46,17 @@ record ShutdownHandover(Vertx vertx, Peers peers, int port, PeerExchange exchang
         String command = "FAILOVER TO " + host + " " + port + " TIMEOUT " + LIMIT_MILLIS;
         return store.administer(List.of(List.of(command.split(" "))))
                 .timeout(LIMIT_MILLIS, TimeUnit.MILLISECONDS)
-                .compose(reply -> awaitOtherMaster(reply.toString().startsWith("+OK") ? LIMIT_MILLIS : 0));
+                .compose(reply -> reply.toString().startsWith("+OK")
+                        ? awaitOtherMaster(LIMIT_MILLIS)
+                        : Future.failedFuture(reply.toString().strip()));
     }
 
     private Future<Void> awaitOtherMaster(long millis) {
-        return isReplaced() || millis <= 0
-                ? Future.succeededFuture()
+        if (isReplaced()) {
+            return Future.succeededFuture();
+        }
+        return millis <= 0
+                ? Future.failedFuture("the failover has not finished in time")
                 : vertx.timer(POLL_MILLIS).compose(_ -> awaitOtherMaster(millis - POLL_MILLIS));
     }
 

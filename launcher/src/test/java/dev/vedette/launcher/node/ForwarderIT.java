@@ -178,6 +178,17 @@ class ForwarderIT {
     }
 
     @Test
+    void aRecentCommandGetsTimeForItsReply() throws Exception {
+        start("");
+        assertReply(first.port, send("PING"));
+        long before = System.nanoTime();
+        Ends ends = connect();
+        switchTo(second, 2);
+        assertEquals(-1, ends.client.getInputStream().read());
+        assertTrue(System.nanoTime() - before >= TimeUnit.SECONDS.toNanos(2));
+    }
+
+    @Test
     void aSlowReaderThatKeepsSendingIsNotReset() throws Exception {
         start("");
         Ends ends = connect();

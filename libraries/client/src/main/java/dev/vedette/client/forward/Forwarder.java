@@ -137,13 +137,19 @@ public final class Forwarder {
         for (Relay relay : waiting) {
             if (relay.ageMillis() > options.waitMillis()) {
                 reject(relay, "MASTERDOWN No master was available for " + options.waitMillis() + " ms: " + cause);
-            } else if (relay.isAbandoned()) {
-                reject(relay, ABANDONED);
             }
         }
+        rejectAbandoned();
         boolean due = ++ticks % TICKS_PER_CHECK == 0 && !listeners.isEmpty();
         if (due || !queue.isEmpty()) {
             Optional.ofNullable(master).ifPresent(this::check);
+        }
+    }
+
+    /** A master that is merely slow still gets their commands, as it would directly. */
+    private void rejectAbandoned() {
+        if (!obstacle.isEmpty()) {
+            waiting.stream().filter(Relay::isAbandoned).forEach(relay -> reject(relay, ABANDONED));
         }
     }
 
@@ -179,6 +185,7 @@ public final class Forwarder {
     private void check(RoleCheck target) {
         target.run().onSuccess(problem -> {
             if (target == master) {
+                rejectAbandoned();
                 obstacle = problem;
                 if (problem.equals(RoleCheck.DEMOTED)) {
                     relays.forEach(Relay::retire);
@@ -205,9 +212,6 @@ public final class Forwarder {
             if (!problem.isEmpty() || target != master || !waiting.remove(relay)) {
                 server.close();
                 retry(relay, target, problem);
-            } else if (relay.isAbandoned()) {
-                server.close();
-                reject(relay, ABANDONED);
             } else if (denied) {
                 server.close();
                 reject(relay, "DENIED The master has a loopback address, so only local clients are forwarded");

@@ -34,6 +34,9 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     /** A peer that sends nothing for this long has sent its last bytes. */
     private static final long QUIET_MILLIS = 500;
 
+    /** A command may take this long instead, as when a master waits for a replica that has just stopped. */
+    private static final long REPLY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** Limits the wait for a peer that is never quiet, as in a subscription. Periods of backpressure do not count. */
     private static final int BUSY_PERIODS_MAX = 6;
 
@@ -52,6 +55,9 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     private boolean finishing;
     private boolean draining;
     private boolean received;
+
+    /** When the first bytes were sent that the peer has not answered, or 0. */
+    private long unansweredNanos;
 
     RelayEnd(NetSocket socket, Stalls stalls, Consumer<RelayEnd> onInputEnd) {
         this.stalls = stalls;
@@ -76,7 +82,8 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     void sendTo(RelayEnd other) {
         target = other;
         resume();
-        other.pipeline.writeAndFlush(early);
+        other.write(early);
+        other.pipeline.flush();
         early = Unpooled.EMPTY_BUFFER;
     }
 
@@ -84,6 +91,7 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         received = true;
+        unansweredNanos = 0;
         if (discarding) {
             bytes.release();
         } else if (target == null) {
@@ -91,7 +99,7 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
             bytes.release();
             stallIf(early.readableBytes() > BUFFER_BYTES / 8);
         } else {
-            target.pipeline.write(bytes);
+            target.write(bytes);
             stallIf(!target.channel.isWritable());
         }
     }
@@ -101,6 +109,13 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         if (target != null) {
             target.pipeline.flush();
         }
+    }
+
+    private void write(ByteBuf bytes) {
+        if (unansweredNanos == 0 && bytes.isReadable()) {
+            unansweredNanos = System.nanoTime();
+        }
+        pipeline.write(bytes);
     }
 
     private void stallIf(boolean full) {
@@ -152,7 +167,8 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         boolean stalled = !channel.config().isAutoRead();
         received = false;
         after(QUIET_MILLIS, () -> {
-            if (stalled || (received && periods > 1)) {
+            boolean replyDue = !finishing && unansweredNanos != 0 && System.nanoTime() - unansweredNanos < REPLY_NANOS;
+            if (stalled || replyDue || (received && periods > 1)) {
                 closeWhenQuiet(stalled ? periods : periods - 1);
             } else {
                 close();
