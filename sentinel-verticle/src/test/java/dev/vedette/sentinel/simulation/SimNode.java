@@ -354,6 +354,11 @@ final class SimNode {
         return null;
     }
 
+    /** Such a node has the role of a replica for a moment, but a deposed master does not become the group's master by that. */
+    boolean handsOverToOtherThan(SimNode other) {
+        return handover.isRunning() && !other.address.equals(master);
+    }
+
     void abortHandOver() {
         handover.machine.abort("Failover manually aborted");
     }

@@ -15,7 +15,8 @@ final class WriteLedger {
     void write(SimNode master) {
         master.writes.set(++count);
         boolean contested = master.world.nodes.stream()
-                .anyMatch(node -> node != master && node.group.equals(master.group) && node.master == null);
+                .filter(node -> node != master && node.group.equals(master.group))
+                .anyMatch(node -> node.master == null || node.handsOverToOtherThan(master));
         owedBy(master).set(count, !contested);
     }
 
