@@ -62,7 +62,9 @@ final class FailoverViability {
         if (pingError == Pong.MISCONF && node.persistence().failing()) {
             return "cannot save either";
         }
-        if (pingError == Pong.MISCONF && view == null && replica.reported().linkDownMs() != 0) {
+        boolean disconnected =
+                node.role() == Info.Role.REPLICA && !replica.reported().linkUp();
+        if (pingError == Pong.MISCONF && view == null && disconnected) {
             return "is disconnected from the master"; // It must not win over a current replica that cannot save.
         }
         return failedBefore(t, master, pingError, node)

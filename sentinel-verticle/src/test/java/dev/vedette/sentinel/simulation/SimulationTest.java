@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -51,6 +52,12 @@ class SimulationTest {
         assertTrue(
                 outcome.fullDisks > seeds / 200,
                 "only " + outcome.fullDisks + " masters replaced for a full disk in " + seeds + " lives");
+    }
+
+    /** INFO reports a link that was lost less than a second ago as down for 0 seconds. */
+    @Test
+    void aReplicaThatHasJustLostItsLinkDoesNotReplaceAMasterThatCannotSave() {
+        assertDoesNotThrow(new Chaos(165_325_816, false)::run);
     }
 
     /** Runs the seeds on all cores. The runs share no state. */
