@@ -89,7 +89,7 @@ final class NodeArguments {
             console.nodes.password = ByteText.decode(config.getString("requirepass"));
         }
         if (!given.test("--tls") && config.getBool("tls-replication")) {
-            TlsSettings tls = TlsSettings.of(name -> String.valueOf(config.show(name)), config::resolve);
+            TlsSettings tls = config.tls();
             TlsSettings.Identity identity = Objects.requireNonNullElse(tls.asClient(), tls.own());
             console.nodes.tls = true;
             console.nodes.ca = tls.caFile();

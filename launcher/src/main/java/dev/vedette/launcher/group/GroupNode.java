@@ -12,6 +12,7 @@ import dev.vedette.launcher.node.PidFile;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.store.config.FatalConfigException;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -57,7 +57,7 @@ public final class GroupNode {
         this.log = log;
         this.sentinelLog = sentinelLog;
         this.exit = exit;
-        pidFile = config.getString("pidfile").isEmpty() ? null : config.getPath("pidfile");
+        pidFile = PidFile.of(config);
         ServerDefaults.apply(config, options.peers());
         access = new NodeAccess(config);
         files = new NodeFiles(config, options, access);
@@ -76,9 +76,8 @@ public final class GroupNode {
 
     /** The server starts last. Until then, another one at its address would pass for it, and may be writing to the same files. */
     private void checkServerPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(options.peers().ownAddress(), access.serverPort()));
+        try {
+            LocalPorts.probe(new InetSocketAddress(options.peers().ownAddress(), access.serverPort()));
         } catch (BindException taken) {
             throw new IOException(
                     "Failed listening on port " + access.serverPort() + " of "

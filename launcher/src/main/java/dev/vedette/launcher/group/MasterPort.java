@@ -4,6 +4,7 @@ import dev.vedette.client.forward.Forwarder;
 import dev.vedette.client.forward.ForwarderOptions;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.machine.ProcessLimits;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.Encryption;
@@ -45,7 +46,7 @@ final class MasterPort {
                 log);
         boolean everywhere = false;
         for (String address : options.masterPort() == 0 ? List.<String>of() : config.bindAddresses()) {
-            String host = Peers.bindHost(address);
+            String host = LocalPorts.bindHost(address);
             Future<Integer> listening = forwarder.listen(host, options.masterPort());
             listening.otherwiseEmpty().await();
             if (listening.failed() && !address.startsWith("-") && !everywhere) {

@@ -4,7 +4,6 @@ import dev.vedette.client.Login;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
-import dev.vedette.wire.tls.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /** The port, TLS and logins with which a node reaches its group. They derive from its server's configuration. Thread-safe. */
@@ -18,8 +17,7 @@ final class NodeAccess {
     NodeAccess(ServerConfig config) throws TlsException {
         boolean tls = config.getBool("tls-replication");
         serverPort = config.getInt(tls ? "tls-port" : "port");
-        encryption =
-                tls ? Encryption.of(TlsSettings.of(name -> String.valueOf(config.show(name)), config::resolve)) : null;
+        encryption = tls ? Encryption.of(config.tls()) : null;
         login = loginOf(config);
         config.afterChange(() -> login = loginOf(config), "masteruser", "masterauth", "requirepass");
     }

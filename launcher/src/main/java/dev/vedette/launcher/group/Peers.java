@@ -1,9 +1,9 @@
 package dev.vedette.launcher.group;
 
+import dev.vedette.net.LocalPorts;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
@@ -64,19 +64,14 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
         return literal == null ? host.strip().toLowerCase(Locale.ROOT) : NetUtil.toAddressString(literal);
     }
 
-    /** Converts an argument of {@code bind} to a host. */
-    static String bindHost(String argument) {
-        return argument.replaceFirst("^-", "").replace("::*", "::").replace("*", "0.0.0.0");
-    }
-
     boolean hasNames() {
         return hosts.stream().anyMatch(host -> NetUtil.createInetAddressFromIpAddressString(host) == null);
     }
 
     private static boolean listensAt(InetAddress address, List<String> bindAddresses) throws IOException {
-        boolean local = address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        boolean local = LocalPorts.isOfThisHost(address);
         return bindAddresses.stream()
-                .flatMap(argument -> resolve(bindHost(argument)).stream())
+                .flatMap(argument -> resolve(LocalPorts.bindHost(argument)).stream())
                 .anyMatch(bound -> bound.equals(address) || bound.isAnyLocalAddress() && local);
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.launcher.group;
 
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.topology.WriteQuorum;
 import java.io.IOException;
 import java.util.Map;
 
@@ -45,7 +46,7 @@ final class ServerDefaults {
     }
 
     static boolean hasWriteQuorum(ServerConfig config) {
-        return !config.getString("write-quorum").matches("(?i)off|no|0");
+        return WriteQuorum.parse(config.getString("write-quorum")).enabled();
     }
 
     /** Describes which acknowledged writes the group can lose. */

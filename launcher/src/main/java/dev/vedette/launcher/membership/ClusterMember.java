@@ -14,8 +14,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.transport.Transport;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,7 +98,7 @@ public final class ClusterMember {
                                 + String.join(", ", file.switchedOff()));
             }
             Address self = hazelcast.getCluster().getLocalMember().getAddress();
-            String bindHost = isOfThisHost(self.getInetAddress()) ? self.getHost() : ANY_ADDRESS;
+            String bindHost = LocalPorts.isOfThisHost(self.getInetAddress()) ? self.getHost() : ANY_ADDRESS;
             int busPort = freeBusPort(file, bindHost, hazelcast, log);
             options.getEventBusOptions()
                     .setHost(bindHost)
@@ -149,10 +147,6 @@ public final class ClusterMember {
         } catch (UnknownHostException e) {
             return false;
         }
-    }
-
-    private static boolean isOfThisHost(InetAddress address) throws IOException {
-        return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     }
 
     /** Returns this process's configured event bus port or, if that is in use, the highest free port in the range. */

@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.internal.util.AddressUtil;
 import dev.vedette.launcher.membership.PortProbe.Answer;
+import dev.vedette.net.LocalPorts;
 import io.vertx.core.Promise;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.core.spi.cluster.NodeInfo;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
@@ -123,7 +123,7 @@ final class HostWatch {
             if (ofMember != null) {
                 return ofMember;
             }
-            if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
+            if (LocalPorts.isOfThisHost(address)) {
                 return ""; // This host.
             }
             Map<Integer, Answer> answers = ports.getOrDefault(address, Map.of());

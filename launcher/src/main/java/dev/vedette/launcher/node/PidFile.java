@@ -1,6 +1,7 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class PidFile {
 
     private PidFile() {}
+
+    public static @Nullable Path of(ServerConfig config) {
+        return config.getString("pidfile").isEmpty() ? null : config.getPath("pidfile");
+    }
 
     /** Writes the file. As in Redis, a failure is only logged. */
     public static void create(@Nullable Path file, System.Logger log) {

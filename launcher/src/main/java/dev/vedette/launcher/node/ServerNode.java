@@ -20,7 +20,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -172,7 +171,7 @@ public final class ServerNode {
 
     /** Writes the PID file and logs the banner, before the data is loaded. */
     private void introduce() {
-        PidFile.create(pidFile(), log);
+        PidFile.create(PidFile.of(config), log);
         manager = NotifySocket.of(config.getString("supervised"), System.getenv(), log);
         adjustOomScore();
         Banner.show(config, log);
@@ -230,10 +229,6 @@ public final class ServerNode {
         int inCluster = config.getBool("cluster-enabled") ? config.getInt("cluster-announce-port") : 0;
         int announced = inCluster != 0 ? inCluster : ReplicationSettings.announcedPort(config);
         return announced == 0 ? config.getInt("tls-port") : announced;
-    }
-
-    private @Nullable Path pidFile() {
-        return config.getString("pidfile").isEmpty() ? null : config.getPath("pidfile");
     }
 
     /**
@@ -296,7 +291,7 @@ public final class ServerNode {
         if (present != null) {
             present.close();
         }
-        PidFile.remove(pidFile(), log);
+        PidFile.remove(PidFile.of(config), log);
         log.log(Level.WARNING, "Redis is now ready to exit, bye bye...");
     }
 }

@@ -1,9 +1,12 @@
 package dev.vedette.net;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -32,6 +35,16 @@ public final class LocalPorts {
             socket.bind(address);
             return socket.getLocalPort();
         }
+    }
+
+    /** Converts an argument of {@code bind}, which may be a wildcard or have the prefix of an optional address, to a host. */
+    public static String bindHost(String argument) {
+        String named = argument.startsWith("-") ? argument.substring(1) : argument;
+        return named.equals("*") ? "0.0.0.0" : named.equals("::*") ? "::" : named;
+    }
+
+    public static boolean isOfThisHost(InetAddress address) throws SocketException {
+        return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     }
 
     public static boolean isFree(String host, int port) {

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.clusterport;
 
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.CommandDecoder;
@@ -76,7 +77,7 @@ final class ClusterPort {
     private Future<Void> listen(String bind, int port) {
         boolean optional = bind.startsWith("-");
         String named = optional ? bind.substring(1) : bind;
-        String host = named.equals("*") ? "0.0.0.0" : named.equals("::*") ? "::" : named;
+        String host = LocalPorts.bindHost(bind);
         NetServer server = node.context()
                 .owner()
                 .createNetServer(new NetServerOptions()

@@ -12,6 +12,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.syntax.ByteText;
@@ -142,7 +143,7 @@ public final class SentinelServer {
         boolean optional = bind.startsWith("-");
         String named = optional ? bind.substring(1) : bind;
         // As in Redis, the IPv4 and IPv6 wildcards use separate sockets.
-        String host = named.equals("*") ? "0.0.0.0" : named.equals("::*") ? "::" : named;
+        String host = LocalPorts.bindHost(bind);
         NetServer server = vertx.createNetServer(new NetServerOptions()
                 .setAcceptBacklog(access.config().tcpBacklog())
                 .setTcpNoDelay(true)

@@ -8,6 +8,7 @@ import dev.vedette.config.ParsedValue;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
+import dev.vedette.wire.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -208,6 +209,12 @@ public final class ServerConfig {
     /** Returns the {@code bind} addresses as written, including the {@code -} prefix of optional ones. */
     public List<String> bindAddresses() {
         return list("bind", String.class);
+    }
+
+    /** Returns the {@code tls-*} directives. */
+    @ApiStatus.Internal
+    public TlsSettings tls() {
+        return TlsSettings.of(name -> show(directive(name)), this::resolve);
     }
 
     /** Returns the AUTH command for the other nodes of a cluster, or an empty list if this server has no password. */

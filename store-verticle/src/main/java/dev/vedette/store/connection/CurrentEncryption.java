@@ -65,12 +65,8 @@ public final class CurrentEncryption {
         return config.getInt("tls-port") != 0 || config.getBool("tls-replication") || config.getBool("tls-cluster");
     }
 
-    private TlsSettings read() {
-        return TlsSettings.of(name -> Objects.requireNonNull(config.show(name), name), config::resolve);
-    }
-
     private void replace() throws TlsException {
-        TlsSettings now = read();
+        TlsSettings now = config.tls();
         Encryption before = current;
         Encryption made = Encryption.of(now);
         if (before == null || !before.library().equals(made.library())) {
@@ -104,7 +100,7 @@ public final class CurrentEncryption {
             port = config.getInt("tls-port");
             return null;
         }
-        boolean onlyPort = port != config.getInt("tls-port") && read().equals(settings);
+        boolean onlyPort = port != config.getInt("tls-port") && config.tls().equals(settings);
         port = config.getInt("tls-port");
         if (onlyPort || !isEnabled()) {
             replaced.run();

@@ -20,6 +20,7 @@ final class WordMatcher implements Predicate<String> {
     private final Attribute field;
     private final Set<String> stopWords;
     private final String language;
+    private final Stemmer stemmer;
     private final Progress progress;
     private final Set<String> words = new HashSet<>();
     private final Set<String> stems = new HashSet<>();
@@ -30,6 +31,7 @@ final class WordMatcher implements Predicate<String> {
         this.field = field;
         this.stopWords = stopWords;
         this.language = language;
+        this.stemmer = new Stemmer(language);
         this.progress = new Progress(deadline);
         collect(query);
     }
@@ -75,7 +77,7 @@ final class WordMatcher implements Predicate<String> {
         }
         return words.contains(word)
                 || stems.contains(word)
-                || !stems.isEmpty() && stems.contains(new Stemmer(language).indexedStem(word))
+                || !stems.isEmpty() && stems.contains(stemmer.indexedStem(word))
                 || !sounds.isEmpty() && sounds.contains(Phonetics.indexedCode(word))
                 || patterns.stream().anyMatch(pattern -> pattern.matches(word));
     }
