@@ -139,7 +139,8 @@ class HostileMasterIT {
         byte[] shorter = Arrays.copyOf(dump, dump.length - 20);
         byte[] changed = dump.clone();
         changed[new String(dump, StandardCharsets.ISO_8859_1).indexOf("value")] = 'V';
-        String mark = "m".repeat(40);
+        // The dump's last bytes vary. With a mark that overlaps itself, they could pass for its beginning.
+        String mark = "m".repeat(39) + "!";
         List<Misdeed> misdeeds = List.of(
                 Misdeed.of("PING", "x".repeat(300_000), "The master's handshake reply is too long"),
                 Misdeed.of(
