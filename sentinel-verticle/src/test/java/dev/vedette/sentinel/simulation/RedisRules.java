@@ -74,6 +74,12 @@ final class RedisRules {
             return;
         }
         require(redisAccepts(master, chosen), "it selected a replica that Redis would refuse");
+        if (chosen.role() == Info.Role.MASTER
+                && master.node().role() == Info.Role.MASTER
+                && master.down().down()) {
+            // Redis also selects a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role.
+            sentinel.world.writes.excuseMissingOn(node(Objects.requireNonNull(promoted)));
+        }
         if (!selections.add(master.name() + " " + master.failover().epoch())) {
             return; // Redis would have promoted the first selection at once.
         }
