@@ -6,7 +6,7 @@ import static dev.vedette.sentinel.decide.Moment.NEVER;
  * Changes a master's address, at the end of this sentinel's failover or when a newer configuration arrives. The other
  * nodes become replicas of the new master, and down states and votes are reset.
  *
- * <p>Unlike in Redis, the connections stay open, so the new master is monitored without a gap.
+ * <p>Unlike in Redis, working connections stay open, so the new master is monitored without a gap.
  */
 final class Switch {
 
@@ -29,8 +29,7 @@ final class Switch {
         Address old = before.node().address();
         report(t, before, before.sentinels().size() > 0 ? before.currentAddress() : old, address);
         Replica chosen = before.replicas().get(address);
-        Link link =
-                chosen == null ? Link.created(t.now()) : chosen.node().link().resetFailureTimers(t.now());
+        Link link = chosen == null ? Link.created(t.now()) : linkToSuccessor(t, before, chosen.node());
         if (old.equals(address)) {
             link = before.node().link().resetFailureTimers(t.now());
         }
@@ -63,6 +62,15 @@ final class Switch {
         master = master.with(Probing.askInfo(t, master, master.node()));
         master = Probing.sendHelloToAll(t, master);
         return Probing.askReplicas(t, master);
+    }
+
+    /** Reconnects to a node that was down, because TCP's back-off can outlast a partition by more than down-after. */
+    private static Link linkToSuccessor(StepContext t, Master master, DataNode node) {
+        Link link = node.link();
+        if (node.health().down()) {
+            link = Probing.closeBoth(t, link, master.linkTo(node.address()));
+        }
+        return link.resetFailureTimers(t.now());
     }
 
     /** Returns a replica with fresh state that keeps its connections, priority, offset and last sync. */

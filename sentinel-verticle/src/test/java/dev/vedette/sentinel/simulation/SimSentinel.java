@@ -411,7 +411,7 @@ final class SimSentinel {
             return;
         }
         connection.lastReceivedMs = world.send(connection.host, host, connection.lastReceivedMs, () -> {
-            if (connections.get(new Key(link, Channel.COMMAND)) == connection) {
+            if (open(link, Channel.COMMAND) == connection) {
                 feed(happening);
             }
         });

@@ -21,6 +21,8 @@ import dev.vedette.sentinel.decide.State;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One test for each known pitfall of Sentinel implementations. */
 class TrapsTest {
@@ -46,6 +48,26 @@ class TrapsTest {
 
     private static Hello hello(SimSentinel from, long epoch, Address address) {
         return new Hello(from.address, from.id, epoch, GROUP, address, epoch);
+    }
+
+    /** The partitions end at different points of the minority's connection attempts. */
+    @ParameterizedTest
+    @ValueSource(longs = {6000, 7000, 8000, 9000, 10_000})
+    void aMinorityThatLearnsOfAFailoverReconnectsToTheNewMaster(long partitionMs) {
+        Cluster cluster = Cluster.of(5, 2, 1, 1000).start();
+        cluster.node(6380).priority = 1;
+        cluster.world.partition(List.of(cluster.node(6379).host, cluster.sentinel(1).host, cluster.sentinel(2).host));
+        cluster.run(partitionMs);
+        cluster.world.healNetwork();
+        for (int minority = 1; minority <= 2; minority++) {
+            Hello switched = hello(cluster.sentinel(3), cluster.master(3).configEpoch(), cluster.node(6380).address);
+            cluster.sentinel(minority).feed(m -> new Event.HelloReceived(m, null, switched));
+        }
+        cluster.run(20_000);
+        assertFalse(
+                cluster.world.transcript().contains("+sdown master host6379 127.0.0.1 6380"),
+                "the new master was suspected");
+        cluster.assertMaster(cluster.node(6380));
     }
 
     // ------------------------------------------------------------------ votes
