@@ -71,6 +71,13 @@ final class NodeFiles {
             Files.createFile(
                     sentinelFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
+        for (String owner : stored("announce-ip")) {
+            if (!owner.equals(options.peers().self()) && options.peers().hosts().contains(owner)) {
+                throw new IOException(
+                        server.directory() + " has the files of " + owner
+                                + ", with its sentinel's ID and votes. Check --bind and --dir, or start with an empty directory.");
+            }
+        }
         Path map = server.resolve("quorum-" + access.serverPort() + ".json");
         if (Files.exists(map) && !hasJoined()) {
             throw new IOException(map
@@ -80,16 +87,21 @@ final class NodeFiles {
     }
 
     boolean hasJoined() throws IOException {
-        List<String> names = Pattern.compile("(?im)^\\s*sentinel\\s+monitor\\s+(\\S+)")
-                .matcher(new ConfigFile(sentinelFile).read())
-                .results()
-                .map(line -> line.group(1))
-                .toList();
+        List<String> names = stored("monitor");
         if (!names.isEmpty() && !names.contains(options.masterName())) {
             throw new IOException(
                     sentinelFile + " monitors " + String.join(", ", names) + ". Pass that as --master-name.");
         }
         return !names.isEmpty();
+    }
+
+    /** Returns the first argument of each line with this option. */
+    private List<String> stored(String option) throws IOException {
+        return Pattern.compile("(?im)^\\s*sentinel\\s+" + option + "\\s+\"?([^\\s\"]+)")
+                .matcher(new ConfigFile(sentinelFile).read())
+                .results()
+                .map(line -> line.group(1))
+                .toList();
     }
 
     boolean groupHasWriteQuorum() throws IOException {

@@ -57,6 +57,23 @@ class NodeFilesTest {
     }
 
     @Test
+    void aCopyOfAPeersDirectoryIsRefused() throws Exception {
+        String copied = "sentinel announce-ip \"10.0.0.3\"\nsentinel monitor m 10.0.0.1 6379 2\n";
+        Path file = Files.writeString(directory.resolve("sentinel.conf"), copied);
+        assertTrue(assertThrows(IOException.class, files("m")::open).toString().contains("the files of 10.0.0.3,"));
+        assertEquals(copied, Files.readString(file));
+    }
+
+    @Test
+    void aDirectoryMayComeFromAHostThatIsNoLongerAPeer() throws Exception {
+        Path file = Files.writeString(directory.resolve("sentinel.conf"), "sentinel announce-ip 10.0.0.9\n");
+        NodeFiles moved = files("m");
+        moved.open();
+        moved.configureSentinel();
+        assertFalse(Files.readString(file).contains("10.0.0.9"));
+    }
+
+    @Test
     void aQuorumServersDirectoryNeedsItsSentinelsFiles() throws Exception {
         Files.writeString(directory.resolve("quorum-6379.json"), "{}");
         assertTrue(assertThrows(IOException.class, files("m")::open).toString().contains("quorum-6379.json"));
