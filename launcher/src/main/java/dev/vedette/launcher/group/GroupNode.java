@@ -102,17 +102,7 @@ public final class GroupNode {
         PeerExchange exchange = new PeerExchange(sentinelVertx, options, access, readData());
         GroupStart steps = new GroupStart(exchange, options.peers().self(), access.serverPort(), log);
         if (!files.hasJoined()) {
-            startSentinel(exchange);
-            if (steps.await(false) instanceof StartRules.Join(GroupView group)) {
-                stopSentinel().await();
-                files.join(group);
-                log.log(
-                        Level.INFO,
-                        "Joined the group '" + options.masterName() + "', whose master is " + group.master());
-            } else {
-                throw new IOException(
-                        "SENTINEL MONITOR was sent to a node that had not joined its group. Start the node again.");
-            }
+            join(steps, exchange);
         }
         exchange.groupHasWriteQuorum = files.groupHasWriteQuorum();
         ServerDefaults.setWriteQuorum(config, exchange.groupHasWriteQuorum);
@@ -136,6 +126,22 @@ public final class GroupNode {
                     .mapEmpty();
         }
         return startServer(serve.master(), exchange, member);
+    }
+
+    private void join(GroupStart steps, PeerExchange exchange) throws IOException, InterruptedException {
+        // Lettuce and Redisson fail at a sentinel without a master, so the node first tries to join without one.
+        StartRules.Step step = steps.pollWithoutSentinel();
+        if (!(step instanceof StartRules.Join)) {
+            startSentinel(exchange);
+            step = steps.await(false);
+            stopSentinel().await();
+        }
+        if (!(step instanceof StartRules.Join(GroupView group))) {
+            throw new IOException(
+                    "SENTINEL MONITOR was sent to a node that had not joined its group. Start the node again.");
+        }
+        files.join(group);
+        log.log(Level.INFO, "Joined the group '" + options.masterName() + "', whose master is " + group.master());
     }
 
     private DataSummary readData() throws IOException, FatalConfigException {

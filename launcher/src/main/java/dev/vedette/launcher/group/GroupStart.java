@@ -1,11 +1,14 @@
 package dev.vedette.launcher.group;
 
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -32,10 +35,17 @@ final class GroupStart {
         this.log = log;
     }
 
+    /** Polls the peers once, for a node that has neither joined nor started its sentinel. */
+    StartRules.Step pollWithoutSentinel() {
+        Map<String, Future<PeerReport>> polls = new TreeMap<>(exchange.pollAll());
+        polls.put(self, Future.succeededFuture(exchange.initialReport()));
+        return decide(polls, false);
+    }
+
     /** Returns a {@code Join} or a {@code Serve}, and throws for a conflict. */
     StartRules.Step await(boolean writeQuorum) throws IOException, InterruptedException {
         while (true) {
-            StartRules.Step step = poll(writeQuorum);
+            StartRules.Step step = decide(exchange.pollAll(), writeQuorum);
             if (step instanceof StartRules.Conflict(String message)) {
                 TimeUnit.SECONDS.sleep(CONFLICT_SECONDS);
                 throw new IOException(message);
@@ -52,10 +62,10 @@ final class GroupStart {
         }
     }
 
-    private StartRules.Step poll(boolean writeQuorum) {
+    private StartRules.Step decide(Map<String, Future<PeerReport>> polls, boolean writeQuorum) {
         List<PeerReport> present = new ArrayList<>();
         List<String> absent = new ArrayList<>();
-        exchange.pollAll().forEach((host, poll) -> {
+        polls.forEach((host, poll) -> {
             if (poll.succeeded()) {
                 present.add(poll.result());
             } else {

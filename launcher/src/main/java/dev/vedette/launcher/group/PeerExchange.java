@@ -39,14 +39,24 @@ final class PeerExchange {
 
     /** Returns lines of INFO. */
     String info() {
-        return "node_settings:--peers " + String.join(",", options.peers().hosts()) + " --master-name "
-                + options.masterName() + " --port " + access.serverPort()
+        return "node_settings:" + settings()
                 + "\r\nnode_witness:" + (options.witness() ? 1 : 0)
                 + "\r\nnode_serving:" + (serving ? 1 : 0)
                 + "\r\nnode_write_quorum:" + (groupHasWriteQuorum ? 1 : 0)
                 + "\r\nnode_run_id:" + runId
                 + "\r\nnode_seen:" + seen
                 + "\r\nnode_initial_data:" + data + "\r\n";
+    }
+
+    /** Returns the report of this node before it has joined. */
+    PeerReport initialReport() {
+        return new PeerReport(
+                options.peers().self(), settings(), options.witness(), runId, seen, data, data.isEmpty(), null);
+    }
+
+    private String settings() {
+        return "--peers " + String.join(",", options.peers().hosts()) + " --master-name " + options.masterName()
+                + " --port " + access.serverPort();
     }
 
     /** Blocks until every poll has succeeded or failed. Returns them in the order of their hosts. */

@@ -107,6 +107,26 @@ class NodeIT {
     }
 
     @Test
+    void aWipedNodesSentinelNamesTheMasterInItsFirstReply() throws IOException {
+        start(1, "--no-console");
+        RunningProgram paused = start(2, "--no-console");
+        RunningProgram wiped = start(3, "--no-console");
+        awaitInfo(1, "quorum_status:ok", "quorum_in_sync_count:3");
+        wiped.signal("KILL");
+        wiped.awaitExit();
+        Files.move(home(3), root.resolve("lost"));
+
+        // A poll then lasts until its timeout.
+        paused.signal("STOP");
+        start(3, "--no-console");
+        String first =
+                Eventually.match("the sentinel replies", () -> call(3, sentinelPort, "INFO", "sentinel"), _ -> true);
+        paused.signal("CONT");
+        assertTrue(first.contains("address=" + host(1) + ":" + serverPort), first);
+        awaitReplica(3, 1);
+    }
+
+    @Test
     void unrelatedDataIsAnErrorThatNamesItsHosts() throws IOException {
         giveDump(1, "one");
         byte[] dump = giveDump(3, "another");
