@@ -3,9 +3,14 @@ package dev.vedette.testkit;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** A test's own CA and the certificates that it has signed, as files in a directory: {@code ca.crt}, NAME.crt and NAME.key. */
 public final class Certificates {
@@ -63,6 +68,13 @@ public final class Certificates {
 
     public Path key(String name) {
         return folder.resolve(name + ".key");
+    }
+
+    /** Opens a TLS connection to a loopback port. It trusts this CA, and has no client certificate. */
+    public Socket connect(int port) throws IOException, GeneralSecurityException {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {authority.toTrustManager()}, null);
+        return tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
     }
 
     /** Returns the TLS directives for a server with that certificate, which requires client certificates. */

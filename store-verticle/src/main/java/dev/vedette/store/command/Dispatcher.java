@@ -260,9 +260,11 @@ public final class Dispatcher {
         session.connection().closeAfterFlush();
     }
 
-    /** Like {@link #closeAfterReply}, but gives up on a client that does not read its replies. */
+    /** Like {@link #closeAfterReply}, for a client that may still be sending. It has a bounded time to read its replies. */
     public void closeGracefully(Session session) {
-        closeAfterReply(session);
+        session.markClosing();
+        forget(session);
+        session.connection().halfCloseAfterFlush();
         instance.clock.after(LINGER_MILLIS, session.connection()::closeNow);
     }
 

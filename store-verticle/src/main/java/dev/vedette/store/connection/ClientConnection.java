@@ -5,6 +5,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.feed.ParsedRead;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.store.state.stats.Counter;
@@ -294,7 +295,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     @Override
     public void closeAfterFlush() {
         session.markClosing();
-        flushSoon();
+        output.endWith(SocketPath::closeAfterWrites);
+    }
+
+    @Override
+    public void halfCloseAfterFlush() {
+        session.markClosing();
+        // A client without replies does not read, so it notices only a reset.
+        boolean reads = !session.options.has(Flag.REPLY_OFF);
+        output.endWith(reads ? SocketPath::halfCloseAfterWrites : SocketPath::closeAfterWrites);
     }
 
     @Override

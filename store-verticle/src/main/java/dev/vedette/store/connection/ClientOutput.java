@@ -11,6 +11,7 @@ import dev.vedette.store.state.stats.Counter;
 import io.netty.buffer.ByteBuf;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,8 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
     private final ClientConnection connection;
     private final Session client;
     private SocketPath path = new HeldPath();
+    /** Runs when all output of a closing client has been written. */
+    private Consumer<SocketPath> ending = SocketPath::closeAfterWrites;
     /** Whether shared pub/sub messages were written since the last flush. */
     private boolean sharedMessages;
 
@@ -180,11 +183,16 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         }
         giveBackReplyArray();
         if (client.isClosing() && pieces.isEmpty() && held.isEmpty() && !closed) {
-            path.closeAfterWrites();
+            ending.accept(path);
         }
         if (!closed && !connection.isRunning()) {
             clients.memory.clients.check(client);
         }
+    }
+
+    void endWith(Consumer<SocketPath> action) {
+        ending = action;
+        flushSoon();
     }
 
     void giveBackReplyArray() {

@@ -76,6 +76,11 @@ record DirectPath(NetSocket socket, ChannelHandlerContext context, DirectBuffers
         context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
+    @Override
+    public void halfCloseAfterWrites() {
+        HalfClose.begin(context);
+    }
+
     /**
      * Does more than a plain close: with io_uring, a closed socket stays open for the peer while a read is in flight.
      */

@@ -65,6 +65,11 @@ final class HeldPath implements SocketPath {
     }
 
     @Override
+    public void halfCloseAfterWrites() {
+        calls.add(SocketPath::halfCloseAfterWrites);
+    }
+
+    @Override
     public void hangUp() {
         calls.add(SocketPath::hangUp);
     }

@@ -110,6 +110,7 @@ final class IoLoop {
             case Mail.START_READING -> socket.setReading(true);
             case Mail.STOP_READING -> socket.setReading(false);
             case Mail.CLOSE_AFTER_WRITES -> socket.closeAfterWrites();
+            case Mail.HALF_CLOSE_AFTER_WRITES -> socket.halfCloseAfterWrites();
             case Mail.HANG_UP -> socket.hangUp();
             case Mail.RELEASE -> socket.release();
             default -> throw new IllegalStateException("unknown order kind: " + kind);

@@ -138,6 +138,11 @@ final class LoopSocket extends ChannelInboundHandlerAdapter {
         out.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> out.close());
     }
 
+    void halfCloseAfterWrites() {
+        queueGathered();
+        HalfClose.begin(out);
+    }
+
     void hangUp() {
         ReplicaSocket.hangUp(socket);
         out.close(); // a close from the pipeline's tail stops at the CloseGuard

@@ -28,11 +28,12 @@ final class Mail {
     static final int START_READING = 8;
     static final int STOP_READING = 9;
     static final int CLOSE_AFTER_WRITES = 10;
-    static final int HANG_UP = 11;
+    static final int HALF_CLOSE_AFTER_WRITES = 11;
+    static final int HANG_UP = 12;
     /**
      * Return the socket. The response is {@link #RELEASED}, {@link #CLOSED}, or {@link #SERVED} if it has unsent bytes.
      */
-    static final int RELEASE = 12;
+    static final int RELEASE = 13;
 
     // ------------------------------------------------------------------ reports to the store's loop
 

@@ -101,6 +101,11 @@ final class RelayPath implements SocketPath {
     }
 
     @Override
+    public void halfCloseAfterWrites() {
+        order(Mail.HALF_CLOSE_AFTER_WRITES);
+    }
+
+    @Override
     public void hangUp() {
         order(Mail.HANG_UP);
     }

@@ -32,6 +32,9 @@ sealed interface SocketPath permits DirectPath, RelayPath, HeldPath {
     /** Flushes, and closes when everything has been sent. */
     void closeAfterWrites();
 
+    /** Flushes, and sends a FIN when everything has been sent. Later input is discarded. */
+    void halfCloseAfterWrites();
+
     /** Closes immediately, discarding queued output. */
     void hangUp();
 }

@@ -15,11 +15,6 @@ import dev.vedette.testkit.Round;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,21 +85,13 @@ class ManyConnectionsIT {
                 Servers servers = new Servers(folder)) {
             master.start();
             master.awaitServing();
-            play(master, encrypted(certificates, tlsPort), servers.start(Maker.REDIS), ioThreads > 1);
+            Callable<TestClient> encrypted = () -> new TestClient(certificates.connect(tlsPort));
+            play(master, encrypted, servers.start(Maker.REDIS), ioThreads > 1);
         } catch (Exception | AssertionError failure) {
             throw new AssertionError("seed " + seed + "\n" + master.log(), failure);
         } finally {
             threads.shutdownNow();
         }
-    }
-
-    private static Callable<TestClient> encrypted(Certificates certificates, int port) throws IOException {
-        JdkSslContext tls = (JdkSslContext) SslContextBuilder.forClient()
-                .sslProvider(SslProvider.JDK)
-                .trustManager(certificates.authority().toFile())
-                .build();
-        return () ->
-                new TestClient(tls.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port));
     }
 
     private void play(Node master, Callable<TestClient> encrypted, Node replica, boolean threaded) throws Exception {

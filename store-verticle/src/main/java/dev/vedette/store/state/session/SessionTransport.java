@@ -12,6 +12,14 @@ public interface SessionTransport {
     /** Stops reading commands, and closes the connection once the pending output has been sent. */
     void closeAfterFlush();
 
+    /**
+     * Like {@link #closeAfterFlush}, but discards input until the peer closes its side. The kernel resets a closed socket that
+     * has input, and drops its unsent replies. The caller must bound the wait with {@link #closeNow}.
+     */
+    default void halfCloseAfterFlush() {
+        closeAfterFlush();
+    }
+
     /** Closes the connection immediately. */
     void closeNow();
 
