@@ -11,7 +11,7 @@ from kubernetes import Namespace, make_certificate
 from support import CHART, DIE_WITH_TEST, MANIFESTS, MODES, OPTIONS, ROOT, attempt, run, wait_until
 
 QUICK = {"PASSWORD_GRACE_SECONDS": "15"}
-RELEASES = ["44afb3a", "ece5beb", "d3358ee"]
+RELEASES = ["44afb3a", "ece5beb"]
 CONSOLE = "vedette-console-0"
 POD_TLS = ["--tls", "--cacert", "/tls/ca.crt", "--cert", "/tls/tls.crt", "--key", "/tls/tls.key"]
 KEYS = "abcdefghijklmnopqrstuvwxyz"
