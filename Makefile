@@ -146,7 +146,7 @@ packaging-tools: ## Install the tools for the release and the packaging tests. N
 
 ##@ Benchmarks
 
-bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write every published figure; needs root; 50 min.
+bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write every published figure; needs root; 1 hour.
 	bench/run summary --publish $(ARGS)
 
 bench-%: ## Run one benchmark, such as bench-quick, with ARGS. `bench/run --help` lists them.
