@@ -5,6 +5,7 @@ import dev.vedette.bus.remote.NodeName;
 import dev.vedette.sentinel.act.Cluster;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Effect;
+import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.quorum.QuorumGroups;
 import dev.vedette.sentinel.serve.SentinelServer;
 import dev.vedette.syntax.ByteText;
@@ -53,19 +54,20 @@ final class ClusterParticipant implements Reports.Listener {
         this.log = log;
     }
 
-    Future<Void> join(Context context, Vertx clustered, HazelcastInstance hazelcast) {
-        return Cluster.join(context, clustered, hazelcast, decider::submit, log).compose(joined -> {
-            if (closed || cluster != null) {
-                return joined.close();
-            }
-            cluster = joined;
-            joined.shareBus(quorum::useBus);
-            log.log(Level.DEBUG, "Exchanging votes and announcements through the Hazelcast cluster");
-            joined.answerStatus(() -> status(joined));
-            joined.publish(status(joined));
-            statusTimer = vertx.setPeriodic(STATUS_PERIOD_MS, timer -> joined.publish(status(joined)));
-            return Future.succeededFuture();
-        });
+    Future<Void> join(Context context, Vertx clustered, HazelcastInstance hazelcast, HostResolver hosts) {
+        return Cluster.join(context, clustered, hazelcast, hosts, decider::submit, log)
+                .compose(joined -> {
+                    if (closed || cluster != null) {
+                        return joined.close();
+                    }
+                    cluster = joined;
+                    joined.shareBus(quorum::useBus);
+                    log.log(Level.DEBUG, "Exchanging votes and announcements through the Hazelcast cluster");
+                    joined.answerStatus(() -> status(joined));
+                    joined.publish(status(joined));
+                    statusTimer = vertx.setPeriodic(STATUS_PERIOD_MS, timer -> joined.publish(status(joined)));
+                    return Future.succeededFuture();
+                });
     }
 
     /** Returns this sentinel's node name ({@code host:port}) on the bus. */

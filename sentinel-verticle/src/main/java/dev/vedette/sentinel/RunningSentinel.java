@@ -146,7 +146,7 @@ final class RunningSentinel {
     }
 
     Future<Void> join(Context context, Vertx clustered, HazelcastInstance hazelcast) {
-        return participant.join(context, clustered, hazelcast);
+        return participant.join(context, clustered, hazelcast, hosts);
     }
 
     Future<Void> stop() {

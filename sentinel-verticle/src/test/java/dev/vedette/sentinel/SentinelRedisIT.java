@@ -452,6 +452,27 @@ class SentinelRedisIT {
     }
 
     @Test
+    void aHostNameInABusAnnouncementIsResolved() throws Exception {
+        startServers(1);
+        startSentinels(Maker.VEDETTE, 2, 2, "sentinel resolve-hostnames yes");
+        startMember(Checkout.clusterConfig(directory, "sentinel-host-names"), deployed.subList(0, 1));
+        awaitDiscovery();
+        int observer = deployed.getFirst().port();
+        int promoted = servers.getLast().port();
+        String leader = sentinel(deployed.getLast().port(), "MYID").toString();
+        TestClient.text(promoted, "REPLICAOF", "NO", "ONE");
+
+        Eventually.equal("the announced master", promoted, () -> {
+            ClusterBus.of(members.getFirst())
+                    .publish(MasterSwitched.ADDRESS, new MasterSwitched(MASTER, 1, leader, "localhost", promoted));
+            return masterPortAt(observer);
+        });
+
+        assertEquals("1", masterField(observer, "num-slaves"), "only the old master is a replica");
+        assertEquals("127.0.0.1", masterField(observer, "ip"));
+    }
+
+    @Test
     void aDeadSentinelDoesNotPreventTheNextFailover() throws Exception {
         startServers(2);
         startSentinels(Maker.VEDETTE, 3, 2);

@@ -15,6 +15,7 @@ import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Moment;
+import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.BallotCast;
 import dev.vedette.wire.bus.MasterSwitched;
@@ -61,6 +62,7 @@ public final class Cluster {
     private final Context busContext;
     private final Logger log;
     private final HazelcastInstance hazelcast;
+    private final HostResolver hosts;
     private final IMap<String, String> ballots;
     private final Consumer<Function<Moment, Event>> events;
     /** Accessed only on the clustered event loop. */
@@ -80,6 +82,7 @@ public final class Cluster {
             Context sentinelContext,
             Vertx clustered,
             HazelcastInstance hazelcast,
+            HostResolver hosts,
             Consumer<Function<Moment, Event>> events,
             Logger log) {
         Promise<Context> busContext = Promise.promise();
@@ -88,8 +91,8 @@ public final class Cluster {
         return busContext
                 .future()
                 .compose(context -> sentinelContext.executeBlocking(() -> {
-                    Cluster cluster =
-                            new Cluster(sentinelContext, context, ClusterBus.of(clustered), hazelcast, events, log);
+                    Cluster cluster = new Cluster(
+                            sentinelContext, context, ClusterBus.of(clustered), hazelcast, hosts, events, log);
                     cluster.register();
                     return cluster;
                 }))
@@ -101,12 +104,14 @@ public final class Cluster {
             Context busContext,
             ClusterBus bus,
             HazelcastInstance hazelcast,
+            HostResolver hosts,
             Consumer<Function<Moment, Event>> events,
             Logger log) {
         this.bus = bus;
         this.sentinelContext = sentinelContext;
         this.busContext = busContext;
         this.hazelcast = hazelcast;
+        this.hosts = hosts;
         this.events = events;
         this.log = log;
         this.ballots = hazelcast.getMap(BallotCast.MAP);
@@ -149,16 +154,19 @@ public final class Cluster {
 
     private void listen() {
         subscribe(BallotCast.ADDRESS, BallotCast.class, ballot -> seen(ballot.key(), ballot.leader()));
-        subscribe(
-                MasterSwitched.ADDRESS,
-                MasterSwitched.class,
-                news -> events.accept(at -> new Event.SwitchAnnounced(
-                        at,
-                        ByteText.encode(news.master()),
-                        news.epoch(),
-                        news.sentinelId(),
-                        Address.of(news.host(), news.port()))));
+        subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, this::switched);
         replay();
+    }
+
+    /** Like a hello, an announcement is ignored if its host name does not resolve. */
+    private void switched(MasterSwitched news) {
+        String master = ByteText.encode(news.master());
+        hosts.locate(news.host(), news.port()).onSuccess(found -> {
+            if (found.isPresent()) {
+                events.accept(
+                        at -> new Event.SwitchAnnounced(at, master, news.epoch(), news.sentinelId(), found.get()));
+            }
+        });
     }
 
     private <T extends Record> void subscribe(String address, Class<T> type, Handler<T> handler) {

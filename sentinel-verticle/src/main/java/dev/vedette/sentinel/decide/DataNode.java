@@ -55,6 +55,11 @@ public record DataNode(
                 NEVER);
     }
 
+    /** Returns true if both addresses lead to one server, which REPLICAOF would turn into its own replica. */
+    boolean isSameServer(DataNode other) {
+        return runId != null && runId.equals(other.runId);
+    }
+
     public DatasetSummary contents() {
         return info == null ? DatasetSummary.UNKNOWN : info.contents();
     }

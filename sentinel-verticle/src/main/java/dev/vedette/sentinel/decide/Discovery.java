@@ -27,6 +27,14 @@ final class Discovery {
         }
     }
 
+    /** Stops monitoring a replica. */
+    static Master forget(StepContext t, Master master, Replica replica) {
+        Probing.closeBoth(t, replica.node().link(), master.linkTo(replica.address()));
+        t.note("-slave", master, replica);
+        t.save();
+        return master.without(replica);
+    }
+
     private static Master ofMaster(StepContext t, Master before, Info info) {
         Master master = before;
         DataNode node = master.node();
@@ -46,7 +54,8 @@ final class Discovery {
         master = LostData.informed(t, master.with(node));
         if (info.role() == Role.MASTER) {
             for (Address address : info.replicas()) {
-                if (!address.equals(node.address()) && !master.replicas().has(address)) {
+                master = AddressChanges.listed(t, master, address);
+                if (master.nodeAt(address) == null && master.nodeNamed(address) == null) {
                     Replica replica = Replica.created(address, t.now());
                     master = master.with(replica);
                     t.note("+slave", master, replica);

@@ -248,6 +248,9 @@ final class FailoverSteps {
     }
 
     private static Master follow(StepContext t, Master master, Replica replica, Replica promoted, String type) {
+        if (replica.node().isSameServer(promoted.node())) {
+            return master.with(replica.with(Reconf.DONE, t.now()));
+        }
         t.slaveOf(master, replica.address(), promoted.address());
         t.note(type, master, replica);
         return master.with(

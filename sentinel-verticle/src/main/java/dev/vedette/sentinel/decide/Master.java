@@ -90,6 +90,17 @@ public record Master(
         return replica == null ? null : replica.node();
     }
 
+    /** Returns the master or replica with this host name and port, whatever its IP, or null. */
+    @Nullable
+    DataNode nodeNamed(Address address) {
+        for (Replica replica : replicas) {
+            if (replica.address().sameName(address)) {
+                return replica.node();
+            }
+        }
+        return node.address().sameName(address) ? node : null;
+    }
+
     Master withNode(DataNode changed) {
         if (node.address().equals(changed.address())) {
             return with(changed);

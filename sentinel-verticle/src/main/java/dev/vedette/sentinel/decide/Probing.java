@@ -350,22 +350,6 @@ final class Probing {
         }
     }
 
-    /** Moves a node to the new IP of its host name. The node keeps its state, and the next tick reconnects. */
-    static void moved(StepContext t, Event.HostMoved event) {
-        Master master = t.master(event.link().master());
-        DataNode node = master == null ? null : master.nodeAt(event.link().address());
-        Address to = event.moved();
-        if (master == null || node == null || master.nodeAt(to) != null) {
-            return;
-        }
-        DataNode there = node.with(closeBoth(t, node.link(), event.link())).at(to);
-        Replica replica = master.replicas().get(node.address());
-        String name = replica == null ? t.name(master) : t.name(master, replica);
-        t.report(Level.NOTICE, "+address-change", master, name + " #now " + to);
-        t.put(replica == null ? master.with(there) : master.replacing(replica, replica.with(there)));
-        t.save();
-    }
-
     private static void reportLost(StepContext t, Event.LinkDown event, Link link, String name) {
         if (link.wire(event.channel()) == ConnectionState.OPENING) {
             String type = event.channel() == Channel.COMMAND ? "-cmd-link-reconnection" : "-pubsub-link-reconnection";

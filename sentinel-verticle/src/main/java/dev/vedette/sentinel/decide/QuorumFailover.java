@@ -125,10 +125,7 @@ final class QuorumFailover {
         for (Address address : old.listed()) {
             Replica replica = master.replicas().get(address);
             if (replica != null && !view.listed().contains(address)) {
-                Probing.closeBoth(t, replica.node().link(), master.linkTo(address));
-                t.note("-slave", master, replica);
-                master = master.without(replica);
-                t.save();
+                master = Discovery.forget(t, master, replica);
             }
         }
         return master;

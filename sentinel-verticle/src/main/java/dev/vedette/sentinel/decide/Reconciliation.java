@@ -107,6 +107,9 @@ final class Reconciliation {
     }
 
     private static Master order(StepContext t, Master master, Replica replica, String type) {
+        if (replica.node().isSameServer(master.node())) {
+            return Discovery.forget(t, master, replica);
+        }
         HandOverSteps.abortIfStuck(t, master, replica.node());
         t.act(new Effect.SlaveOf(master.linkTo(replica.address()), master.node().address()));
         t.note(type, master, replica);

@@ -30,7 +30,7 @@ public final class Sentinel {
             }
             case Event.LinkDown e -> Probing.linkDown(t, e);
             case Event.MemberLeft e -> Probing.memberLeft(t, e);
-            case Event.HostMoved e -> Probing.moved(t, e);
+            case Event.HostMoved e -> AddressChanges.moved(t, e);
             case Event.Ponged e -> {
                 Probing.ponged(t, e);
                 recheckAfterPong(t, masterOf(e.link()));

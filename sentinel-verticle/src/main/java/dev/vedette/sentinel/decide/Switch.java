@@ -48,7 +48,7 @@ final class Switch {
                 .withQuorum(before.quorum())
                 .deposing(old.equals(address) ? null : old);
         for (Replica replica : before.replicas()) {
-            if (!replica.address().equals(address)) {
+            if (!replica.address().equals(address) && !replica.address().sameName(address)) {
                 master = add(t, master, again(t, replica));
             }
         }
@@ -121,7 +121,8 @@ final class Switch {
         }
         t.report(Effect.Level.WARNING, "+config-update-from", master, from);
         Address old = master.node().address();
-        Master switched = to(t, FailoverViability.noteReason(t, master), other, master.configEpoch());
+        Master updated = AddressChanges.announced(t, master, other);
+        Master switched = to(t, FailoverViability.noteReason(t, updated), other, master.configEpoch());
         t.runReconfigScript(switched, "observer", old, other);
         return switched;
     }
@@ -135,7 +136,7 @@ final class Switch {
         if (view != null) {
             return QuorumFailover.overrule(t, before, view, address, configEpoch);
         }
-        Master master = before.configured(configEpoch);
+        Master master = AddressChanges.announced(t, before, address).configured(configEpoch);
         t.save();
         if (address.equals(master.node().address())) {
             report(t, master, master.currentAddress(), address);

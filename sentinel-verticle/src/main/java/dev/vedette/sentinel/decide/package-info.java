@@ -14,6 +14,7 @@
  *   <tr><td>{@link dev.vedette.sentinel.decide.Sentinel}</td><td>event dispatch and the order of the rules</td></tr>
  *   <tr><td>{@code Tilt}</td><td>pauses of this process</td></tr>
  *   <tr><td>{@code Probing}</td><td>connections; scheduling of PING, INFO and hello</td></tr>
+ *   <tr><td>{@code AddressChanges}</td><td>a new IP for a known host name</td></tr>
  *   <tr><td>{@code Discovery}</td><td>INFO replies: replicas, roles, reboots, failover progress</td></tr>
  *   <tr><td>{@code Hellos}</td><td>hellos and bus announcements: sentinels, epochs, configurations</td></tr>
  *   <tr><td>{@code LostData}</td><td>detecting a master that restarted without its data</td></tr>

@@ -169,7 +169,7 @@ final class SimSentinel {
         wallJumpMs += ms;
     }
 
-    private Moment moment() {
+    Moment moment() {
         return new Moment(
                 world.now() + 1000L * host,
                 1_650_000_000_000L + world.now() + wallJumpMs,

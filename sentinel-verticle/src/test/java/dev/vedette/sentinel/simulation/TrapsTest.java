@@ -383,7 +383,8 @@ class TrapsTest {
         SimSentinel sentinel = cluster.sentinel(1);
         LinkId.ToNode replica = new LinkId.ToNode(GROUP, cluster.node(6380).address);
         LinkId.ToNode master = new LinkId.ToNode(GROUP, master());
-        Info asMaster = cluster.node(6379).info();
+        cluster.node(6380).master = null;
+        Info asMaster = cluster.node(6380).info();
         cluster.node(6380).pause();
         cluster.run(100);
         sentinel.feed(m -> new Event.InfoArrived(m, replica, asMaster));
@@ -392,7 +393,7 @@ class TrapsTest {
         sentinel.feed(m -> new Event.LinkDown(m, replica, LinkId.Channel.COMMAND, "closed", false));
         sentinel.feed(m -> new Event.LinkUp(m, replica, LinkId.Channel.COMMAND));
         cluster.run(9000);
-        sentinel.feed(m -> new Event.InfoArrived(m, master, asMaster));
+        sentinel.feed(m -> new Event.InfoArrived(m, master, cluster.node(6379).info()));
         assertFalse(cluster.world.transcript().contains("+convert-to-slave"));
 
         sentinel.feed(m -> new Event.InfoArrived(m, replica, asMaster));
