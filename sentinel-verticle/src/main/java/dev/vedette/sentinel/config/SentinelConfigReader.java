@@ -423,8 +423,8 @@ public final class SentinelConfigReader {
         return new Address(host, (int) port);
     }
 
-    private void addReplica(MasterDraft master, Address address) throws Refusal {
-        require(!master.isRepeated(address), "Duplicate hostname and port for replica.");
+    /** Unlike Redis, accepts a repeated replica, because earlier releases could write one. */
+    private static void addReplica(MasterDraft master, Address address) {
         master.replicas.remove(address);
         master.replicas.add(address);
     }

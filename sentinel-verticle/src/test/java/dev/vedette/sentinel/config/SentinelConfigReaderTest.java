@@ -118,6 +118,15 @@ class SentinelConfigReaderTest {
     }
 
     @Test
+    void aRepeatedReplicaCountsOnce() {
+        String monitor = "sentinel monitor m 10.0.0.1 6379 1\n";
+        String replica = "sentinel known-replica m 10.0.0.2 6379\n";
+        assertEquals(
+                read(monitor + replica, "").settings(),
+                read(monitor + replica + replica, "").settings());
+    }
+
+    @Test
     void refusesDuplicatesAndBadTimes() {
         String monitor = "sentinel monitor m 10.0.0.1 6379 1\n";
         assertEquals("Duplicate master name.", refuse(monitor + monitor).reason());
