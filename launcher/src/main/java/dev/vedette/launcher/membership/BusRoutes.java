@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,9 @@ final class BusRoutes implements RegistrationListener {
 
     private final KnownSubscribers known;
     private final RegistrationListener bus;
+
+    /** The latest lookup of each address, until its reply or an update arrives. Any other reply is stale. */
+    private final Map<String, Object> lookups = new ConcurrentHashMap<>();
 
     BusRoutes(KnownSubscribers known, RegistrationListener bus) {
         this.known = known;
@@ -43,9 +47,13 @@ final class BusRoutes implements RegistrationListener {
         if (!remembered.isEmpty()) {
             result.succeed(remembered);
         }
+        Object lookup = new Object();
+        lookups.put(address, lookup);
         hazelcast.accept((listed, failure) -> {
-            if (failure == null) {
-                known.list(address, listed, nowMillis());
+            synchronized (this) {
+                if (lookups.remove(address, lookup) && failure == null) {
+                    known.list(address, listed, nowMillis());
+                }
             }
             if (!remembered.isEmpty()) {
                 notifyBus(address);
@@ -73,7 +81,8 @@ final class BusRoutes implements RegistrationListener {
     }
 
     @Override
-    public void registrationsUpdated(RegistrationUpdateEvent event) {
+    public synchronized void registrationsUpdated(RegistrationUpdateEvent event) {
+        lookups.remove(event.address());
         known.list(event.address(), event.registrations(), nowMillis());
         notifyBus(event.address());
     }
