@@ -24,8 +24,7 @@ final class Reconciliation {
 
     static Master everyone(StepContext t, Master before) {
         Master master = before;
-        for (int i = 0; i < master.replicas().size(); i++) {
-            Replica replica = master.replicas().at(i);
+        for (Replica replica : before.replicas()) {
             if (isInfoCurrent(replica.node())) {
                 master = replica(t, master, replica);
             }
@@ -111,7 +110,7 @@ final class Reconciliation {
             return Discovery.forget(t, master, replica);
         }
         HandOverSteps.abortIfStuck(t, master, replica.node());
-        t.act(new Effect.SlaveOf(master.linkTo(replica.address()), master.node().address()));
+        t.slaveOf(master, replica.address(), master.node().address());
         t.note(type, master, replica);
         return master.with(
                 replica.with(Probing.askInfo(t, master, replica.node())).ordered(t.now()));

@@ -48,7 +48,12 @@ final class Switch {
                 .withQuorum(before.quorum())
                 .deposing(old.equals(address) ? null : old);
         for (Replica replica : before.replicas()) {
-            if (!replica.address().equals(address) && !replica.address().sameName(address)) {
+            if (replica.address().equals(address)) {
+                continue;
+            }
+            if (replica.address().sameName(address)) {
+                Discovery.forget(t, before, replica);
+            } else {
                 master = add(t, master, again(t, replica));
             }
         }

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Decision;
+import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
+import dev.vedette.sentinel.decide.LinkId.Channel;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Sentinel;
@@ -48,6 +50,25 @@ class NodeIdentityTest {
         assertEquals(NEW_IP.host(), master.node().address().host());
         assertTrue(master.replicas().has(Address.of(former.host(), former.port())));
         assertEquals(2, master.replicas().size());
+    }
+
+    @Test
+    void aSecondEntryOfThePromotedReplicaIsDisconnected() {
+        SimSentinel sentinel = cluster.sentinel(1);
+        Address byIp = cluster.node(6380).address;
+        Address byName = new Address(OLD_IP.host(), byIp.ip(), byIp.port());
+        sentinel.feed(at -> new Event.HostMoved(at, linkTo(6381), OLD_IP));
+        cluster.run(200);
+
+        Decision decision = Sentinel.step(
+                sentinel.rules,
+                sentinel.state,
+                new Event.SwitchAnnounced(sentinel.moment(), GROUP, 1, cluster.sentinel(2).id, byName));
+
+        assertNull(Objects.requireNonNull(decision.state().masters().get(GROUP)).nodeAt(OLD_IP));
+        for (Channel channel : Channel.values()) {
+            assertTrue(decision.effects().contains(new Effect.Disconnect(new LinkId.ToNode(GROUP, OLD_IP), channel)));
+        }
     }
 
     @Test
