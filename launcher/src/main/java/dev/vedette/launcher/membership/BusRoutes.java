@@ -27,7 +27,7 @@ final class BusRoutes implements RegistrationListener {
     private final KnownSubscribers known;
     private final RegistrationListener bus;
 
-    /** The latest lookup of each address, until its reply or an update arrives. Any other reply is stale. */
+    /** The latest lookup of each address, until its reply or an update arrives. Any other reply may be stale. */
     private final Map<String, Object> lookups = new ConcurrentHashMap<>();
 
     BusRoutes(KnownSubscribers known, RegistrationListener bus) {
@@ -58,7 +58,9 @@ final class BusRoutes implements RegistrationListener {
             if (!remembered.isEmpty()) {
                 notifyBus(address);
             } else if (failure == null) {
-                result.succeed(known.of(address));
+                List<RegistrationInfo> current = known.of(address);
+                // An empty update can be a failed read, so the waiting messages go to the reply's subscribers.
+                result.succeed(current.isEmpty() ? listed : current);
             } else {
                 result.fail(failure);
             }
@@ -87,9 +89,15 @@ final class BusRoutes implements RegistrationListener {
         notifyBus(event.address());
     }
 
+    /**
+     * Makes the bus look up each address again, because updates can be lost with a member. The bus ignores this event
+     * itself, but an empty update evicts an address from its cache.
+     */
     @Override
     public void registrationsLost() {
-        bus.registrationsLost();
+        for (String address : known.addresses()) {
+            bus.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
+        }
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class ClusterFile {
             Map.entry("hazelcast.max.no.heartbeat.seconds", "10"),
             Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
-            // Vert.x reads an address's subscribers once after each change, so it would keep a stale list for good.
+            // Vert.x would keep a stale list of an address's subscribers until their next change.
             Map.entry("hazelcast.partition.migration.stale.read.disabled", "true"),
             Map.entry("hazelcast.operation.thread.count", "2"),
             Map.entry("hazelcast.operation.generic.thread.count", "2"),

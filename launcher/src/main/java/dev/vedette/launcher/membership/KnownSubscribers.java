@@ -65,6 +65,12 @@ final class KnownSubscribers {
         return List.copyOf(all);
     }
 
+    synchronized Set<String> addresses() {
+        Set<String> addresses = new HashSet<>(listed.keySet());
+        lapsed.keySet().forEach(subscription -> addresses.add(subscription.address));
+        return addresses;
+    }
+
     /** Removes one of this process's own subscriptions. */
     synchronized void remove(String address, RegistrationInfo own) {
         lapsed.remove(new Subscription(address, own));

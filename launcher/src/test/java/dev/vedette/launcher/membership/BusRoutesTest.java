@@ -3,16 +3,18 @@ package dev.vedette.launcher.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertx.core.Completable;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.vertx.core.eventbus.impl.clustered.DefaultNodeSelector;
 import io.vertx.core.spi.cluster.RegistrationInfo;
-import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The reply to a lookup can arrive after a newer list of subscribers. */
+/** Late replies and lost updates, with the subscriber cache of Vert.x. */
 class BusRoutesTest {
 
     private static final String ADDRESS = "news";
@@ -21,35 +23,73 @@ class BusRoutesTest {
             List.of(OLDER.getFirst(), new RegistrationInfo("second", 1, false));
 
     private final KnownSubscribers known = new KnownSubscribers();
-    private final BusRoutes routes = new BusRoutes(known, new RegistrationListener() {});
+    private final DefaultNodeSelector bus = new DefaultNodeSelector();
+    private final BusRoutes routes = new BusRoutes(known, bus);
     private final List<Completable<List<RegistrationInfo>>> replies = new ArrayList<>();
+
+    @BeforeEach
+    void holdReplies() {
+        bus.init(new HazelcastClusterManager() {
+            @Override
+            public void getRegistrations(String address, Completable<List<RegistrationInfo>> result) {
+                routes.lookUp(address, result, replies::add);
+            }
+        });
+    }
 
     @Test
     void aLateReplyDoesNotUndoAnUpdate() {
-        Future<List<RegistrationInfo>> result = lookUp();
+        Set<String> receivers = publish();
 
-        routes.registrationsUpdated(new RegistrationUpdateEvent(ADDRESS, NEWER));
+        update(NEWER);
         replies.getFirst().succeed(OLDER);
 
-        assertEquals(NEWER, result.result());
+        assertEquals(Set.of("first", "second"), receivers);
         assertEquals(NEWER, known.of(ADDRESS));
     }
 
     @Test
     void aLateReplyDoesNotUndoALaterLookup() {
-        Future<List<RegistrationInfo>> first = lookUp();
-        Future<List<RegistrationInfo>> second = lookUp();
+        publish();
+        update(List.of());
+        publish();
 
-        replies.getLast().succeed(NEWER);
+        replies.get(1).succeed(NEWER);
         replies.getFirst().succeed(OLDER);
 
-        assertEquals(NEWER, first.result());
-        assertEquals(NEWER, second.result());
+        assertEquals(NEWER, known.of(ADDRESS));
     }
 
-    private Future<List<RegistrationInfo>> lookUp() {
-        Promise<List<RegistrationInfo>> result = Promise.promise();
-        routes.lookUp(ADDRESS, result, replies::add);
-        return result.future();
+    @Test
+    void anEmptyUpdateDoesNotDiscardWaitingMessages() {
+        Set<String> receivers = publish();
+
+        update(List.of());
+        replies.getFirst().succeed(OLDER);
+
+        assertEquals(Set.of("first"), receivers);
+    }
+
+    @Test
+    void theLossOfAMemberRefreshesTheSubscribersWithoutDelayingMessages() {
+        publish();
+        replies.getFirst().succeed(OLDER);
+
+        routes.registrationsLost();
+
+        assertEquals(Set.of("first"), publish());
+        replies.get(1).succeed(NEWER);
+        assertEquals(Set.of("first", "second"), publish());
+    }
+
+    private void update(List<RegistrationInfo> subscribers) {
+        routes.registrationsUpdated(new RegistrationUpdateEvent(ADDRESS, subscribers));
+    }
+
+    /** Returns the nodes that get a message. The set is empty while the message waits for a lookup. */
+    private Set<String> publish() {
+        Set<String> receivers = new HashSet<>();
+        bus.selectForPublish(ADDRESS, (nodes, _) -> nodes.forEach(receivers::add));
+        return receivers;
     }
 }

@@ -1,14 +1,16 @@
 package dev.vedette.launcher.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hazelcast.spi.properties.ClusterProperty;
+import com.hazelcast.spi.properties.HazelcastProperties;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +26,7 @@ class JoiningSubscriberIT {
 
     private static final int MEMBERS = 6;
     private static final int ADDRESSES = 200;
+    private static final int MESSAGES_PER_ATTEMPT = 100;
 
     private record Route(int from, int to, String address) {}
 
@@ -48,12 +51,24 @@ class JoiningSubscriberIT {
             for (int address = 0; address < ADDRESSES; address++) {
                 subscribe(member, "address-" + address);
             }
-            Eventually.holds(Duration.ofSeconds(30), "messages reach the new member", () -> {
-                missing.forEach(
-                        route -> members.get(route.from).vertx().eventBus().publish(route.address, route.from));
+            Eventually.holds("messages reach the new member", () -> {
+                missing.stream().limit(MESSAGES_PER_ATTEMPT).forEach(this::publish);
                 assertEquals(Set.of(), missing);
             });
         }
+    }
+
+    /** The test above hits a stale read only in some runs. */
+    @Test
+    void staleReadsAreDisabled(@TempDir Path directory) throws Exception {
+        ClusterFile file = ClusterFile.read(Checkout.clusterConfig(directory, "joining"));
+
+        assertTrue(new HazelcastProperties(file.config())
+                .getBoolean(ClusterProperty.DISABLE_STALE_READ_ON_PARTITION_MIGRATION));
+    }
+
+    private void publish(Route route) {
+        members.get(route.from).vertx().eventBus().publish(route.address, route.from);
     }
 
     private void subscribe(int member, String address) throws TimeoutException {
