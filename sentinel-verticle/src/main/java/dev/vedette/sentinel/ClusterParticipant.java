@@ -1,6 +1,7 @@
 package dev.vedette.sentinel;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.OperationTimeoutException;
 import dev.vedette.bus.remote.NodeName;
 import dev.vedette.sentinel.act.Cluster;
 import dev.vedette.sentinel.act.Reports;
@@ -54,6 +55,7 @@ final class ClusterParticipant implements Reports.Listener {
         this.log = log;
     }
 
+    /** Retries after a timeout, because a network partition can lose an operation. */
     Future<Void> join(Context context, Vertx clustered, HazelcastInstance hazelcast, HostResolver hosts) {
         return Cluster.join(context, clustered, hazelcast, hosts, decider::submit, log)
                 .compose(joined -> {
@@ -67,7 +69,10 @@ final class ClusterParticipant implements Reports.Listener {
                     joined.publish(status(joined));
                     statusTimer = vertx.setPeriodic(STATUS_PERIOD_MS, timer -> joined.publish(status(joined)));
                     return Future.succeededFuture();
-                });
+                })
+                .recover(failure -> failure instanceof OperationTimeoutException && !closed
+                        ? join(context, clustered, hazelcast, hosts)
+                        : Future.failedFuture(failure));
     }
 
     /** Returns this sentinel's node name ({@code host:port}) on the bus. */

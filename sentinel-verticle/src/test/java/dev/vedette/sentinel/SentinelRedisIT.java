@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.FileSystemXmlConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.OperationTimeoutException;
 import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
@@ -20,6 +21,7 @@ import dev.vedette.wire.bus.BallotCast;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
+import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -32,6 +34,7 @@ import io.vertx.redis.client.RedisAPI;
 import io.vertx.redis.client.Response;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +47,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -470,6 +474,30 @@ class SentinelRedisIT {
 
         assertEquals("1", masterField(observer, "num-slaves"), "only the old master is a replica");
         assertEquals("127.0.0.1", masterField(observer, "ip"));
+    }
+
+    @Test
+    void joiningTheBusIsRetriedAfterATimeout() throws Exception {
+        startServers(1);
+        startSentinels(Maker.VEDETTE, 1, 1);
+        HazelcastInstance hazelcast = startMember(Checkout.clusterConfig(directory, "sentinel-timeout"), List.of());
+        AtomicBoolean timedOut = new AtomicBoolean();
+        HazelcastInstance unreliable = (HazelcastInstance) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {HazelcastInstance.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("getMap") && !timedOut.getAndSet(true)) {
+                        throw new OperationTimeoutException();
+                    }
+                    return method.invoke(hazelcast, arguments);
+                });
+        Promise<NodeStatus> status = Promise.promise();
+        ClusterBus.of(members.getFirst()).subscribe(NodeStatus.ADDRESS, NodeStatus.class, status::tryComplete);
+
+        deployed.getFirst().verticle().join(members.getFirst(), unreliable).await();
+
+        assertTrue(timedOut.get());
+        assertEquals(
+                "127.0.0.1:" + deployed.getFirst().port(),
+                status.future().await(1, TimeUnit.MINUTES).node());
     }
 
     @Test
