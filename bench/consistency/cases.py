@@ -11,11 +11,13 @@ from fixture.group import MASTER_NAME, Group, master_as_seen_by
 from fixture.network import Link, Namespaces
 from fixture.node import Node
 from fixture.replicated import Layout, Replicated
-from fixture.waiting import LIMIT_S, eventually, require
+from fixture.waiting import LIMIT_S, eventually, require, until
 
 from .workload import IdleConnections, Workload
 
 HAZELCAST_PORTS = f"{HAZELCAST_PORT}-{HAZELCAST_PORT + HAZELCAST_PORT_COUNT - 1}"
+BRIEF_PARTITION_S = 3.5  # Longer than Hazelcast's connect timeout, and shorter than its heartbeat timeout.
+BUS_RECOVERY_S = 75  # By default, Hazelcast waits 120 s for a lost operation.
 FAILOVER_EVENTS = ["+odown", "+try-failover", "+selected-slave", "+failover-state-send-slaveof-noone", "+promoted-slave"]
 
 
@@ -186,6 +188,23 @@ def hazelcast_split(this: Round) -> None:
     this.network.heal("hazelcast")
 
 
+def interrupted_merge(this: Round) -> None:
+    """Isolates a node while another merges back into Hazelcast, and then the merging node. That often loses an operation."""
+    merging, other = this.master, this.replicas[this.number % 2]
+
+    def await_log(text: str) -> None:
+        until(f"{merging} to log '{text}'", lambda: text in merging.log()[start:], poll_s=0.02)
+
+    start = len(merging.log())
+    this.isolate_master(meanwhile=lambda: await_log("Unreachable cluster hosts"))
+    await_log("is merging")
+    for node in other, merging:
+        this.network.drop("partition", this.links_around(node))
+        time.sleep(BRIEF_PARTITION_S)
+    this.network.heal("partition")
+    eventually("the event bus to recover", lambda: this.deployment.require_healthy(this.tag), BUS_RECOVERY_S)
+
+
 def direct_links_cut(this: Round) -> None:
     """Cuts the sentinels' direct links. Without Hazelcast, the failover has to wait until they return."""
     def require_all_see(probe: Callable[[Node], bool]) -> None:
@@ -286,6 +305,7 @@ CASES = {
     "replace-replica": Case(replace_replica, has_sentinel_hosts),
     "kill-raft-leader": Case(kill_raft_leader, lambda layout: layout.quorum and has_sentinel_hosts(layout)),
     "hazelcast-split": Case(hazelcast_split, lambda layout: layout.hazelcast and not layout.shards),
+    "interrupted-merge": Case(interrupted_merge, lambda layout: layout.nodes),
     "direct-links-cut": Case(direct_links_cut, lambda layout: not layout.shards),
     "migration": Case(migration, lambda layout: layout.shards > 0),
     "unplugged-host": Case(unplugged_host, lambda layout: layout.nodes),

@@ -41,10 +41,7 @@ final class VertxLogger implements LogDelegate {
      */
     private static final String CONNECTION = "io.vertx.core.net.impl.ConnectionBase";
 
-    /**
-     * Logs failures caused by members that leave during an operation. The cleanup for the next leaving member repairs
-     * them.
-     */
+    /** Logs failures caused by members that leave during an operation. The periodic repair corrects their effects. */
     private static final String CLUSTER = "io.vertx.spi.cluster.";
 
     /** Fails the writes that are still queued when a connection closes. */

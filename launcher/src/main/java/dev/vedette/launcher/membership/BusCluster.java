@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import io.vertx.core.Completable;
+import io.vertx.core.Future;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
@@ -39,10 +40,14 @@ final class BusCluster extends HazelcastClusterManager {
 
     private static final long MOVE_SECONDS_MAX = 30;
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int PROBES_PER_REPAIR = 5;
 
     private final Cluster cluster;
     /** The members that are moving to the merged cluster, by bus node ID. */
     private final Map<String, Member> moving = new ConcurrentHashMap<>();
+
+    /** The address of each of this node's subscriptions. */
+    private final Map<RegistrationInfo, String> subscriptions = new ConcurrentHashMap<>();
 
     private final KnownSubscribers known = new KnownSubscribers();
     private volatile @Nullable BusRoutes routes;
@@ -70,7 +75,14 @@ final class BusCluster extends HazelcastClusterManager {
     }
 
     @Override
+    public void addRegistration(String address, RegistrationInfo own, Completable<Void> result) {
+        subscriptions.put(own, address);
+        super.addRegistration(address, own, result);
+    }
+
+    @Override
     public void removeRegistration(String address, RegistrationInfo own, Completable<Void> result) {
+        subscriptions.remove(own);
         known.remove(address, own);
         super.removeRegistration(address, own, result);
     }
@@ -79,7 +91,7 @@ final class BusCluster extends HazelcastClusterManager {
     public void setNodeInfo(NodeInfo own, Completable<Void> result) {
         routes().locate(getNodeId(), own);
         super.setNodeInfo(own, result);
-        Thread.ofPlatform().daemon().name("vedette-bus-routes").start(this::probeWhileActive);
+        Thread.ofPlatform().daemon().name("vedette-bus-routes").start(() -> maintainRoutes(own));
     }
 
     @Override
@@ -97,8 +109,12 @@ final class BusCluster extends HazelcastClusterManager {
         });
     }
 
-    private void probeWhileActive() {
-        while (isActive()) {
+    private void maintainRoutes(NodeInfo own) {
+        Future<Void> repair = Future.succeededFuture();
+        for (long round = 1; isActive(); round++) {
+            if (round % PROBES_PER_REPAIR == 0 && repair.isComplete()) {
+                repair = repair(own);
+            }
             try {
                 routes().probe();
                 known.forgetPlacesBut(getNodes());
@@ -107,6 +123,42 @@ final class BusCluster extends HazelcastClusterManager {
             }
             LockSupport.parkNanos(PROBE_INTERVAL_NANOS);
         }
+    }
+
+    /**
+     * Corrects Hazelcast's entries and the cached subscribers, because Vert.x never repeats a failed or lost update. The
+     * operations run one at a time, since each blocks a worker thread. After a failure, the next repair starts again.
+     */
+    private Future<Void> repair(NodeInfo own) {
+        Set<String> addresses = new LinkedHashSet<>(subscriptions.values());
+        addresses.addAll(known.addresses());
+        Future<Void> done = Future.future(result -> super.setNodeInfo(own, result));
+        for (String address : addresses) {
+            done = done.compose(_ -> routes().refresh(address, listed -> super.getRegistrations(address, listed)))
+                    .compose(listed -> correct(address, listed));
+        }
+        return done;
+    }
+
+    private Future<Void> correct(String address, List<RegistrationInfo> listed) {
+        Future<Void> done = Future.succeededFuture();
+        for (RegistrationInfo own : subscriptions.keySet()) {
+            if (address.equals(subscriptions.get(own)) && !listed.contains(own)) {
+                done = done.compose(_ -> Future.future(result -> super.addRegistration(address, own, result)));
+            }
+        }
+        for (RegistrationInfo entry : listed) {
+            if (isObsolete(entry)) {
+                done = done.compose(_ -> Future.future(result -> super.removeRegistration(address, entry, result)));
+            }
+        }
+        return done;
+    }
+
+    private boolean isObsolete(RegistrationInfo entry) {
+        return entry.nodeId().equals(getNodeId())
+                ? !subscriptions.containsKey(entry)
+                : !getNodes().contains(entry.nodeId());
     }
 
     // ------------------------------------------------------------------ members

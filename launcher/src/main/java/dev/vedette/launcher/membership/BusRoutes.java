@@ -1,6 +1,8 @@
 package dev.vedette.launcher.membership;
 
 import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
@@ -44,9 +46,28 @@ final class BusRoutes implements RegistrationListener {
             Completable<List<RegistrationInfo>> result,
             Consumer<Completable<List<RegistrationInfo>>> hazelcast) {
         List<RegistrationInfo> remembered = known.of(address);
-        if (!remembered.isEmpty()) {
+        if (remembered.isEmpty()) {
+            read(address, hazelcast)
+                    .map(listed -> {
+                        List<RegistrationInfo> current = known.of(address);
+                        // An empty update can be a failed read, so the waiting messages go to the reply's subscribers.
+                        return current.isEmpty() ? listed : current;
+                    })
+                    .onComplete(result);
+        } else {
             result.succeed(remembered);
+            refresh(address, hazelcast);
         }
+    }
+
+    /** Reads an address's subscribers and updates the bus. Returns Hazelcast's list. */
+    Future<List<RegistrationInfo>> refresh(String address, Consumer<Completable<List<RegistrationInfo>>> hazelcast) {
+        return read(address, hazelcast).andThen(_ -> notifyBus(address));
+    }
+
+    private Future<List<RegistrationInfo>> read(
+            String address, Consumer<Completable<List<RegistrationInfo>>> hazelcast) {
+        Promise<List<RegistrationInfo>> reply = Promise.promise();
         Object lookup = new Object();
         lookups.put(address, lookup);
         hazelcast.accept((listed, failure) -> {
@@ -55,16 +76,9 @@ final class BusRoutes implements RegistrationListener {
                     known.list(address, listed, nowMillis());
                 }
             }
-            if (!remembered.isEmpty()) {
-                notifyBus(address);
-            } else if (failure == null) {
-                List<RegistrationInfo> current = known.of(address);
-                // An empty update can be a failed read, so the waiting messages go to the reply's subscribers.
-                result.succeed(current.isEmpty() ? listed : current);
-            } else {
-                result.fail(failure);
-            }
+            reply.complete(listed, failure);
         });
+        return reply.future();
     }
 
     void locate(String node, NodeInfo place) {
@@ -89,15 +103,9 @@ final class BusRoutes implements RegistrationListener {
         notifyBus(event.address());
     }
 
-    /**
-     * Makes the bus look up each address again, because updates can be lost with a member. The bus ignores this event
-     * itself, but an empty update evicts an address from its cache.
-     */
     @Override
     public void registrationsLost() {
-        for (String address : known.addresses()) {
-            bus.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
-        }
+        bus.registrationsLost();
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,36 +46,6 @@ public final class ClusterFile {
 
     /** The size of the port range shared by a host's event buses. */
     static final int BUS_PORTS = 10;
-
-    /** The property for the number of ports to probe on a host that is listed without a port. */
-    private static final String PORTS_TO_TRY = "hazelcast.tcp.join.port.try.count";
-
-    private static final int PORTS_TO_TRY_MAX = 20;
-
-    /**
-     * Overrides for Hazelcast's defaults, which assume large heaps and long timeouts. Do not add settings that members
-     * compare on joining, such as the partition count: existing clusters use Hazelcast's defaults for those.
-     */
-    private static final Map<String, String> DEFAULTS = Map.ofEntries(
-            Map.entry("hazelcast.logging.type", "jdk"),
-            Map.entry("hazelcast.phone.home.enabled", "false"),
-            Map.entry("hazelcast.shutdownhook.enabled", "false"),
-            Map.entry("hazelcast.socket.bind.any", "false"),
-            Map.entry("hazelcast.wait.seconds.before.join", "0"),
-            Map.entry("hazelcast.max.wait.seconds.before.join", "0"),
-            // A connection attempt during a partition must not outlast it. The kernel's SYN backoff grows to a minute.
-            Map.entry("hazelcast.socket.connect.timeout.seconds", "2"),
-            // Detect dead members quickly. Vedette's safety does not depend on this detection.
-            Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
-            Map.entry("hazelcast.max.no.heartbeat.seconds", "10"),
-            Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
-            Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
-            // Vert.x would keep a stale list of an address's subscribers until their next change.
-            Map.entry("hazelcast.partition.migration.stale.read.disabled", "true"),
-            Map.entry("hazelcast.operation.thread.count", "2"),
-            Map.entry("hazelcast.operation.generic.thread.count", "2"),
-            Map.entry("hazelcast.io.thread.count", "1"),
-            Map.entry("hazelcast.event.thread.count", "1"));
 
     private static final Pattern ELEMENT_IN_MESSAGE = Pattern.compile("element '(?:\\{\"[^\"]*\":)?([^'}]+)}?'");
 
@@ -119,21 +88,11 @@ public final class ClusterFile {
         try {
             checkXml(text);
             config = new XmlConfigBuilder(new ByteArrayInputStream(text)).build();
+            ClusterDefaults.apply(config);
         } catch (SAXParseException e) {
             throw unusable(path, "line " + e.getLineNumber() + ": " + e.getMessage(), e);
         } catch (SAXException | IOException | RuntimeException e) {
             throw unusable(path, reason(e, text), e);
-        }
-        DEFAULTS.forEach((name, value) -> {
-            if (config.getProperty(name) == null) {
-                config.setProperty(name, value);
-            }
-        });
-        if (config.getProperty(PORTS_TO_TRY) == null) {
-            config.setProperty(
-                    PORTS_TO_TRY,
-                    Integer.toString(
-                            Math.min(PORTS_TO_TRY_MAX, config.getNetworkConfig().getPortCount())));
         }
         checkInterfaces(path, config);
         if (config.getAdvancedNetworkConfig().isEnabled()) {

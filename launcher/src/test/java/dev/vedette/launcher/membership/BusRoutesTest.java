@@ -71,11 +71,11 @@ class BusRoutesTest {
     }
 
     @Test
-    void theLossOfAMemberRefreshesTheSubscribersWithoutDelayingMessages() {
+    void aRefreshRepairsALostUpdateWithoutDelayingMessages() {
         publish();
         replies.getFirst().succeed(OLDER);
 
-        routes.registrationsLost();
+        routes.refresh(ADDRESS, replies::add);
 
         assertEquals(Set.of("first"), publish());
         replies.get(1).succeed(NEWER);
