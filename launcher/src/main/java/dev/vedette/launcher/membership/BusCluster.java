@@ -49,6 +49,9 @@ final class BusCluster extends HazelcastClusterManager {
     /** The address of each of this node's subscriptions. */
     private final Map<RegistrationInfo, String> subscriptions = new ConcurrentHashMap<>();
 
+    /** When a repair first found each subscriber that is not a member, by bus node ID. */
+    private final Map<String, Long> absentSince = new ConcurrentHashMap<>();
+
     private final KnownSubscribers known = new KnownSubscribers();
     private volatile @Nullable BusRoutes routes;
 
@@ -144,21 +147,35 @@ final class BusCluster extends HazelcastClusterManager {
         Future<Void> done = Future.succeededFuture();
         for (RegistrationInfo own : subscriptions.keySet()) {
             if (address.equals(subscriptions.get(own)) && !listed.contains(own)) {
-                done = done.compose(_ -> Future.future(result -> super.addRegistration(address, own, result)));
+                // The consumer can unsubscribe while its entry is restored.
+                done = done.compose(_ -> Future.<Void>future(result -> super.addRegistration(address, own, result)))
+                        .compose(_ -> removeIfObsolete(address, own));
             }
         }
         for (RegistrationInfo entry : listed) {
-            if (isObsolete(entry)) {
-                done = done.compose(_ -> Future.future(result -> super.removeRegistration(address, entry, result)));
-            }
+            done = done.compose(_ -> removeIfObsolete(address, entry));
         }
         return done;
     }
 
-    private boolean isObsolete(RegistrationInfo entry) {
-        return entry.nodeId().equals(getNodeId())
-                ? !subscriptions.containsKey(entry)
-                : !getNodes().contains(entry.nodeId());
+    private Future<Void> removeIfObsolete(String address, RegistrationInfo entry) {
+        boolean obsolete =
+                entry.nodeId().equals(getNodeId()) ? !subscriptions.containsKey(entry) : isGone(entry.nodeId());
+        return obsolete
+                ? Future.future(result -> super.removeRegistration(address, entry, result))
+                : Future.succeededFuture();
+    }
+
+    /** A subscriber that is not a member gets time to finish its join or merge. */
+    private boolean isGone(String node) {
+        long now = System.nanoTime();
+        long grace = TimeUnit.SECONDS.toNanos(MOVE_SECONDS_MAX);
+        absentSince.values().removeIf(since -> now - since > 2 * grace);
+        if (getNodes().contains(node)) {
+            absentSince.remove(node);
+            return false;
+        }
+        return now - absentSince.computeIfAbsent(node, _ -> now) > grace;
     }
 
     // ------------------------------------------------------------------ members

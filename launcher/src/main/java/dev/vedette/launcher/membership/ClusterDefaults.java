@@ -53,9 +53,14 @@ final class ClusterDefaults {
         // A lost operation blocks the event bus until it times out. One to a dead member should last until its removal.
         int seconds =
                 Math.clamp(Long.parseLong(config.getProperty(HEARTBEAT_TIMEOUT)), CALL_SECONDS_MIN, CALL_SECONDS_MAX);
-        setIfAbsent(config, "hazelcast.operation.call.timeout.millis", TimeUnit.SECONDS.toMillis(seconds));
-        setIfAbsent(config, "hazelcast.partition.migration.timeout", seconds);
-        setIfAbsent(config, "hazelcast.mastership.claim.timeout.seconds", 2 * seconds);
+        setTimeout(config, "hazelcast.operation.call.timeout.millis", TimeUnit.SECONDS.toMillis(seconds));
+        setTimeout(config, "hazelcast.partition.migration.timeout", seconds);
+        setTimeout(config, "hazelcast.mastership.claim.timeout.seconds", 2L * seconds);
+    }
+
+    /** Keeps a timeout that is set as a system property, which the configuration would override. */
+    private static void setTimeout(Config config, String name, long value) {
+        setIfAbsent(config, name, System.getProperty(name, Long.toString(value)));
     }
 
     private static void setIfAbsent(Config config, String name, Object value) {

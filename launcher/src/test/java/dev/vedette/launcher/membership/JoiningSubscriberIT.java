@@ -82,6 +82,7 @@ class JoiningSubscriberIT {
         } else {
             assertEquals(2, hazelcast.getMap("__vertx.nodeInfo").size());
             hazelcast.getMap("__vertx.nodeInfo").clear();
+            Eventually.equal("the bus addresses", 2, hazelcast.getMap("__vertx.nodeInfo")::size);
         }
 
         awaitRoutes();
@@ -97,11 +98,13 @@ class JoiningSubscriberIT {
                 members.getFirst().hazelcast().getMultiMap("__vertx.subs");
         HazelcastRegistrationInfo live = entries.get("news").iterator().next();
         String node = own ? live.unwrap().nodeId() : "departed";
+        long start = System.nanoTime();
 
         assertTrue(
                 entries.put("news", new HazelcastRegistrationInfo(new RegistrationInfo(node, Long.MAX_VALUE, false))));
 
         Eventually.equal("the entries", List.of(live), () -> List.copyOf(entries.get("news")));
+        assertTrue(own || System.nanoTime() - start > TimeUnit.SECONDS.toNanos(30), "another node has time to join");
     }
 
     private void join(Path file) throws Exception {
