@@ -51,11 +51,20 @@ final class ClusterDefaults {
                 Math.min(PORTS_TO_TRY_MAX, config.getNetworkConfig().getPortCount()));
 
         // A lost operation blocks the event bus until it times out. One to a dead member should last until its removal.
-        int seconds =
-                Math.clamp(Long.parseLong(config.getProperty(HEARTBEAT_TIMEOUT)), CALL_SECONDS_MIN, CALL_SECONDS_MAX);
+        int seconds = Math.clamp(heartbeatSeconds(config), CALL_SECONDS_MIN, CALL_SECONDS_MAX);
         setTimeout(config, "hazelcast.operation.call.timeout.millis", TimeUnit.SECONDS.toMillis(seconds));
         setTimeout(config, "hazelcast.partition.migration.timeout", seconds);
         setTimeout(config, "hazelcast.mastership.claim.timeout.seconds", 2L * seconds);
+    }
+
+    private static long heartbeatSeconds(Config config) {
+        String given = config.getProperty(HEARTBEAT_TIMEOUT);
+        try {
+            return Long.parseLong(given);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "the property " + HEARTBEAT_TIMEOUT + " must be an integer, but is '" + given + "'", e);
+        }
     }
 
     /** Keeps a timeout that is set as a system property, which the configuration would override. */
