@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
         "UnsynchronizedOverridesSynchronized") // Hazelcast announces a merge while a clean-up may hold the lock
 final class BusCluster extends HazelcastClusterManager {
 
-    private static final long MOVE_SECONDS_MAX = 30;
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int PROBES_PER_REPAIR = 5;
 
@@ -46,12 +45,7 @@ final class BusCluster extends HazelcastClusterManager {
     /** The members that are moving to the merged cluster, by bus node ID. */
     private final Map<String, Member> moving = new ConcurrentHashMap<>();
 
-    /** The address of each of this node's subscriptions. */
-    private final Map<RegistrationInfo, String> subscriptions = new ConcurrentHashMap<>();
-
-    /** When a repair first found each subscriber that is not a member, by bus node ID. */
-    private final Map<String, Long> absentSince = new ConcurrentHashMap<>();
-
+    private final BusRepair repair = new BusRepair(this, new HazelcastEntries());
     private final KnownSubscribers known = new KnownSubscribers();
     private volatile @Nullable BusRoutes routes;
 
@@ -79,13 +73,13 @@ final class BusCluster extends HazelcastClusterManager {
 
     @Override
     public void addRegistration(String address, RegistrationInfo own, Completable<Void> result) {
-        subscriptions.put(own, address);
+        repair.subscribed(address, own);
         super.addRegistration(address, own, result);
     }
 
     @Override
     public void removeRegistration(String address, RegistrationInfo own, Completable<Void> result) {
-        subscriptions.remove(own);
+        repair.unsubscribed(own);
         known.remove(address, own);
         super.removeRegistration(address, own, result);
     }
@@ -113,10 +107,11 @@ final class BusCluster extends HazelcastClusterManager {
     }
 
     private void maintainRoutes(NodeInfo own) {
-        Future<Void> repair = Future.succeededFuture();
+        Future<Void> repaired = Future.succeededFuture();
         for (long round = 1; isActive(); round++) {
-            if (round % PROBES_PER_REPAIR == 0 && repair.isComplete()) {
-                repair = repair(own);
+            if (round % PROBES_PER_REPAIR == 0 && repaired.isComplete()) {
+                repaired = Future.<Void>future(result -> super.setNodeInfo(own, result))
+                        .compose(_ -> repair.run(known.addresses()));
             }
             try {
                 routes().probe();
@@ -128,54 +123,22 @@ final class BusCluster extends HazelcastClusterManager {
         }
     }
 
-    /**
-     * Corrects Hazelcast's entries and the cached subscribers, because Vert.x never repeats a failed or lost update. The
-     * operations run one at a time, since each blocks a worker thread. After a failure, the next repair starts again.
-     */
-    private Future<Void> repair(NodeInfo own) {
-        Set<String> addresses = new LinkedHashSet<>(subscriptions.values());
-        addresses.addAll(known.addresses());
-        Future<Void> done = Future.future(result -> super.setNodeInfo(own, result));
-        for (String address : addresses) {
-            done = done.compose(_ -> routes().refresh(address, listed -> super.getRegistrations(address, listed)))
-                    .compose(listed -> correct(address, listed));
-        }
-        return done;
-    }
+    private final class HazelcastEntries implements BusRepair.Entries {
 
-    private Future<Void> correct(String address, List<RegistrationInfo> listed) {
-        Future<Void> done = Future.succeededFuture();
-        for (RegistrationInfo own : subscriptions.keySet()) {
-            if (address.equals(subscriptions.get(own)) && !listed.contains(own)) {
-                // The consumer can unsubscribe while its entry is restored.
-                done = done.compose(_ -> Future.<Void>future(result -> super.addRegistration(address, own, result)))
-                        .compose(_ -> removeIfObsolete(address, own));
-            }
+        @Override
+        public Future<List<RegistrationInfo>> refresh(String address) {
+            return routes().refresh(address, listed -> BusCluster.super.getRegistrations(address, listed));
         }
-        for (RegistrationInfo entry : listed) {
-            done = done.compose(_ -> removeIfObsolete(address, entry));
-        }
-        return done;
-    }
 
-    private Future<Void> removeIfObsolete(String address, RegistrationInfo entry) {
-        boolean obsolete =
-                entry.nodeId().equals(getNodeId()) ? !subscriptions.containsKey(entry) : isGone(entry.nodeId());
-        return obsolete
-                ? Future.future(result -> super.removeRegistration(address, entry, result))
-                : Future.succeededFuture();
-    }
-
-    /** A subscriber that is not a member gets time to finish its join or merge. */
-    private boolean isGone(String node) {
-        long now = System.nanoTime();
-        long grace = TimeUnit.SECONDS.toNanos(MOVE_SECONDS_MAX);
-        absentSince.values().removeIf(since -> now - since > 2 * grace);
-        if (getNodes().contains(node)) {
-            absentSince.remove(node);
-            return false;
+        @Override
+        public Future<Void> add(String address, RegistrationInfo entry) {
+            return Future.future(result -> BusCluster.super.addRegistration(address, entry, result));
         }
-        return now - absentSince.computeIfAbsent(node, _ -> now) > grace;
+
+        @Override
+        public Future<Void> remove(String address, RegistrationInfo entry) {
+            return Future.future(result -> BusCluster.super.removeRegistration(address, entry, result));
+        }
     }
 
     // ------------------------------------------------------------------ members
@@ -208,12 +171,13 @@ final class BusCluster extends HazelcastClusterManager {
     private void expect(Member member) {
         String name = nameOf(member);
         moving.put(name, member);
-        CompletableFuture.delayedExecutor(MOVE_SECONDS_MAX, TimeUnit.SECONDS).execute(() -> {
-            if (moving.remove(name, member) && isActive()) {
-                memberRemoved(
-                        new MembershipEvent(cluster, member, MembershipEvent.MEMBER_REMOVED, cluster.getMembers()));
-            }
-        });
+        CompletableFuture.delayedExecutor(BusRepair.JOIN_SECONDS_MAX, TimeUnit.SECONDS)
+                .execute(() -> {
+                    if (moving.remove(name, member) && isActive()) {
+                        memberRemoved(new MembershipEvent(
+                                cluster, member, MembershipEvent.MEMBER_REMOVED, cluster.getMembers()));
+                    }
+                });
     }
 
     private static String nameOf(Member member) {
