@@ -28,7 +28,8 @@ class ClusterSecretTest {
     private String refusal(String text) {
         String message =
                 String.valueOf(assertThrows(IOException.class, () -> read(text)).getMessage());
-        assertFalse(message.contains("0123"), message);
+        // The random name of the directory can contain the same digits as the secret.
+        assertFalse(message.replace(directory.toString(), "").contains("0123"), message);
         assertEquals(1, message.lines().count(), message);
         return message.substring(message.indexOf(": ") + 2);
     }
