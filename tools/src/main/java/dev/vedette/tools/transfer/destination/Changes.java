@@ -1,6 +1,5 @@
 package dev.vedette.tools.transfer.destination;
 
-import dev.vedette.file.Fsync;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.FunctionLibraries;
@@ -11,10 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -22,9 +20,6 @@ import java.util.TreeSet;
  * backups before it is changed, so that the list is complete after SIGKILL too. Thread-safe.
  */
 public final class Changes {
-
-    /** Each line has a kind, a space and a URL-encoded name. */
-    private static final String FILE_NAME = "changed.txt";
 
     /** The kinds of named things. */
     public enum Kind {
@@ -34,13 +29,14 @@ public final class Changes {
         ALIAS
     }
 
-    private final Set<String> lines = new TreeSet<>();
+    private final SortedSet<String> lines = new TreeSet<>();
     private final List<Path> files = new ArrayList<>();
 
     public static Changes read(Path backup) throws ToolException {
         try {
             Changes changes = new Changes();
-            changes.lines.addAll(Files.readAllLines(backup.resolve(FILE_NAME)));
+            Path file = backup.resolve(ChangesFile.NAME);
+            changes.lines.addAll(ChangesFile.parse(file, ByteText.of(Files.readAllBytes(file))));
             return changes;
         } catch (IOException failure) {
             throw ToolException.failed("--undo needs the backup that a transfer has taken of its target", failure);
@@ -48,9 +44,9 @@ public final class Changes {
     }
 
     public synchronized void keepIn(Path backup) throws IOException {
-        files.add(Files.write(backup.resolve(FILE_NAME), lines));
-        Fsync.path(files.getLast());
-        Fsync.path(backup);
+        Path file = backup.resolve(ChangesFile.NAME);
+        ChangesFile.write(file, lines);
+        files.add(file);
     }
 
     /** Records the subject of a command that is about to be sent to all masters. */
@@ -81,9 +77,14 @@ public final class Changes {
 
     private synchronized void add(Kind kind, String name) throws ToolException {
         String line = kind + " " + URLEncoder.encode(name, StandardCharsets.ISO_8859_1);
-        for (Path file : lines.contains(line) ? List.<Path>of() : files) {
+        if (lines.contains(line)) {
+            return;
+        }
+        SortedSet<String> extended = new TreeSet<>(lines);
+        extended.add(line);
+        for (Path file : files) {
             try {
-                Fsync.path(Files.writeString(file, line + "\n", StandardOpenOption.APPEND));
+                ChangesFile.write(file, extended);
             } catch (NoSuchFileException deleted) {
                 // The operator no longer needs this backup.
             } catch (IOException failure) {
