@@ -167,8 +167,10 @@ final class ForwardCommand implements Callable<Integer> {
             addresses.add(ConnectionOptions.parse(sentinel, SentinelConfig.DEFAULT_PORT));
         }
         Login ofServers = access.serverLogin();
-        Login given = Login.ofText(sentinelUser, CredentialOptions.secret(sentinelPassword, sentinelPasswordFile));
-        Login ofSentinels = given.password() != null ? given : new Login(given.user(), ofServers.password(), true);
+        Login given = CredentialOptions.login(sentinelUser, sentinelPassword, sentinelPasswordFile);
+        Login ofSentinels = given.password() != null
+                ? given
+                : new Login(given.user(), ofServers.password(), true, ofServers.doubt());
         int limit = (int) Math.min(maxClients, ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
         return new ForwarderOptions(
                 ByteText.encode(masterName),

@@ -28,7 +28,7 @@ class PagedValueIT {
             for (String type : List.of("string", "list", "zset", "set", "hash", "stream")) {
                 commands.set(0);
                 ValueHash hash = new ValueHash();
-                assertTrue(new PagedValue(server, type, hash, _ -> false).read(PagedValue.PAGE_BYTES));
+                assertTrue(new PagedValue(server, type, hash, _ -> false).read(type, new ValueSize(SIZE, SIZE)));
                 assertEquals(type, hash.state(-1).type());
             }
         }

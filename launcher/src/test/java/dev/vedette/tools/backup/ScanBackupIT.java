@@ -30,7 +30,9 @@ class ScanBackupIT {
                 Connector connector = new Connector(new CredentialOptions())) {
             StringWriter output = new StringWriter();
             VerifiedRdb file = new ScanBackup(
-                            connector.open(Endpoint.of("127.0.0.1", server.port())), directory.resolve("scan.rdb"))
+                            connector,
+                            connector.open(Endpoint.of("127.0.0.1", server.port())),
+                            directory.resolve("scan.rdb"))
                     .writeVerified(new PrintWriter(output));
             assertEquals(2, file.keys());
             assertEquals(12, file.version());

@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 /** A fake server on the loopback address, for states that a real one cannot be held in. Arguments must have no newlines. */
 final class ScriptedServer implements AutoCloseable {
 
+    /** Closes the connection instead of replying. */
+    static final String CLOSE = "close";
+
     private static final int IDLE_MILLIS = 20;
 
     private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -26,7 +29,7 @@ final class ScriptedServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param replies returns the encoded reply to a command
+     * @param replies returns the encoded reply to a command, or {@link #CLOSE}
      * @param afterPsync returns the next bytes for a connection that has sent PSYNC, and is called until that closes
      */
     ScriptedServer(Function<List<String>, String> replies, Supplier<String> afterPsync) throws IOException {
@@ -68,6 +71,9 @@ final class ScriptedServer implements AutoCloseable {
                     reply = replies.apply(command);
                 } catch (SocketTimeoutException idle) {
                     reply = afterPsync.get();
+                }
+                if (reply.equals(CLOSE)) {
+                    return;
                 }
                 socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
             }

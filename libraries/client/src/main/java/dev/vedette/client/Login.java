@@ -14,19 +14,28 @@ import org.jspecify.annotations.Nullable;
  * @param user null for the default user
  * @param password null for none
  * @param optional whether to accept a server that rejects AUTH because it requires no password
+ * @param doubt the likely cause of a rejection, such as an empty password file; null if none is known
  */
-public record Login(@Nullable String user, @Nullable String password, boolean optional) {
+public record Login(
+        @Nullable String user,
+        @Nullable String password,
+        boolean optional,
+        @Nullable String doubt) {
 
     /** Sends no AUTH. */
     public static final Login NONE = new Login(null, null, false);
 
-    /** The server rejected the credentials. The message is its error reply. */
+    /** The server rejected the credentials. The message starts with its error reply. */
     public static final class RejectedException extends IOException {
         private static final long serialVersionUID = 1;
 
         private RejectedException(String error) {
             super(error);
         }
+    }
+
+    public Login(@Nullable String user, @Nullable String password, boolean optional) {
+        this(user, password, optional, null);
     }
 
     /** Returns credentials that are sent as UTF-8 and that the server must accept. */
@@ -37,6 +46,15 @@ public record Login(@Nullable String user, @Nullable String password, boolean op
                 false);
     }
 
+    public Login withDoubt(@Nullable String cause) {
+        return new Login(user, password, optional, cause);
+    }
+
+    /** Appends any {@link #doubt} to the message about a rejection. */
+    public String explain(@Nullable String rejection) {
+        return rejection + (doubt == null ? "" : " (" + doubt + ")");
+    }
+
     Future<Connection> authenticate(Connection connection) {
         if (user == null && password == null) {
             return Future.succeededFuture(connection);
@@ -45,7 +63,7 @@ public record Login(@Nullable String user, @Nullable String password, boolean op
         return connection
                 .send(user == null ? List.of("AUTH", secret) : List.of("AUTH", user, secret))
                 .compose(reply -> reply instanceof Reply.Error(String error) && !tolerates(error)
-                        ? Future.failedFuture(new RejectedException(withoutArguments(error)))
+                        ? Future.failedFuture(new RejectedException(explain(withoutArguments(error))))
                         : Future.succeededFuture(connection));
     }
 

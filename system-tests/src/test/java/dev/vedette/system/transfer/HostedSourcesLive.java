@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Import, backup and check of sources that forbid replication and CONFIG. */
 class HostedSourcesLive extends ImportFixture {
@@ -150,7 +152,28 @@ class HostedSourcesLive extends ImportFixture {
         assertEquals("1", TestClient.text(target.port(), "GET", "a"));
     }
 
-    private static ToolRun process(int status, Object... arguments) {
-        return new ToolRun(true, ToolRun.FINISH).expect(status, arguments);
+    @ParameterizedTest
+    @ValueSource(strings = {"ERR Command disallowed", RefusingProxy.CLOSE})
+    void aRefusalNeedsNoParticularWording(String refusal) throws IOException {
+        Node source = sources.startServer();
+        Node target = targets.startServer();
+        Side.of(source).fill("first", 100, new Random(1));
+        Set<String> refused = Set.of(
+                "PSYNC",
+                "SYNC",
+                "REPLCONF",
+                "CONFIG",
+                "MODULE",
+                "FT._LIST",
+                "MEMORY",
+                "CLIENT",
+                "COMMAND",
+                "ACL",
+                "PSUBSCRIBE");
+        try (RefusingProxy proxy = new RefusingProxy(source.port(), refused, refusal)) {
+            assertPrinted(process(0, "check", "--source", proxy.address()), "keys: 100");
+            runImport(0, target.address(), "--from", proxy.address());
+        }
+        assertCopied(source, target);
     }
 }

@@ -68,6 +68,10 @@ abstract class ImportFixture {
         return runImport(status, "[1/5]", (_, _) -> {}, arguments);
     }
 
+    static ToolRun process(int status, Object... arguments) {
+        return new ToolRun(true, ToolRun.FINISH).expect(status, arguments);
+    }
+
     /** Runs commands, separated by semicolons, which must succeed. */
     static void send(Node node, String commands) throws IOException {
         List<String> all = List.of(commands.split(";", -1));

@@ -1,7 +1,6 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.client.Endpoint;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -49,30 +48,39 @@ public final class BackupCommand extends Tool {
         try (Staging staging = Staging.in(DurableFiles.parent(file), "backup");
                 Connector connector = new Connector(connection, true)) {
             Endpoint source = connector.locate();
-            RawConnection server = connector.openForSync(source);
             Path partial = staging.file("partial");
-            SlotSet owned = ShardMark.slotsOf(server);
-            VerifiedRdb snapshot = scan
-                    ? new ScanBackup(connector.open(source), partial).writeVerified(out)
-                    : SnapshotDownload.to(partial, server, connector.saveWatch(source, out))
-                            .verified();
+            connector.budget(source).sample();
+            SlotSet owned = ShardMark.slotsOf(connector, source);
+            VerifiedRdb snapshot = read(connector, source, partial, out);
             long keys = snapshot.keys();
             SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;
             boolean oneShard = ShardMark.write(snapshot, slots);
             DurableFiles.requireReplaceable(file, force);
             DurableFiles.publish(partial, file);
             out.println("Backed up " + keys + (keys == 1 ? " key (" : " keys (") + Files.size(file) + " bytes) from "
-                    + server.address() + " to " + file);
+                    + source + " to " + file);
             if (oneShard) {
                 out.println("Warning: the backup holds " + ShardMark.describe(slots)
                         + (owned == null ? ", judging by its keys, because CLUSTER NODES was refused" : "")
                         + ". Use 'vedette cluster backup' for all shards.");
             }
             return 0;
-        } catch (ToolException failure) {
-            throw SnapshotDownload.advised(failure);
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);
+        }
+    }
+
+    private VerifiedRdb read(Connector connector, Endpoint source, Path file, PrintWriter out)
+            throws IOException, ToolException {
+        try {
+            return scan
+                    ? new ScanBackup(connector, connector.open(source), file).writeVerified(out)
+                    : SnapshotDownload.to(file, connector.openForSync(source), connector.saveWatch(source, out))
+                            .verified();
+        } catch (ToolException failure) {
+            throw SnapshotDownload.advised(failure, connector, source);
+        } finally {
+            connector.reportEvictions(out);
         }
     }
 }

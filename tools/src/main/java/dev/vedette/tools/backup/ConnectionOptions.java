@@ -1,7 +1,6 @@
 package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.backup.CredentialOptions.require;
-import static dev.vedette.tools.backup.CredentialOptions.secret;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
@@ -117,7 +116,7 @@ public final class ConnectionOptions {
     }
 
     public Login sentinelLogin() throws ToolException {
-        return Login.ofText(sentinelUser, secret(sentinelPassword, sentinelPasswordFile));
+        return CredentialOptions.login(sentinelUser, sentinelPassword, sentinelPasswordFile);
     }
 
     /** Returns the server that the options select without a sentinel. */

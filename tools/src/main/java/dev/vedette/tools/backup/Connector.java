@@ -19,10 +19,12 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,7 @@ public final class Connector implements AutoCloseable {
     private final ConnectionOptions options;
     private final @Nullable Encryption encryption;
     private final Set<RawConnection> streams = ConcurrentHashMap.newKeySet();
+    private final Map<Endpoint, ReadBudget> budgets = new ConcurrentHashMap<>();
 
     // Created on first use, because a backup needs neither.
     private @Nullable Vertx vertx;
@@ -76,28 +79,63 @@ public final class Connector implements AutoCloseable {
         try {
             return BlockingConnection.open(client(), server, login, Math.min(timeoutMillis(), timeoutMillisMax));
         } catch (IOException failure) {
-            throw ToolException.failed("cannot connect to " + failure.getMessage());
+            String message = "cannot connect to " + failure.getMessage();
+            throw failure.getCause() instanceof ExecutionException wrapper
+                            && wrapper.getCause() instanceof Login.RejectedException rejected
+                    ? loginFailure(message, rejected)
+                    : ToolException.failed(message);
         }
     }
 
     /** Like {@link #open(Endpoint)}, for PSYNC and SYNC, whose transfer and stream are not replies. */
     public RawConnection openForSync(Endpoint server) throws ToolException {
+        return openRaw(server, Long.MAX_VALUE);
+    }
+
+    RawConnection openRaw(Endpoint server, long timeoutMillisMax) throws ToolException {
         Login login = options.access.serverLogin();
+        long timeoutMillis = Math.min(timeoutMillis(), timeoutMillisMax);
         try {
-            RawConnection stream = connectRaw(server);
+            RawConnection stream = connectRaw(server, Duration.ofMillis(Math.min(timeoutMillis, CONNECT_MILLIS)));
             streams.removeIf(earlier -> !earlier.channel().isOpen());
             streams.add(stream);
-            stream.setTimeout(Duration.ofMillis(timeoutMillis()));
+            stream.setTimeout(Duration.ofMillis(timeoutMillis));
             stream.limitReplies(LIMITS.lineBytes());
             stream.login(login.user(), login.password());
             return stream;
+        } catch (RawConnection.LoginException rejected) {
+            throw loginFailure("cannot connect to " + server + ": " + login.explain(rejected.getMessage()), rejected);
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect to " + server + ": " + failure.getMessage());
         }
     }
 
-    private RawConnection connectRaw(Endpoint server) throws IOException {
-        Duration timeout = Duration.ofMillis(Math.min(timeoutMillis(), CONNECT_MILLIS));
+    /** A server with too many clients also replies to AUTH with an error. */
+    private static ToolException loginFailure(String message, IOException rejection) {
+        return ErrorKind.mayPass(String.valueOf(rejection.getMessage()))
+                ? ToolException.failed(message)
+                : ToolException.permanent(message);
+    }
+
+    /** Returns the budget for reading this server. Its evictions are counted from its first observation. Thread-safe. */
+    public ReadBudget budget(Endpoint server) {
+        return budgets.computeIfAbsent(server, _ -> new ReadBudget(this, server));
+    }
+
+    /** Queries the servers that were read, and returns a sentence for each that has evicted keys meanwhile, or may have. */
+    public List<String> evictions() {
+        return budgets.values().stream()
+                .flatMap(budget -> budget.describeEvictions().stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Prints the {@link #evictions} as warnings. A command calls this after a failure too. */
+    public void reportEvictions(PrintWriter out) {
+        evictions().forEach(sentence -> out.println("Warning: " + sentence));
+    }
+
+    private RawConnection connectRaw(Endpoint server, Duration timeout) throws IOException {
         RawConnection.Tls tls = encryption == null ? null : BlockingTls.of(encryption)::handshake;
         try {
             return switch (server) {

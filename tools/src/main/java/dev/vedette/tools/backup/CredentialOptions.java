@@ -138,9 +138,44 @@ public final class CredentialOptions {
     }
 
     public Login serverLogin() throws ToolException {
-        String given = secret(password, passwordFile);
+        Login given = login(user, password, passwordFile);
         String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
-        return Login.ofText(user, given != null || inherited.isEmpty() ? given : inherited);
+        return given.password() != null || inherited.isEmpty() ? given : Login.ofText(user, inherited);
+    }
+
+    /** Returns the credentials with the password from the argument or the file. A rejection then names any flaw of the file. */
+    public static Login login(@Nullable String user, @Nullable String argument, @Nullable Path file)
+            throws ToolException {
+        String secret = secret(argument, file);
+        return Login.ofText(user, secret).withDoubt(flaw(secret, file));
+    }
+
+    /** Such a password may be right, so it is used as it is, and mentioned only if it fails. */
+    private static @Nullable String flaw(@Nullable String secret, @Nullable Path file) {
+        if (file == null || secret == null) {
+            return null;
+        } else if (secret.isEmpty()) {
+            return "the password file " + file + " is empty";
+        } else if (isSpace(secret.charAt(secret.length() - 1))) {
+            return "the password file " + file + " has trailing spaces, which count as part of the password";
+        } else if (isSpace(secret.charAt(0))) {
+            return "the password file " + file + " has leading spaces, which count as part of the password";
+        }
+        return null;
+    }
+
+    /** Includes tabs, and the no-break space of text that was copied from a web page. */
+    private static boolean isSpace(char character) {
+        return Character.isWhitespace(character) || Character.isSpaceChar(character);
+    }
+
+    /** Appends any flaw of the key's password file to the message about a failed TLS setup. */
+    public String explainTls(String failure) {
+        try {
+            return login(null, null, keyPasswordFile).explain(failure);
+        } catch (ToolException unreadable) {
+            return failure;
+        }
     }
 
     /** Returns the first line of the file, or the argument if there is no file. */
@@ -188,7 +223,8 @@ public final class CredentialOptions {
         try {
             return Encryption.ofClient(caFile, identity(null));
         } catch (TlsException invalid) {
-            throw ToolException.failed("cannot set up TLS", invalid);
+            ToolException failure = ToolException.failed("cannot set up TLS", invalid);
+            throw failure.withMessage(explainTls(String.valueOf(failure.getMessage())));
         }
     }
 }

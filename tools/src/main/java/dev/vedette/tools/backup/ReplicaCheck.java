@@ -34,7 +34,11 @@ final class ReplicaCheck {
     static int run(String address, CredentialOptions access, PrintWriter out) throws ToolException {
         try (Connector connector = new Connector(access)) {
             ReplicaCheck check = new ReplicaCheck(connector, out);
-            check.deployment(ServerReader.open(connector, endpoint(address)));
+            try {
+                check.deployment(ServerReader.open(connector, endpoint(address)));
+            } finally {
+                connector.reportEvictions(out);
+            }
             if (check.visited.isEmpty()) {
                 throw ToolException.refused(address + " has no replica to compare with");
             }
@@ -58,7 +62,12 @@ final class ReplicaCheck {
                                     .map(ServerReader::runId)
                                     .noneMatch(runId::equals),
                     subject + " are the same server or cluster; to check its replicas, specify one address");
-            return new ReplicaCheck(toSource, out).report(subject, source, target);
+            try {
+                return new ReplicaCheck(toSource, out).report(subject, source, target);
+            } finally {
+                toSource.reportEvictions(out);
+                toTarget.reportEvictions(out);
+            }
         }
     }
 

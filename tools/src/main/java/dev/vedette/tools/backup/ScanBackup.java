@@ -9,7 +9,6 @@ import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.RdbWriter;
-import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -24,9 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Writes a server's data to one RDB file with SCAN and DUMP, for a server that forbids replication. The file is not of one
@@ -38,12 +35,8 @@ public final class ScanBackup {
     public static final String OPTION =
             "Read the keys with SCAN and DUMP, if replication is forbidden. The backup is then not of one instant.";
 
-    private static final Pattern FORBIDDEN =
-            Pattern.compile("NOPERM|ERR (?i)(unknown|.*(not allowed|disabled|not supported|unsupported))");
-    private static final String KEYS_PER_READ = "200";
     private static final long NEW_KEYS_MIN = 1_000_000;
     private static final int PAYLOAD_FOOTER_BYTES = 10;
-    private static final long MISSING = -2;
 
     @FunctionalInterface
     private interface Contents {
@@ -52,25 +45,16 @@ public final class ScanBackup {
 
     private final ServerReader server;
     private final Path file;
-    private final String expiryCommand;
+    private final KeyDumps dumps;
     private final SearchIndexes indexes = new SearchIndexes();
     private final List<String> omissions = new ArrayList<>();
     private final TreeSet<Integer> versions = new TreeSet<>(Set.of(RdbVersion.BASELINE.number()));
 
     /** The connection must have database 0 selected, and has again after a success. */
-    public ScanBackup(BlockingConnection connection, Path file) throws ToolException {
-        this.server = new ServerReader(connection, null);
+    public ScanBackup(Connector connector, BlockingConnection connection, Path file) throws ToolException {
+        this.server = new ServerReader(connector, connection, false);
         this.file = file;
-        Reply probe = server.attempt("PEXPIRETIME", "vedette-probe");
-        expiryCommand =
-                probe instanceof Reply.Error(String error) && error.contains("command") ? "PTTL" : "PEXPIRETIME";
-    }
-
-    /** Returns whether the text has an error by which a server refuses a command permanently, unlike an outage or a failed login. */
-    public static boolean isForbidden(@Nullable String text) {
-        return text != null
-                && !text.contains("authentication")
-                && FORBIDDEN.matcher(text).find();
+        dumps = new KeyDumps(server);
     }
 
     /** Writes all keys, function libraries and search indexes. */
@@ -92,7 +76,7 @@ public final class ScanBackup {
                 inDatabase(
                         rdb,
                         database.getKey(),
-                        _ -> scan(rdb, database.getValue().keys()));
+                        _ -> scan(rdb, database.getKey(), database.getValue().keys()));
             }
         });
     }
@@ -104,6 +88,10 @@ public final class ScanBackup {
                 "Warning: " + server.address() + " was read with SCAN. Unless its writers were stopped, the keys are of"
                         + " different instants, and those created or renamed meanwhile may be missing.");
         omissions.forEach(omission -> out.println("Warning: " + omission));
+        dumps.torn()
+                .forEach(key ->
+                        out.println("Warning: the key " + Quoting.quote(key) + " kept changing while it was read in"
+                                + " pages, so its copy may mix states or lack elements."));
         indexes.unreadable()
                 .forEach((name, reason) ->
                         out.println("Warning: the search index " + Quoting.quote(name) + " is omitted: " + reason));
@@ -173,16 +161,12 @@ public final class ScanBackup {
     }
 
     /** Skips the keys that SCAN repeats, which would make the file unloadable. Two independent hashes identify a key. */
-    private void scan(RdbWriter rdb, long expectedKeys) throws IOException, ToolException {
-        long capacity = expectedKeys * 3 / 2 + NEW_KEYS_MIN;
-        try (KeyIndex seen = new KeyIndex(capacity)) {
-            String cursor = "0";
-            do {
-                List<Reply> page =
-                        server.call("SCAN", cursor, "COUNT", KEYS_PER_READ).elements();
-                cursor = text(page.getFirst());
+    private void scan(RdbWriter rdb, int database, long expectedKeys) throws IOException, ToolException {
+        AtomicLong capacity = new AtomicLong(expectedKeys * 3 / 2 + NEW_KEYS_MIN);
+        try (KeyIndex seen = new KeyIndex(capacity.get())) {
+            server.<IOException>scan(database, page -> {
                 List<String> keys = new ArrayList<>();
-                for (String key : ServerReader.texts(page.getLast())) {
+                for (String key : page) {
                     long secondHash = Integer.toUnsignedLong(key.hashCode()) + 1;
                     if (seen.get(0, key) != secondHash) {
                         seen.put(0, key, secondHash);
@@ -190,37 +174,30 @@ public final class ScanBackup {
                     }
                 }
                 dump(rdb, keys);
-                capacity -= keys.size();
-                if (capacity < 0) {
+                if (capacity.addAndGet(-keys.size()) < 0) {
                     throw ToolException.failed(
                             server.address() + " has gained too many keys during the scan; try again");
                 }
-            } while (!cursor.equals("0"));
+            });
         }
     }
 
     /** Returns the keys that do not exist. */
     private List<byte[]> dump(RdbWriter rdb, List<String> keys) throws IOException, ToolException {
-        server.send(keys.stream()
-                .flatMap(key -> Stream.of(List.of(expiryCommand, key), List.of("DUMP", key)))
-                .map(ByteText::bytes)
-                .toList());
         List<byte[]> missing = new ArrayList<>();
-        for (String name : keys) {
+        dumps.read(keys, (name, payload, expireAtMillis) -> {
             byte[] key = ByteText.bytes(name);
-            long expiry = ServerReader.number(server.require(server.receive(), expiryCommand));
-            if (!(server.require(server.receive(), "DUMP") instanceof Reply.Bulk(byte[] payload))
-                    || expiry == MISSING) {
+            if (payload == null) {
                 missing.add(key);
-                continue;
+                return;
             }
-            if (expiry >= 0) {
-                rdb.expireAtMillis(expiryCommand.equals("PTTL") ? System.currentTimeMillis() + expiry : expiry);
+            if (expireAtMillis >= 0) {
+                rdb.expireAtMillis(expireAtMillis);
             }
             versions.add(DumpPayload.knownVersion(payload));
             int valueBytes = payload.length - 1 - PAYLOAD_FOOTER_BYTES;
             rdb.opaque(key, 0, key.length, Byte.toUnsignedInt(payload[0]), payload, 1, valueBytes);
-        }
+        });
         return missing;
     }
 }

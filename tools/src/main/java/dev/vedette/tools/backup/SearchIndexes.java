@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The search indexes and aliases of some nodes or files. The first of each name applies. All strings have one byte per char. */
 public final class SearchIndexes {
 
-    /** Sends a command to one node. Throws for a transient error, and returns any other. */
+    /** Sends a command to one node. Returns an error only if it is a refusal, as {@link Probe#query} does. */
     @FunctionalInterface
     public interface Node {
         Reply send(String... command) throws ToolException;
@@ -43,7 +43,7 @@ public final class SearchIndexes {
     public void add(Node node) throws ToolException {
         Reply list = node.send("FT._LIST");
         if (list instanceof Reply.Error(String error)) {
-            denied |= !error.startsWith("ERR unknown");
+            denied |= !ErrorKind.isUnknownCommand(error);
         }
         for (String name : ServerReader.texts(list)) {
             if (creates.containsKey(name) || unreadable.containsKey(name)) {

@@ -1,6 +1,5 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ServerReader.number;
 import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.client.Endpoint;
@@ -13,9 +12,11 @@ import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -24,18 +25,15 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** The keys of a server, or of one node per shard. It sends only read commands, so it works on replicas and hosted services. */
 public final class ServerKeys implements KeySource {
-
-    /** The size of a collection's element on a server that refuses MEMORY USAGE. */
-    private static final long ASSUMED_ELEMENT_BYTES = 1024;
 
     private final Map<ServerReader, SlotSet> servers = new LinkedHashMap<>();
     private final ServerReader[] bySlot = new ServerReader[SlotSet.SLOTS];
     private final ValueHash hash = new ValueHash();
     private boolean exactExpiries = true;
-    private boolean memoryUsage = true;
     private Predicate<String> abandoned = _ -> false;
 
     /** Connects to each server. Its keys outside the given slots are ignored. */
@@ -45,10 +43,7 @@ public final class ServerKeys implements KeySource {
                 ServerReader server = ServerReader.open(connector, shard.getKey());
                 servers.put(server, shard.getValue());
                 shard.getValue().bits().stream().forEach(slot -> bySlot[slot] = server);
-                exactExpiries &= server.has("PEXPIRETIME");
-                // A redirection means that the command is allowed.
-                Reply usage = server.attempt("MEMORY", "USAGE", "vedette-probe");
-                memoryUsage &= !usage.isError() || text(usage).startsWith("MOVED");
+                exactExpiries &= server.hasExactExpiries();
             }
         } catch (ToolException failure) {
             close();
@@ -113,16 +108,11 @@ public final class ServerKeys implements KeySource {
     }
 
     private void scan(ServerReader server, int database, BatchReceiver receiver) throws ToolException {
-        String cursor = "0";
-        do {
-            server.requireSelected(database);
-            Reply page = server.call("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS));
-            cursor = text(page.elements().getFirst());
-            List<String> keys = ServerReader.texts(page.elements().getLast()).stream()
-                    .filter(key -> server.equals(ownerOf(key)))
-                    .toList();
+        server.scan(database, page -> {
+            List<String> keys =
+                    page.stream().filter(key -> server.equals(ownerOf(key))).toList();
             receiver.accept(batch(database, keys, KeyState.horizon(0)));
-        } while (!cursor.equals("0"));
+        });
     }
 
     @Override
@@ -138,28 +128,28 @@ public final class ServerKeys implements KeySource {
                 .toList();
     }
 
-    /** Reads small values in pipelines of at most one page, and each large one in pages. */
+    /** Reads small values in batches, and each large one in pages. */
     private void read(ServerReader server, List<String> keys, long horizonMillis, Map<String, KeyState> states)
             throws ToolException {
-        long[] sizes = sizes(server, keys);
-        long[] expiries = server.expiries(keys);
-        for (int at = 0; at < keys.size(); ) {
-            long bytes = sizes[at];
+        PrimitiveIterator.OfLong expiries = LongStream.of(server.expiries(keys)).iterator();
+        for (ReadBudget.Batch batch : server.plan(keys)) {
+            String first = batch.keys().getFirst();
             hash.reset(horizonMillis);
-            if (bytes > PagedValue.PAGE_BYTES && new PagedValue(server, keys.get(at), hash, abandoned).read(bytes)) {
-                states.put(keys.get(at), hash.state(expiries[at]));
-                at++;
+            // Even with enough free memory, the DUMP of a large value would block the server.
+            if ((batch.oversized() || batch.size().likelyBytes() > Headroom.BATCH_BYTES_MAX)
+                    && new PagedValue(server, first, hash, abandoned)
+                            .read(text(server.call("TYPE", first)), batch.size())) {
+                states.put(first, hash.state(expiries.nextLong()));
                 continue;
             }
-            int end = at + 1;
-            while (end < keys.size() && bytes + sizes[end] <= PagedValue.PAGE_BYTES) {
-                bytes += sizes[end++];
-            }
-            for (Reply dump : server.forEach(keys.subList(at, end), "DUMP")) {
+            List<byte[][]> commands = batch.keys().stream()
+                    .map(key -> ByteText.bytes(List.of("DUMP", key)))
+                    .toList();
+            Iterator<Reply> dumps = server.readWhole(batch, commands).iterator();
+            for (String key : batch.keys()) {
                 hash.reset(horizonMillis);
-                hashPayload(keys.get(at), server.require(dump, "DUMP"));
-                states.put(keys.get(at), hash.state(expiries[at]));
-                at++;
+                hashPayload(key, server.require(dumps.next(), "DUMP"));
+                states.put(key, hash.state(expiries.nextLong()));
             }
         }
     }
@@ -172,24 +162,6 @@ public final class ServerKeys implements KeySource {
         } catch (IOException invalid) {
             throw ToolException.failed("cannot read the key " + Quoting.quote(key) + " of " + locationOf(key), invalid);
         }
-    }
-
-    /** Estimates each value's bytes from its memory usage, or else from its length. */
-    private long[] sizes(ServerReader server, List<String> keys) throws ToolException {
-        if (memoryUsage) {
-            return server.numbers(keys, "MEMORY", "USAGE");
-        }
-        List<Reply> types = server.forEach(keys, "TYPE");
-        List<byte[][]> commands = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            String command = PagedValue.LENGTH_COMMANDS.getOrDefault(text(types.get(i)), "EXISTS");
-            commands.add(ByteText.bytes(List.of(command, keys.get(i))));
-        }
-        List<Reply> lengths = server.pipeline(commands);
-        return IntStream.range(0, keys.size())
-                .mapToLong(
-                        i -> number(lengths.get(i)) * (text(types.get(i)).equals("string") ? 1 : ASSUMED_ELEMENT_BYTES))
-                .toArray();
     }
 
     @Override

@@ -8,12 +8,12 @@ import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,34 +23,51 @@ final class ServerReader {
     /** The number of keys in a database, and of those with a TTL. */
     record KeyCount(long keys, long expiring) {}
 
-    private final @Nullable Connector connector;
-    private final Map<String, Boolean> knownCommands = new HashMap<>();
+    /** Receives the keys of one page of a scan. It may use the connection meanwhile. */
+    @FunctionalInterface
+    interface PageReceiver<E extends Exception> {
+        void accept(List<String> keys) throws ToolException, E;
+    }
+
+    private static final long RETRY_MILLIS = 50;
+
+    private final Connector connector;
+    private final boolean reconnects;
+    private final ReadBudget budget;
     private BlockingConnection connection;
     private String runId = "";
     private boolean clustered;
+    private boolean valkey;
     private int database;
 
-    /** Takes a connection with database 0 selected. With a connector, it reconnects after the server's idle timeout. */
-    ServerReader(BlockingConnection connection, @Nullable Connector connector) throws ToolException {
+    /** Takes a connection with database 0 selected. With {@code reconnects}, it survives the server's idle timeout. */
+    ServerReader(Connector connector, BlockingConnection connection, boolean reconnects) throws ToolException {
         this.connection = connection;
         this.connector = connector;
+        this.reconnects = reconnects;
+        budget = connector.budget(connection.endpoint());
         handshake();
     }
 
     /** The connection ends with {@link #close}, or with the connector. */
     static ServerReader open(Connector connector, Endpoint endpoint) throws ToolException {
-        return new ServerReader(connector.open(endpoint), connector);
+        return new ServerReader(connector, connector.open(endpoint), true);
     }
 
     private void handshake() throws ToolException {
         try {
-            InfoFields info = InfoFields.parse(text(require(connection.call("INFO"), "INFO")));
+            long sentNanos = System.nanoTime();
+            InfoFields info = InfoFields.parse(text(require(
+                    exchange(List.<byte[][]>of(ByteText.bytes(List.of("INFO")))).getFirst(), "INFO")));
             CredentialOptions.require(
                     !info.text("role").isEmpty(), address() + " holds no data; for a sentinel, specify its master");
             if (!runId.isEmpty() && !runId.equals(info.text("run_id"))) {
                 throw ToolException.failed(address() + " has restarted during the comparison");
             }
+            budget.observe(info, sentNanos);
             runId = info.text("run_id");
+            valkey = !info.text("valkey_version").isEmpty()
+                    && info.text("vedette_version").isEmpty();
             clustered = info.number("cluster_enabled", 0) != 0;
             if (clustered && !info.text("role").equals("master")) {
                 require(connection.call("READONLY"), "READONLY");
@@ -59,7 +76,9 @@ final class ServerReader {
                 require(connection.call("SELECT", Integer.toString(database)), "SELECT");
             }
             // Optional: it keeps the comparison from influencing eviction.
-            connection.call("CLIENT", "NO-TOUCH", "ON");
+            if (works("CLIENT", "NO-TOUCH", "ON")) {
+                connection.call("CLIENT", "NO-TOUCH", "ON");
+            }
         } catch (IOException failure) {
             throw ToolException.failed(address(), failure);
         }
@@ -90,17 +109,47 @@ final class ServerReader {
         return InfoFields.parse(text(call("INFO", section)));
     }
 
-    /** Returns whether the server knows the command, which must need arguments. */
-    boolean has(String command) throws ToolException {
-        Boolean known = knownCommands.get(command);
-        if (known == null) {
-            Reply info = attempt("COMMAND", "INFO", command);
-            known = info.isError()
-                    ? !text(attempt(command)).startsWith("ERR unknown command")
-                    : !info.elements().getFirst().elements().isEmpty();
-            knownCommands.put(command, known);
-        }
-        return known;
+    boolean isValkey() {
+        return valkey;
+    }
+
+    /** See {@link Probe#works}. */
+    boolean works(String... command) throws ToolException {
+        return budget.works(command);
+    }
+
+    /** Returns false before Redis 7.0, and for a service that refuses PEXPIRETIME. */
+    boolean hasExactExpiries() throws ToolException {
+        return works("PEXPIRETIME", Probe.KEY);
+    }
+
+    Headroom headroom() throws ToolException {
+        return budget.headroom(this::pipeline);
+    }
+
+    /** See {@link ReadBudget#plan}. */
+    List<ReadBudget.Batch> plan(List<String> keys) throws ToolException {
+        return budget.plan(this::pipeline, keys);
+    }
+
+    /** See {@link ReadBudget#readWhole}. */
+    List<Reply> readWhole(ReadBudget.Batch batch, List<byte[][]> commands) throws ToolException {
+        return budget.readWhole(this::pipeline, batch, commands);
+    }
+
+    /** Scans a database in pages that fit the budget, however long the names of its keys are. */
+    <E extends Exception> void scan(int number, PageReceiver<E> receiver) throws ToolException, E {
+        PageSize size = new PageSize(KeySource.BATCH_KEYS);
+        String cursor = "0";
+        do {
+            requireSelected(number);
+            int count = size.next(headroom().batchBytes());
+            List<Reply> page =
+                    call("SCAN", cursor, "COUNT", Integer.toString(count)).elements();
+            cursor = text(page.getFirst());
+            size.record(count, page.getLast().elements().size(), page.getLast());
+            receiver.accept(texts(page.getLast()));
+        } while (!cursor.equals("0"));
     }
 
     /** Returns the number of keys in each database that has some. */
@@ -125,12 +174,18 @@ final class ServerReader {
     @Nullable
     Map<String, String> libraries() throws ToolException {
         Reply list = callIfAllowed("FUNCTION", "LIST", "WITHCODE");
-        if (list.isError() && info("memory").number("number_of_libraries", has("FCALL") ? 1 : 0) > 0) {
+        if (list.isError() && mayHaveLibraries()) {
             return null;
         }
         Map<String, String> code = new TreeMap<>();
         list.elements().forEach(library -> code.put(field(library, "library_name"), field(library, "library_code")));
         return code;
+    }
+
+    private boolean mayHaveLibraries() throws ToolException {
+        long libraries = info("memory").number("number_of_libraries", -1);
+        // A service may hide the count. Only a version from before functions then proves that there are none.
+        return libraries < 0 ? !info("server").text("redis_version").matches("[0-6]\\..*") : libraries > 0;
     }
 
     void requireSelected(int number) throws ToolException {
@@ -143,7 +198,9 @@ final class ServerReader {
     boolean select(int number) throws ToolException {
         if (number != database) {
             Reply reply = attempt("SELECT", Integer.toString(number));
-            if (text(reply).matches("ERR .*(out of range|cluster mode).*")) {
+            if (reply instanceof Reply.Error(String error)
+                    && ErrorKind.of(error) == ErrorKind.REFUSAL
+                    && !keyCounts().containsKey(number)) {
                 return false;
             }
             require(reply, "SELECT");
@@ -157,7 +214,7 @@ final class ServerReader {
         if (keyCounts().getOrDefault(database, new KeyCount(0, 0)).expiring() == 0) {
             return keys.stream().mapToLong(_ -> -1).toArray();
         }
-        boolean exactExpiries = has("PEXPIRETIME");
+        boolean exactExpiries = hasExactExpiries();
         long origin = exactExpiries ? 0 : System.currentTimeMillis();
         return LongStream.of(numbers(keys, exactExpiries ? "PEXPIRETIME" : "PTTL"))
                 .map(time -> time < 0 ? -1 : origin + time)
@@ -189,10 +246,11 @@ final class ServerReader {
         return require(attempt(command), command[0]);
     }
 
-    /** Like {@link #call}, but returns an error by which the server refuses the command permanently. */
+    /** Like {@link #call}, but returns an error by which the server refuses the command. It runs in database 0. */
     Reply callIfAllowed(String... command) throws ToolException {
-        Reply reply = attempt(command);
-        return reply.isError() && ScanBackup.isForbidden(reply.text()) ? reply : require(reply, command[0]);
+        try (Probe probe = new Probe(connector, connection.endpoint())) {
+            return probe.query(List.of(command));
+        }
     }
 
     /** Runs a command whose reply may be an error. */
@@ -200,25 +258,36 @@ final class ServerReader {
         return pipeline(List.<byte[][]>of(ByteText.bytes(List.of(command)))).getFirst();
     }
 
+    /** Runs read-only commands, and repeats them while the server is busy. */
     List<Reply> pipeline(List<byte[][]> commands) throws ToolException {
-        if (!connection.isOpen() && connector != null) {
+        if (!connection.isOpen() && reconnects) {
             connection = connector.open(connection.endpoint());
             handshake();
         }
-        connection.sendBatch(commands);
-        List<Reply> replies = new ArrayList<>(commands.size());
-        while (replies.size() < commands.size()) {
-            replies.add(receive());
+        return exchange(commands);
+    }
+
+    /** Does not wait for the end of an {@link ErrorKind#OUTAGE}: a scan that continued in other data would miss keys. */
+    private List<Reply> exchange(List<byte[][]> commands) throws ToolException {
+        long deadlineNanos =
+                System.nanoTime() + TimeUnit.SECONDS.toNanos(connector.access().timeoutSeconds());
+        while (true) {
+            connection.sendBatch(commands);
+            List<Reply> replies = new ArrayList<>(commands.size());
+            boolean busy = false;
+            while (replies.size() < commands.size()) {
+                replies.add(receive());
+                busy |= replies.getLast() instanceof Reply.Error(String error)
+                        && ErrorKind.of(error) == ErrorKind.TEMPORARY;
+            }
+            if (!busy || System.nanoTime() - deadlineNanos >= 0) {
+                return replies;
+            }
+            connector.pause(RETRY_MILLIS);
         }
-        return replies;
     }
 
-    /** Sends commands whose replies may not fit in memory together. Call {@link #receive} for each. */
-    void send(List<byte[][]> commands) {
-        connection.send(commands);
-    }
-
-    Reply receive() throws ToolException {
+    private Reply receive() throws ToolException {
         try {
             return connection.reply();
         } catch (IOException failure) {
@@ -232,8 +301,11 @@ final class ServerReader {
 
     Reply require(Reply reply, String command) throws ToolException {
         if (reply instanceof Reply.Error(String error)) {
-            throw ToolException.failed(address() + " refused " + command + ": " + error
-                    + (error.matches("(MOVED|ASK|TRYAGAIN) .*") ? "; try again after the resharding or failover" : ""));
+            boolean moving = ErrorKind.of(error) == ErrorKind.REDIRECT || error.startsWith("TRYAGAIN");
+            throw ToolException.ofReply(
+                    address() + " refused " + command + ": " + error
+                            + (moving ? "; try again after the resharding or failover" : ""),
+                    error);
         }
         return reply;
     }

@@ -1,9 +1,9 @@
 package dev.vedette.tools.backup;
 
-import dev.vedette.socket.Frame;
-import dev.vedette.socket.RawConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.HashSlot;
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -53,20 +53,18 @@ public final class ShardMark {
     }
 
     /** Returns the slots whose keys the server holds, or null for a cluster node that does not reveal them. */
-    static @Nullable SlotSet slotsOf(RawConnection server) throws ToolException {
-        try {
+    static @Nullable SlotSet slotsOf(Connector connector, Endpoint server) throws ToolException {
+        try (Probe probe = new Probe(connector, server)) {
             // Unlike INFO, HELLO needs no permission.
-            Frame hello = server.call("HELLO", "2");
-            if (!hello.isError() && !hello.field("mode").equals("cluster")) {
+            Reply hello = probe.query(List.of("HELLO", "2"));
+            if (!hello.isError() && !ServerReader.field(hello, "mode").equals("cluster")) {
                 return ALL;
             }
-            Frame nodes = server.call("CLUSTER", "NODES");
+            Reply nodes = probe.query(List.of("CLUSTER", "NODES"));
             if (nodes.isError()) {
                 return hello.isError() ? ALL : null;
             }
-            return ownShard(nodes.text());
-        } catch (IOException failure) {
-            throw SnapshotDownload.noReply(server, failure);
+            return ownShard(ServerReader.text(nodes));
         }
     }
 

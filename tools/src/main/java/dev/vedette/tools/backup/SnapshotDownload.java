@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
@@ -11,23 +12,33 @@ import dev.vedette.wire.rdb.ReplicaProfile;
 import dev.vedette.wire.resp.TransferDecoder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Receives a point-in-time snapshot from a server through the replication protocol, and verifies it. */
 public final class SnapshotDownload implements TransferDecoder.Sink {
 
     private static final String STREAM_DATABASE = "repl-stream-db";
+
+    private static final long RETRY_MILLIS = 100;
+
+    /** The cause of a failure that may mean that the server forbids replication. */
+    private static final class NotStarted extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
 
     private final SaveWatch watch;
     private final List<Buffer> decoded = new ArrayList<>();
@@ -74,18 +85,31 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Adds the remedy to the failure of a backup, if the server forbids replication. */
-    public static ToolException advised(ToolException failure) {
-        return isForbidden(failure)
+    /** Adds the remedy to the failure of a backup's download, if the server forbids replication. */
+    public static ToolException advised(ToolException failure, Connector connector, Endpoint server) {
+        return isForbidden(failure, connector, server)
                 ? failure.withMessage(
                         failure.getMessage() + "\nAllow PSYNC, or pass --scan to read the keys one by one.")
                 : failure;
     }
 
-    /** Returns whether a download has failed because the server forbids replication. */
-    public static boolean isForbidden(ToolException failure) {
-        String message = String.valueOf(failure.getMessage());
-        return message.contains(" sent no snapshot: ") && ScanBackup.isForbidden(message);
+    /** Returns whether a download has failed because the server forbids replication. False if that cannot be determined. */
+    public static boolean isForbidden(ToolException failure, Connector connector, Endpoint server) {
+        if (!(failure.getCause() instanceof NotStarted)) {
+            return false;
+        }
+        try (Probe probe = new Probe(connector, server)) {
+            return !probe.permitsReplication();
+        } catch (ToolException unavailable) {
+            failure.addSuppressed(unavailable);
+            return false;
+        }
+    }
+
+    /** The server has replied to the request with an error, or has closed the connection. */
+    private static ToolException notStarted(ToolException failure) {
+        failure.initCause(new NotStarted());
+        return failure;
     }
 
     public VerifiedRdb verified() {
@@ -143,8 +167,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             int end = decoder.feed(chunk, this);
             String error = decoder.error();
             if (error != null) {
-                throw ToolException.failed(
-                        server.address() + " sent no snapshot: " + error.replaceFirst("^MASTER aborted.*?: ", ""));
+                throw refusal(server, error.replaceFirst("^MASTER aborted.*?: ", ""));
             }
             for (Buffer bytes : decoded) {
                 DurableFiles.write(file, ByteBuffer.wrap(bytes.getBytes()));
@@ -161,8 +184,8 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     private Buffer request(RawConnection server, boolean follow) throws ToolException {
         try {
             // All settings are optional. Without the first, the server saves to its own disk before it sends.
-            if (server.call("REPLCONF", "capa", "eof").text().startsWith("NOAUTH")) {
-                throw ToolException.failed(server.address()
+            if (ErrorKind.of(server.call("REPLCONF", "capa", "eof").text()) == ErrorKind.LOGIN) {
+                throw ToolException.permanent(server.address()
                         + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
             }
             if (!follow) {
@@ -170,29 +193,46 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             }
             server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
             server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
-            server.send(List.of("PSYNC", "?", "-1"));
-            watch.awaitData(server);
-            Frame reply = server.reply();
+            Frame reply = psync(server, follow);
             if (!reply.isError()) {
                 String[] fullResync = reply.text().split(" ", -1);
                 offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
                 replicationId = fullResync.length == 3 ? fullResync[1] : "";
-            } else if (ScanBackup.isForbidden(reply.text())) {
+            } else if (ErrorKind.of(reply.text()) == ErrorKind.REFUSAL) {
                 // Users that were set up for redis-cli --rdb may run only SYNC.
                 server.send(List.of("SYNC"));
             } else {
-                throw ToolException.failed(server.address() + " sent no snapshot: " + reply.text());
+                throw refusal(server, reply.text());
             }
             watch.awaitData(server);
             return Buffer.buffer(server.read());
         } catch (IOException failure) {
-            throw noReply(server, failure);
+            ToolException noReply = ToolException.failed(server.address() + " sent no snapshot: " + failure.getMessage()
+                    + " (check the port and the TLS options)");
+            throw failure instanceof InterruptedIOException ? noReply : notStarted(noReply);
         }
     }
 
-    static ToolException noReply(RawConnection server, IOException failure) {
-        return ToolException.failed(server.address() + " sent no snapshot: " + failure.getMessage()
-                + " (check the port and the TLS options)");
+    /** Retries a temporary error, except for a follower, which must first check that the server's history is still the same. */
+    private Frame psync(RawConnection server, boolean follow) throws IOException, ToolException {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(watch.timeoutSeconds());
+        while (true) {
+            server.send(List.of("PSYNC", "?", "-1"));
+            watch.awaitData(server);
+            Frame reply = server.reply();
+            if (follow
+                    || !reply.isError()
+                    || !ErrorKind.mayPass(reply.text())
+                    || System.nanoTime() - deadlineNanos >= 0) {
+                return reply;
+            }
+            var _ = server.awaitInput(Duration.ofMillis(RETRY_MILLIS));
+        }
+    }
+
+    private static ToolException refusal(RawConnection server, String error) {
+        ToolException failure = ToolException.ofReply(server.address() + " sent no snapshot: " + error, error);
+        return ErrorKind.of(error) == ErrorKind.REFUSAL ? notStarted(failure) : failure;
     }
 
     private static Buffer read(RawConnection server, TransferDecoder decoder) throws ToolException {

@@ -2,7 +2,6 @@ package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.backup.ServerReader.text;
 
-import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
@@ -35,7 +34,7 @@ import java.util.stream.Collectors;
  * {@code vedette check --source}: reads a running server's state and tries each part on a temporary Vedette server. It
  * changes nothing on the source.
  */
-record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path directory, MigrationReport report) {
+record SourceCheck(Endpoint source, Probe probe, TemporaryServer vedette, Path directory, MigrationReport report) {
 
     /** These describe the source's host or role, and parsing them would access this machine's files. */
     private static final Set<String> LOCAL_DIRECTIVES = Set.of("dir", "logfile", "replicaof");
@@ -49,14 +48,19 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
     static int run(Endpoint server, CredentialOptions access, PrintWriter out) throws ToolException {
         Connector.logOnlyWarnings();
         try (Connector connector = new Connector(access);
-                BlockingConnection source = connector.open(server);
+                Probe probe = new Probe(connector, server);
                 Staging staging = Staging.temporary("check")) {
+            connector.budget(server).sample();
             try (TemporaryServer vedette = staging.emptyServer()) {
                 vedette.start();
                 MigrationReport report = new MigrationReport(out);
-                new SourceCheck(source, vedette, staging.file(""), report)
-                        .checkAll(connector, staging.file("snapshot"), out);
-                return report.finish(source.address());
+                try {
+                    new SourceCheck(server, probe, vedette, staging.file(""), report)
+                            .checkAll(connector, staging.file("snapshot"), out);
+                } finally {
+                    connector.reportEvictions(out);
+                }
+                return report.finish(server.toString());
             }
         } catch (IOException failure) {
             throw ToolException.failed("cannot check the source", failure);
@@ -66,10 +70,6 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
     }
 
     private void checkAll(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
-        if (source.call("PING") instanceof Reply.Error(String error) && error.startsWith("NOAUTH")) {
-            throw ToolException.failed(
-                    source.address() + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
-        }
         identify();
         modules();
         commands();
@@ -79,8 +79,8 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
     }
 
     /** Returns the source's reply. If it is an error, reports the part as not checked and returns an empty array. */
-    private Reply query(String part, String... command) throws IOException {
-        Reply reply = source.call(command);
+    private Reply query(String part, String... command) throws ToolException {
+        Reply reply = probe.query(List.of(command));
         if (reply instanceof Reply.Error(String error)) {
             report.unchecked(part, error);
             return new Reply.Array(List.of());
@@ -88,23 +88,23 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
         return reply;
     }
 
-    private void identify() throws IOException, ToolException {
+    private void identify() throws ToolException {
         InfoFields info = InfoFields.parse(text(query("version", "INFO")));
         if (info.text("redis_mode").equals("sentinel")
                 || info.text("server_mode").equals("sentinel")) {
-            throw ToolException.usage(source.address() + " is a sentinel; specify its master or a replica");
+            throw ToolException.usage(source + " is a sentinel; specify its master or a replica");
         }
         for (String product : List.of("Vedette", "Valkey", "Redis")) {
             String version = info.text(product.toLowerCase(Locale.ROOT) + "_version");
             if (!version.isEmpty()) {
-                report.print("Source", source.address() + " is " + product + " " + version);
+                report.print("Source", source + " is " + product + " " + version);
                 break;
             }
         }
         if (info.number("cluster_enabled", 0) != 0) {
             report.note(
                     "the source is a cluster node, and only this node was checked; check each master, then copy the data with"
-                            + " 'vedette cluster import TARGET --from " + source.address() + "'");
+                            + " 'vedette cluster import TARGET --from " + source + "'");
         }
         if (info.text("role").equals("slave")) {
             report.note("the source is a replica, so the commands of its master's clients were not checked");
@@ -114,10 +114,10 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
         }
     }
 
-    private void modules() throws IOException {
+    private void modules() throws IOException, ToolException {
         List<String> builtIn = moduleNames(vedette.call(List.of("MODULE", "LIST")));
         // A server without the MODULE command shows its modules through their data and commands.
-        for (String name : moduleNames(source.call("MODULE", "LIST"))) {
+        for (String name : moduleNames(probe.query(List.of("MODULE", "LIST")))) {
             if (!builtIn.contains(name) && !UNREPORTED_MODULES.contains(name)) {
                 report.note("the module " + name + " is loaded on the source, and Vedette lacks it");
             }
@@ -130,7 +130,7 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
                 .toList();
     }
 
-    private void commands() throws IOException {
+    private void commands() throws IOException, ToolException {
         Set<String> known = vedette.call(List.of("COMMAND", "LIST")).elements().stream()
                 .map(ServerReader::text)
                 .collect(Collectors.toSet());
@@ -146,7 +146,7 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
                         + stat.group(2) + ")"));
     }
 
-    private void directives() throws IOException {
+    private void directives() throws ToolException {
         Map<String, String> values = new TreeMap<>();
         ServerReader.pairs(query("settings", "CONFIG", "GET", "*"))
                 .forEach((name, value) -> values.put(ByteText.lower(name), text(value)));
@@ -180,7 +180,7 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
         }
     }
 
-    private void users() throws IOException {
+    private void users() throws IOException, ToolException {
         List<Reply> lines = query("ACL users", "ACL", "LIST").elements();
         for (Reply line : lines) {
             List<String> words = List.of(text(line).split(" "));
@@ -196,16 +196,16 @@ record SourceCheck(BlockingConnection source, TemporaryServer vedette, Path dire
     }
 
     private void download(Connector connector, Path snapshot, PrintWriter out) throws IOException, ToolException {
-        try (RawConnection stream = connector.openForSync(source.endpoint())) {
-            SnapshotDownload.unverified(snapshot, stream, connector.saveWatch(source.endpoint(), out), false);
+        try (RawConnection stream = connector.openForSync(source)) {
+            SnapshotDownload.unverified(snapshot, stream, connector.saveWatch(source, out), false);
         } catch (ToolException failure) {
-            if (!SnapshotDownload.isForbidden(failure)) {
+            if (!SnapshotDownload.isForbidden(failure, connector, source)) {
                 throw failure;
             }
             report.note("the source forbids replication, so its keys are read with SCAN. Move it with 'vedette import',"
                     + " which copies neither settings nor ACL users");
             report.waive("settings", "ACL users");
-            ScanBackup scan = new ScanBackup(source, snapshot);
+            ScanBackup scan = new ScanBackup(connector, connector.open(source), snapshot);
             scan.writeAll();
             scan.omissions().forEach(omission -> report.unchecked("function libraries", omission));
             if (scan.indexes().isDenied()) {

@@ -15,10 +15,16 @@ public final class ToolException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final int status;
+    private final boolean permanent;
 
     private ToolException(int status, String message) {
+        this(status, message, status == REFUSED);
+    }
+
+    private ToolException(int status, String message, boolean permanent) {
         super(message);
         this.status = status;
+        this.permanent = permanent;
     }
 
     public static ToolException damaged(String message) {
@@ -32,6 +38,18 @@ public final class ToolException extends Exception {
     /** A file, network or server error. */
     public static ToolException failed(String message) {
         return new ToolException(FAILED, message);
+    }
+
+    /** Like {@link #failed(String)}, for a server's refusal that another attempt would meet too. */
+    public static ToolException permanent(String message) {
+        return new ToolException(FAILED, message, true);
+    }
+
+    /** A server has replied with this error. The message names the server and the command. */
+    public static ToolException ofReply(String message, String error) {
+        return ErrorKind.isStandardRefusal(error) || ErrorKind.of(error) == ErrorKind.LOGIN
+                ? permanent(message)
+                : failed(message);
     }
 
     /** Appends the OS error, and the file that it concerns unless the message names that already. */
@@ -52,7 +70,12 @@ public final class ToolException extends Exception {
 
     /** Returns a failure with the same exit status. */
     public ToolException withMessage(String message) {
-        return new ToolException(status, message);
+        return new ToolException(status, message, permanent);
+    }
+
+    /** Returns true if retrying is pointless. */
+    public boolean isPermanent() {
+        return permanent;
     }
 
     public int status() {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Hashes one key's content in constant memory. The result is the same for every encoding, and for an RDB file, a DUMP payload
  * and a {@link PagedValue}. It omits a stream's counters and idle consumers, which Redis does not always replicate.
  */
-class ValueHash extends RdbScan {
+class ValueHash extends RdbScan implements PagedValue.Receiver {
 
     private static final byte[] HYPERLOGLOG = ByteText.bytes("HYLL");
     private static final int CACHED_COUNT_FROM = 8;
@@ -48,7 +48,8 @@ class ValueHash extends RdbScan {
     }
 
     /** Adds the next bytes of a string, and may overwrite them. */
-    final void stringPiece(byte[] piece) {
+    @Override
+    public final void stringPiece(byte[] piece) {
         boolean isFirst = !type.equals("string");
         if (isFirst && isHyperLogLog(piece)) {
             // PFCOUNT on a Redis replica stores its result in the value.
@@ -65,13 +66,15 @@ class ValueHash extends RdbScan {
                 && Byte.toUnsignedInt(start[HYPERLOGLOG.length]) <= 1;
     }
 
-    final void streamEntry(String id, List<byte[]> fieldsAndValues) {
+    @Override
+    public final void streamEntry(String id, List<byte[]> fieldsAndValues) {
         fieldsAndValues.forEach(ordered::putByteArray);
         ordered.putString(id).putInt(fieldsAndValues.size());
     }
 
     /** Adds a stream's last ID, a group with its last ID, or a group with a pending ID and its owner. */
-    final void streamMetadata(String... parts) {
+    @Override
+    public final void streamMetadata(String... parts) {
         type = "stream";
         one.reset();
         Stream.of(parts).forEach(one::putString);

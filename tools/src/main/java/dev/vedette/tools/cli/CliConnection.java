@@ -44,6 +44,8 @@ final class CliConnection implements AutoCloseable {
     void login(Login login) throws IOException {
         try {
             socket.login(login.user(), login.password());
+        } catch (RawConnection.LoginException rejected) {
+            throw new IOException(endpoint + ": " + login.explain(rejected.getMessage()), rejected);
         } catch (IOException failure) {
             throw named(failure);
         }

@@ -98,7 +98,7 @@ final class CliTarget {
         try {
             return BlockingTls.read(options.access.caFile(), identity);
         } catch (TlsException invalid) {
-            throw new IOException("cannot set up TLS: " + invalid.getMessage(), invalid);
+            throw new IOException(options.access.explainTls("cannot set up TLS: " + invalid.getMessage()), invalid);
         }
     }
 }

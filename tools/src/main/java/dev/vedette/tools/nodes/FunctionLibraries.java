@@ -33,7 +33,9 @@ public record FunctionLibraries(Map<String, String> code) {
     public static FunctionLibraries ofNewcomers(NodeConnections nodes, List<NodeAddress> servers) throws ToolException {
         Map<String, String> code = new TreeMap<>();
         for (NodeAddress server : servers) {
-            parse(nodes.send(server, "FUNCTION", "LIST", "WITHCODE")).code.forEach(code::putIfAbsent);
+            parse(nodes.queryIfAllowed(server, "FUNCTION", "LIST", "WITHCODE"))
+                    .code
+                    .forEach(code::putIfAbsent);
         }
         return new FunctionLibraries(code);
     }

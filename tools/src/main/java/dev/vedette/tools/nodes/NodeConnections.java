@@ -5,6 +5,8 @@ import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ErrorKind;
+import dev.vedette.tools.backup.Probe;
 import dev.vedette.tools.backup.SaveWatch;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.ToolException;
@@ -26,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,6 @@ public final class NodeConnections implements AutoCloseable {
     public static final String WAITING = "Waiting: ";
 
     private static final long POLL_MILLIS = 50;
-    private static final Pattern TRANSIENT =
-            Pattern.compile("^(CLUSTERDOWN|LOADING|TRYAGAIN)|[Tt]imed out|[Tt]ry again");
 
     /** A condition that is polled. */
     @FunctionalInterface
@@ -111,6 +110,18 @@ public final class NodeConnections implements AutoCloseable {
         return pipeline(node, List.<byte[][]>of(utf8(command))).getFirst();
     }
 
+    /** Returns a probe for commands that the node may lack or forbid. The caller closes it. */
+    public Probe probe(NodeAddress node) {
+        return new Probe(connector, node.endpoint(), replyMillisMax);
+    }
+
+    /** Sends a repeatable command with one byte per char. Returns an error only if the command is not available. */
+    public Reply queryIfAllowed(NodeAddress node, String... command) throws ToolException {
+        try (Probe probe = probe(node)) {
+            return probe.query(List.of(command));
+        }
+    }
+
     public static byte[][] utf8(String... command) {
         return Stream.of(command)
                 .map(argument -> argument.getBytes(StandardCharsets.UTF_8))
@@ -153,8 +164,9 @@ public final class NodeConnections implements AutoCloseable {
     }
 
     public static ToolException refusal(NodeAddress node, String command, String error) {
-        String advice = error.startsWith("NOAUTH") ? " Use --password-file, --password or REDISCLI_AUTH." : "";
-        return ToolException.failed(node + " refused " + command + ": " + error + advice);
+        String advice =
+                ErrorKind.of(error) == ErrorKind.LOGIN ? " Use --password-file, --password or REDISCLI_AUTH." : "";
+        return ToolException.ofReply(node + " refused " + command + ": " + error + advice, error);
     }
 
     public String text(NodeAddress node, String... command) throws ToolException {
@@ -179,7 +191,8 @@ public final class NodeConnections implements AutoCloseable {
 
     /** Returns the replicas of this master that the map or the sentinels list, whether or not they are connected. */
     public List<NodeAddress> knownReplicas(Member master) throws ToolException {
-        Optional<ClusterMap> map = map(master.address()).filter(found -> !found.released());
+        Optional<ClusterMap> map =
+                parseMap(queryIfAllowed(master.address(), "CONTROL", "MAP")).filter(found -> !found.released());
         Shard shard = map.map(found -> found.sharded() ? found.shardOf(master.id()) : found.onlyShard())
                 .orElse(null);
         if (shard != null) {
@@ -206,7 +219,11 @@ public final class NodeConnections implements AutoCloseable {
 
     /** Returns the node's map. Redis and Valkey have none. */
     public Optional<ClusterMap> map(NodeAddress node) throws ToolException {
-        return send(node, "CONTROL", "MAP") instanceof Reply.Bulk map
+        return parseMap(send(node, "CONTROL", "MAP"));
+    }
+
+    private static Optional<ClusterMap> parseMap(Reply reply) {
+        return reply instanceof Reply.Bulk map
                 ? Optional.of(MapJson.read(String.valueOf(map.text()), ClusterMap.class))
                 : Optional.empty();
     }
@@ -214,7 +231,10 @@ public final class NodeConnections implements AutoCloseable {
     /** Returns the cluster as this node sees it. */
     public Layout layout(NodeAddress node) throws ToolException {
         Reply reply = send(node, "CLUSTER", "NODES");
-        if (reply instanceof Reply.Error(String error) && error.contains("cluster support disabled")) {
+        if (reply instanceof Reply.Error(String error)
+                && ErrorKind.of(error) == ErrorKind.REFUSAL
+                && send(node, "INFO", "cluster") instanceof Reply.Bulk info
+                && InfoFields.parse(String.valueOf(info.text())).number("cluster_enabled", -1) == 0) {
             throw ToolException.refused(node + " is not in cluster mode; start it with 'cluster-enabled yes'");
         }
         try {
@@ -279,8 +299,7 @@ public final class NodeConnections implements AutoCloseable {
         AtomicReference<Reply> reply = new AtomicReference<>();
         await(() -> {
             reply.set(send(node, command));
-            return reply.get() instanceof Reply.Error(String error)
-                            && TRANSIENT.matcher(error).find()
+            return reply.get() instanceof Reply.Error(String error) && ErrorKind.mayPass(error)
                     ? node + " has not completed " + String.join(" ", command) + ": " + error
                     : null;
         });
@@ -289,7 +308,7 @@ public final class NodeConnections implements AutoCloseable {
 
     /** Returns the value of a directive, or an empty string if the node does not reveal it. */
     public String setting(NodeAddress node, String directive) throws ToolException {
-        return send(node, "CONFIG", "GET", directive).fields().getOrDefault(directive, "");
+        return queryIfAllowed(node, "CONFIG", "GET", directive).fields().getOrDefault(directive, "");
     }
 
     /** Returns the number of keys by database name, such as {@code db0}. */

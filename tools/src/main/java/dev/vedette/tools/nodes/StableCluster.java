@@ -74,7 +74,7 @@ public final class StableCluster {
 
     /** Returns the fields of the node's migrations in progress. Empty for a server without CLUSTER MIGRATION. */
     public static List<Map<String, String>> migrations(NodeConnections nodes, NodeAddress node) throws ToolException {
-        return nodes.send(node, "CLUSTER", "MIGRATION", "STATUS", "ALL").elements().stream()
+        return nodes.queryIfAllowed(node, "CLUSTER", "MIGRATION", "STATUS", "ALL").elements().stream()
                 .map(Reply::fields)
                 .filter(task -> !ENDED.contains(task.getOrDefault("state", "")))
                 .toList();

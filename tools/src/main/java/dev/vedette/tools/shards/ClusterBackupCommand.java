@@ -66,13 +66,14 @@ final class ClusterBackupCommand extends SeededTool {
 
     private VerifiedRdb read(NodeConnections nodes, NodeAddress master, Path file, PrintWriter out)
             throws IOException, ToolException {
+        nodes.connector().budget(master.endpoint()).sample();
         if (scan) {
-            return new ScanBackup(nodes.open(master), file).writeVerified(out);
+            return new ScanBackup(nodes.connector(), nodes.open(master), file).writeVerified(out);
         }
         try {
             return nodes.download(master, file).verified();
         } catch (ToolException failure) {
-            throw SnapshotDownload.advised(failure);
+            throw SnapshotDownload.advised(failure, nodes.connector(), master.endpoint());
         }
     }
 
@@ -100,6 +101,7 @@ final class ClusterBackupCommand extends SeededTool {
             }
         } finally {
             reporter.progressEnded();
+            nodes.connector().reportEvictions(out);
         }
         return downloads.stream().map(Background::result).toList();
     }

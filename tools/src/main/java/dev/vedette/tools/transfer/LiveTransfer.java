@@ -280,6 +280,7 @@ final class LiveTransfer implements Transfer {
         } else if (succeeded) {
             report.source("unchanged. It still accepts writes, and later ones are not copied.");
         }
+        report.sourceEvictions(source.nodes().connector().evictions());
         destination.finish(succeeded, verification.caveat() + indexes.caveat() + copy.caveat(), report);
         if (spool != null) {
             spool.close();

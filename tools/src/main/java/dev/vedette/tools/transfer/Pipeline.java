@@ -74,7 +74,7 @@ public final class Pipeline {
         ClosingReport report = new ClosingReport();
         transfer.finish(failure == null && !options.dryRun, report);
         if (failure == null) {
-            command.printReliably(out, options.dryRun ? "Dry run: nothing was changed." : report.toString());
+            command.printReliably(out, options.dryRun ? report.ofDryRun() : report.toString());
             return;
         }
         if (signal != null) {

@@ -1,6 +1,8 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ErrorKind;
+import dev.vedette.tools.backup.Probe;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
@@ -113,18 +115,29 @@ public record MasterCheck(
     private void checkModules() throws ToolException {
         for (String type : demands.moduleTypes()) {
             String command = COMMAND_BY_MODULE_TYPE.get(type);
-            Reply reply = command == null
-                    ? nodes().send(master.address(), "MODULE", "LIST")
-                    : nodes().send(master.address(), command);
-            boolean missing = reply instanceof Reply.Error(String error)
-                    ? command != null && error.contains("unknown command")
-                    : reply.elements().isEmpty();
+            boolean missing = command == null
+                    ? nodes().queryIfAllowed(master.address(), "MODULE", "LIST")
+                                    instanceof Reply.Array(List<Reply> modules)
+                            && modules.isEmpty()
+                    : lacks(command);
             if (missing) {
                 problem("lacks the module for the source's keys of type " + type + "; load it first");
             } else if (command == null) {
                 findings.warning(
                         "cannot check that the target has the module for the source's keys of type " + type + ".");
             }
+        }
+    }
+
+    /** A user need not have the permission for this command, because the copy uses RESTORE. */
+    private boolean lacks(String command) throws ToolException {
+        try (Probe probe = nodes().probe(master.address())) {
+            // A server that has the command misses its arguments.
+            return probe.query(List.of(command)) instanceof Reply.Error(String error)
+                    && !ErrorKind.isAclDenial(error)
+                    && !error.contains("wrong number of arguments")
+                    && probe.query(List.of("COMMAND", "INFO", command)).elements().stream()
+                            .allMatch(entry -> entry.elements().isEmpty());
         }
     }
 

@@ -121,7 +121,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
         try {
             if (scans) {
                 try (BlockingConnection server = source.nodes().open(master)) {
-                    new ScanBackup(server, file).writeAll();
+                    new ScanBackup(source.nodes().connector(), server, file).writeAll();
                 }
             } else {
                 source.nodes().download(master, file);

@@ -2,6 +2,7 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.backup.ErrorKind;
 import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
@@ -56,7 +57,7 @@ public final class IndexCopy {
                 NodeConnections.utf8("FT._LIST"));
         for (Member master : source.creates().isEmpty() ? List.<Member>of() : target.masters()) {
             List<String> errors = CommandProbe.unavailable(target.side().nodes(), master.address(), probes);
-            if (!errors.isEmpty() && demandsPermission && errors.getFirst().startsWith("NOPERM")) {
+            if (!errors.isEmpty() && demandsPermission && ErrorKind.isAclDenial(errors.getFirst())) {
                 findings.problem(master.address() + " would refuse the search indexes: " + errors.getFirst());
             } else if (!errors.isEmpty()) {
                 source.creates().keySet().forEach(name -> omitted.putIfAbsent(name, reason(master, errors.getFirst())));
@@ -171,8 +172,7 @@ public final class IndexCopy {
     }
 
     private static String reason(Member master, String error) {
-        return master.address()
-                + (error.startsWith("ERR unknown command") ? " has no FT.* commands" : " replies: " + error);
+        return master.address() + (ErrorKind.isUnknownCommand(error) ? " has no FT.* commands" : " replies: " + error);
     }
 
     private static List<String> describe(

@@ -2,10 +2,12 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
+import dev.vedette.tools.backup.Probe;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,9 +22,15 @@ final class KeyspaceEvents implements AutoCloseable {
 
     /** If the node refuses the subscription, the receiver gets no keys. */
     KeyspaceEvents(NodeConnections nodes, NodeAddress node, Consumer<Key> receiver) throws ToolException {
+        List<String> subscribe = List.of("PSUBSCRIBE", "__key*@*__:*");
+        boolean allowed;
+        try (Probe probe = nodes.probe(node)) {
+            allowed = !probe.query(subscribe).isError();
+        }
         connection = nodes.openForSync(node);
         try {
-            if (!connection.call("PSUBSCRIBE", "__key*@*__:*").isError()) {
+            if (allowed) {
+                lost = connection.call(subscribe.toArray(String[]::new)).isError();
                 connection.setTimeout(RawConnection.NO_TIMEOUT);
                 Thread.ofPlatform().daemon().name("vedette-events").start(() -> receive(receiver));
             }

@@ -68,7 +68,7 @@ public final class ReplicationFeed extends SourceFeed {
             SnapshotDownload snapshot = SnapshotDownload.unverified(
                     file, connection, context.source().nodes().saveWatch(master), true);
             if (snapshot.offset() < 0) {
-                throw ToolException.failed("it does not allow PSYNC");
+                throw ToolException.permanent("it does not allow PSYNC");
             }
             int database = MasterWatch.isMaster(info) ? 0 : SnapshotDownload.streamDatabase(file);
             History start = new History(info.text("run_id"), snapshot.replicationId(), snapshot.offset(), true);

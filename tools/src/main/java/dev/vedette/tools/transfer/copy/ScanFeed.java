@@ -149,7 +149,7 @@ public final class ScanFeed extends SourceFeed {
     }
 
     private ScanBackup reader(NodeAddress master) throws ToolException {
-        return new ScanBackup(connect(master), file);
+        return new ScanBackup(context.source().nodes().connector(), connect(master), file);
     }
 
     /** Returns a connection to a server that provably has all copied writes. */

@@ -57,7 +57,7 @@ record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTa
                 .toList();
         for (String name : unknown) {
             // The third field of an entry lists its flags.
-            boolean writes = nodes.send(master.address(), "COMMAND", "INFO", name).elements().stream()
+            boolean writes = nodes.queryIfAllowed(master.address(), "COMMAND", "INFO", name).elements().stream()
                     .flatMap(entry -> entry.elements().stream().skip(2).limit(1))
                     .flatMap(flags -> flags.elements().stream())
                     .anyMatch(flag -> "write".equals(flag.text()));

@@ -137,7 +137,7 @@ abstract class SourceFeed {
                 return reading.from(master);
             } catch (ToolException failure) {
                 String reason = "cannot copy from " + master + ": " + failure.getMessage();
-                if (reason.matches(".*(NOPERM|authentication|unknown command|does not allow).*")) {
+                if (failure.isPermanent()) {
                     throw ToolException.failed(reason);
                 }
                 retries.failed(reason);

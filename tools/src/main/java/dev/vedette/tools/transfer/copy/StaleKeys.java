@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ReadBudget;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
@@ -98,7 +99,10 @@ final class StaleKeys implements AutoCloseable {
     boolean canRepair(Key key) {
         if (sourceIsReadable == null) {
             try {
+                withinBudget(List.of(key));
                 sourceIsReadable = read(List.of(key)).stream().noneMatch(Reply::isError);
+            } catch (FullSyncNeeded tooLarge) {
+                return false;
             } catch (ToolException unreachable) {
                 sourceIsReadable = false;
             }
@@ -138,7 +142,7 @@ final class StaleKeys implements AutoCloseable {
         if (immediately || System.nanoTime() - dueNanos >= 0) {
             ahead.values().removeIf(readAt -> readAt <= offset);
             for (List<Key> keys : groups()) {
-                String failure = copy(keys);
+                String failure = copyWithinBudget(keys);
                 if (failure != null) {
                     awaitSource(failure);
                     break;
@@ -166,6 +170,51 @@ final class StaleKeys implements AutoCloseable {
                 .stream()
                 .flatMap(keys -> keys.stream().gather(Gatherers.windowFixed(KEYS_PER_READ)))
                 .toList();
+    }
+
+    /** Divides a group whose values are too large for one reply. */
+    private List<List<Key>> withinBudget(List<Key> keys) throws ToolException, FullSyncNeeded {
+        int database = keys.getFirst().database();
+        ReadBudget.Commands inDatabase = commands -> {
+            List<byte[][]> all = new ArrayList<>(commands);
+            if (context.target().takesAllDatabases()) {
+                all.addFirst(NodeConnections.utf8("SELECT", Integer.toString(database)));
+            }
+            return nodes.pipeline(master, all).subList(all.size() - commands.size(), all.size());
+        };
+        try {
+            return nodes
+                    .connector()
+                    .budget(master.endpoint())
+                    .planTransactions(inDatabase, keys.stream().map(Key::name).toList())
+                    .stream()
+                    .map(names ->
+                            names.stream().map(name -> new Key(database, name)).toList())
+                    .toList();
+        } catch (ToolException failure) {
+            if (failure.isPermanent()) {
+                // A snapshot does not count towards the source's maxmemory.
+                throw new FullSyncNeeded(String.valueOf(failure.getMessage()));
+            }
+            throw failure;
+        }
+    }
+
+    /** Returns null, or the reason why the source cannot be read now. */
+    private @Nullable String copyWithinBudget(List<Key> keys) throws ToolException, IOException, FullSyncNeeded {
+        List<List<Key>> parts;
+        try {
+            parts = withinBudget(keys);
+        } catch (ToolException unreachable) {
+            return String.valueOf(unreachable.getMessage());
+        }
+        for (List<Key> part : parts) {
+            String failure = copy(part);
+            if (failure != null) {
+                return failure;
+            }
+        }
+        return null;
     }
 
     private List<Reply> read(List<Key> keys) throws ToolException {

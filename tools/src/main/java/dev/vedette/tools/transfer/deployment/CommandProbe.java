@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.BlockingConnection;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ScanBackup;
+import dev.vedette.tools.backup.ErrorKind;
+import dev.vedette.tools.backup.Probe;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.Member;
 import dev.vedette.tools.nodes.NodeAddress;
@@ -11,6 +11,7 @@ import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,21 +41,45 @@ public final class CommandProbe {
         if (commands.isEmpty()) {
             return errors;
         }
-        // This connection never reconnects, so no command can run outside the transaction.
-        try (BlockingConnection server = nodes.open(node)) {
-            if (server.call("MULTI") instanceof Reply.Error) {
+        try (Probe probe = nodes.probe(node)) {
+            if (probe.query(List.of("MULTI")).isError()) {
                 return errors;
             }
-            server.send(commands);
+            probe.queueOnly();
+            List<Reply> replies = queueAll(nodes, node, commands);
             for (int i = 0; i < commands.size(); i++) {
-                if (server.reply() instanceof Reply.Error(String error) && !isCausedByTransaction(error)) {
+                Reply reply = i < replies.size()
+                        ? replies.get(i)
+                        : probe.send(
+                                Stream.of(commands.get(i)).map(ByteText::of).toList());
+                if (reply instanceof Reply.Error(String error) && !isCausedByTransaction(error)) {
                     errors.put(i, error);
                 }
             }
             return errors;
-        } catch (IOException failure) {
-            throw ToolException.failed(node + ": " + failure.getMessage());
         }
+    }
+
+    /** Queues the commands in one round trip. Returns the replies before any temporary error or the end of the connection. */
+    private static List<Reply> queueAll(NodeConnections nodes, NodeAddress node, List<byte[][]> commands)
+            throws ToolException {
+        List<Reply> replies = new ArrayList<>();
+        // This connection never reconnects, so no command can run outside the transaction.
+        try (BlockingConnection server = nodes.open(node)) {
+            if (!server.call("MULTI").isError()) {
+                server.send(commands);
+                while (replies.size() < commands.size()) {
+                    Reply reply = server.reply();
+                    if (reply instanceof Reply.Error(String error) && ErrorKind.mayPass(error)) {
+                        break;
+                    }
+                    replies.add(reply);
+                }
+            }
+        } catch (IOException closed) {
+            // The probe finds the command that ends the connection, or fails if the node is down.
+        }
+        return replies;
     }
 
     /** Returns only the {@link #refusals} of commands that the ACL forbids or the node lacks. */
@@ -68,9 +93,9 @@ public final class CommandProbe {
     /** Returns the error for selecting the database, or null. */
     public static @Nullable String selectRefusal(NodeConnections nodes, NodeAddress node, int database)
             throws ToolException {
-        List<byte[][]> commands = List.of(
-                NodeConnections.utf8("SELECT", Integer.toString(database)), NodeConnections.utf8("SELECT", "0"));
-        return nodes.pipeline(node, commands).getFirst() instanceof Reply.Error(String error) ? error : null;
+        return nodes.queryIfAllowed(node, "SELECT", Integer.toString(database)) instanceof Reply.Error(String error)
+                ? error
+                : null;
     }
 
     /** Ignores key patterns: a user with such patterns may still be allowed to read every key that exists. */
@@ -80,28 +105,26 @@ public final class CommandProbe {
                 NodeConnections.utf8("SCAN", "0"),
                 NodeConnections.utf8("DUMP", key),
                 NodeConnections.utf8("PTTL", key));
-        return unavailable(nodes, master.address(), commands).stream().noneMatch(error -> error.contains("command"));
+        return unavailable(nodes, master.address(), commands).stream().allMatch(ErrorKind::isKeyDenial);
     }
 
-    /** PSYNC cannot be queued in a transaction. An invalid offset gets it past the ACL without starting a sync. */
+    /** See {@link Probe#permitsPsync}. */
     public static boolean permitsPsync(NodeConnections nodes, NodeAddress node) throws ToolException {
-        try (RawConnection server = nodes.openForSync(node)) {
-            return !ScanBackup.isForbidden(server.call("PSYNC", "?", "probe").text());
-        } catch (IOException failure) {
-            throw ToolException.failed(node + ": " + failure.getMessage());
+        try (Probe probe = nodes.probe(node)) {
+            return probe.permitsPsync();
         }
     }
 
-    /** Returns false only if the node forbids PSYNC, or the REPLCONF that keeps its stream open. */
+    /** See {@link Probe#permitsReplication}. */
     public static boolean permitsReplication(NodeConnections nodes, NodeAddress node) throws ToolException {
-        return permitsPsync(nodes, node)
-                && !ScanBackup.isForbidden(
-                        nodes.send(node, "REPLCONF", "capa", "eof").text());
+        try (Probe probe = nodes.probe(node)) {
+            return probe.permitsReplication();
+        }
     }
 
-    /** Returns whether the error means that the ACL forbids the command, or that the server lacks it. */
+    /** Returns whether the error for a well-formed command means that the server forbids or lacks it. */
     public static boolean isUnavailable(String error) {
-        return error.startsWith("NOPERM") || error.startsWith("ERR unknown");
+        return ErrorKind.of(error) == ErrorKind.REFUSAL;
     }
 
     /** Returns a random key name in one of the master's slots. */

@@ -298,6 +298,8 @@ public final class MasterWatch {
         List<Master> masters = found.stream()
                 .sorted(Comparator.comparingInt(master -> master.slots().first()))
                 .toList();
+        masters.forEach(master ->
+                side.nodes().connector().budget(master.address().endpoint()).observe(master.info(), observedNanos));
         boolean same = identities(masters).equals(identities(view.masters()));
         view = new View(masters, observedNanos, view.generation() + (same ? 0 : 1), unsettled, false);
     }

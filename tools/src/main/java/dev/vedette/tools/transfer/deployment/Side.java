@@ -2,6 +2,7 @@ package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ErrorKind;
 import dev.vedette.tools.backup.SearchIndexes;
 import dev.vedette.tools.backup.ShellWords;
 import dev.vedette.tools.backup.ToolException;
@@ -17,10 +18,10 @@ import java.util.stream.Stream;
 /** A deployment, given by a master or by any node of a cluster. */
 public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions access) {
 
-    /** Adds the search indexes of these nodes. Throws for a transient error. */
+    /** Adds the search indexes of these nodes. Waits for a node that is temporarily unavailable. */
     public SearchIndexes addIndexes(List<Member> masters, SearchIndexes indexes) throws ToolException {
         for (Member master : masters) {
-            indexes.add(command -> query(master.address(), List.of(command)));
+            indexes.add(command -> nodes.queryIfAllowed(master.address(), command));
         }
         return indexes;
     }
@@ -29,7 +30,7 @@ public record Side(NodeConnections nodes, NodeAddress seed, CredentialOptions ac
     public Reply query(NodeAddress node, List<String> command) throws ToolException {
         Reply reply =
                 nodes.pipeline(node, List.<byte[][]>of(ByteText.bytes(command))).getFirst();
-        if (reply instanceof Reply.Error(String error) && Retries.isTransient(error)) {
+        if (reply instanceof Reply.Error(String error) && (Retries.isTransient(error) || ErrorKind.mayPass(error))) {
             throw NodeConnections.refusal(node, command.getFirst(), error);
         }
         return reply;

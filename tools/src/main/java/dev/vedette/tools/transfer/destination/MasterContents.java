@@ -20,8 +20,8 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
         return new MasterContents(
                 master,
                 nodes.info(node),
-                nodes.send(node, "FUNCTION", "LIST").elements().size(),
-                !nodes.send(node, "FT._LIST").elements().isEmpty());
+                nodes.queryIfAllowed(node, "FUNCTION", "LIST").elements().size(),
+                !nodes.queryIfAllowed(node, "FT._LIST").elements().isEmpty());
     }
 
     public static List<MasterContents> of(NodeConnections nodes, List<Member> masters) throws ToolException {

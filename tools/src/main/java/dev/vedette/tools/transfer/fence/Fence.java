@@ -115,7 +115,7 @@ public final class Fence {
         if (info.number("cluster_enabled", 0) == 1 || info.number("pubsub_channels", 0) == 0) {
             return false;
         }
-        Reply subscribers = source.nodes().send(master, "PUBSUB", "NUMSUB", SENTINEL_CHANNEL);
+        Reply subscribers = source.nodes().queryIfAllowed(master, "PUBSUB", "NUMSUB", SENTINEL_CHANNEL);
         return subscribers.isError()
                 ? !ConnectedReplicas.offsets(info).isEmpty()
                 : !"0".equals(subscribers.elements().getLast().text());

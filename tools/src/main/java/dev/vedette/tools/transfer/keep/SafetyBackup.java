@@ -203,7 +203,7 @@ public final class SafetyBackup {
 
     private void scan(MasterContents master, Path file) throws IOException, ToolException {
         try (BlockingConnection server = nodes.open(master.address())) {
-            ScanBackup scan = new ScanBackup(server, file);
+            ScanBackup scan = new ScanBackup(nodes.connector(), server, file);
             scan.writeVerified(master.hasData() ? out : new PrintWriter(Writer.nullWriter()));
             if (target.version().equals(ServerVersion.VEDETTE)
                     && !scan.indexes().unreadable().isEmpty()) {
@@ -220,7 +220,7 @@ public final class SafetyBackup {
             nodes.download(master, file);
             return true;
         } catch (ToolException failure) {
-            if (!SnapshotDownload.isForbidden(failure)) {
+            if (!SnapshotDownload.isForbidden(failure, nodes.connector(), master.endpoint())) {
                 throw failure;
             }
             out.println(master + " sends no snapshot, so its keys are backed up with SCAN and DUMP.");

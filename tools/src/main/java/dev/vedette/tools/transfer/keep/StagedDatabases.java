@@ -66,7 +66,7 @@ public final class StagedDatabases {
         used.addAll(demands.databases());
         SELECTED_DATABASE
                 .matcher(String.valueOf(
-                        nodes.send(master.address(), "CLIENT", "LIST").text()))
+                        nodes.queryIfAllowed(master.address(), "CLIENT", "LIST").text()))
                 .results()
                 .forEach(match -> used.add(Integer.valueOf(match.group(1))));
         Map<Integer, Integer> spares = new TreeMap<>();

@@ -12,9 +12,24 @@ public final class ClosingReport {
     private String source = "unchanged.";
     private String target = "unchanged.";
     private boolean targetTouched;
+    private List<String> evictions = List.of();
 
     public void source(String state) {
         source = state;
+    }
+
+    /** Records sentences about keys that the source has evicted, or may have. */
+    public void sourceEvictions(List<String> sentences) {
+        evictions = sentences;
+    }
+
+    /** Returns the last line of a successful dry run. */
+    public String ofDryRun() {
+        return evictions.isEmpty() ? "Dry run: nothing was changed." : "Dry run: nothing was written." + warnings();
+    }
+
+    private String warnings() {
+        return evictions.stream().map(sentence -> " Warning: " + sentence).collect(Collectors.joining());
     }
 
     /** Describes a target that has received writes. */
@@ -38,7 +53,10 @@ public final class ClosingReport {
 
     @Override
     public String toString() {
-        return Stream.concat(Stream.of("Source: " + source, "Target: " + target), commands.stream())
+        // A source that has lost keys is not unchanged.
+        String state =
+                evictions.isEmpty() ? source : source.replaceFirst("^(unchanged|has its data)", "not written to");
+        return Stream.concat(Stream.of("Source: " + state + warnings(), "Target: " + target), commands.stream())
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ErrorKind;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.ConnectedReplicas;
 import dev.vedette.tools.nodes.Member;
@@ -180,7 +181,8 @@ public final class Durability {
         if (nodes.info(node).number("aof_enabled", 0) == 1) {
             return Persistence.AOF;
         }
-        String savePoints = nodes.send(node, "CONFIG", "GET", "save").fields().get("save");
+        String savePoints =
+                nodes.queryIfAllowed(node, "CONFIG", "GET", "save").fields().get("save");
         return savePoints == null
                 ? Persistence.UNKNOWN
                 : savePoints.isEmpty() ? Persistence.NONE : Persistence.SAVE_POINTS;
@@ -265,7 +267,11 @@ public final class Durability {
             nodes.await(() -> saving(node, nodes.info(node)));
             reply = nodes.send(node, command);
         } while (reply instanceof Reply.Error(String busy) && busy.matches(".*(already in progress|child process).*"));
-        if (reply instanceof Reply.Error(String error) && CommandProbe.isUnavailable(error)) {
+        // A save that fails to start is not a refusal. Queueing the command distinguishes the two.
+        if (reply instanceof Reply.Error(String error)
+                && (ErrorKind.isStandardRefusal(error)
+                        || (CommandProbe.isUnavailable(error)
+                                && error.equals(CommandProbe.refusal(nodes, node, command))))) {
             return false;
         }
         NodeConnections.checked(node, command, reply);

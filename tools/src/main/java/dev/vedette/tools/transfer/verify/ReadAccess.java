@@ -2,8 +2,10 @@ package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.tools.backup.Comparison;
 import dev.vedette.tools.backup.Differences;
+import dev.vedette.tools.backup.ErrorKind;
 import dev.vedette.tools.backup.FileKeys;
 import dev.vedette.tools.backup.KeySource;
+import dev.vedette.tools.backup.Probe;
 import dev.vedette.tools.backup.Scope;
 import dev.vedette.tools.backup.ServerKeys;
 import dev.vedette.tools.backup.Staging;
@@ -32,7 +34,7 @@ final class ReadAccess {
 
     static final String REMEDY = "Grant the permissions %R~* +@read +function|list";
 
-    private static final String KEY = "vedette-probe";
+    private static final String KEY = Probe.KEY;
     private static final List<String> READS = List.of(
             "SCAN 0 COUNT 1", "DUMP " + KEY, "EXISTS " + KEY, "TYPE " + KEY, "PEXPIRETIME " + KEY, "FUNCTION LIST");
 
@@ -67,9 +69,13 @@ final class ReadAccess {
                 case "FUNCTION" -> nodes.info(node).number("number_of_libraries", 0) > 0;
                 default -> true;
             };
-            if (nodes.send(node, arguments) instanceof Reply.Error(String error)
-                    && ((error.startsWith("NOPERM") && (allKeys || error.contains("command")))
-                            || (error.startsWith("ERR unknown") && essential))) {
+            Reply reply;
+            try (Probe probe = nodes.probe(node)) {
+                reply = probe.send(List.of(arguments));
+            }
+            if (reply instanceof Reply.Error(String error)
+                    && ErrorKind.of(error) == ErrorKind.REFUSAL
+                    && (ErrorKind.isAclDenial(error) ? allKeys || !ErrorKind.isKeyDenial(error) : essential)) {
                 return node + " refuses " + arguments[0] + " (" + error.strip() + ")";
             }
         }
@@ -111,7 +117,7 @@ final class ReadAccess {
     /** The ACL is checked before the invalid expiry time, which keeps this SET from writing. */
     private static boolean mayWriteAnyKey(NodeConnections nodes, NodeAddress node) throws ToolException {
         Reply reply = nodes.send(node, "SET", KEY, "", "PX", "0");
-        return !CommandProbe.isUnavailable(String.valueOf(reply.text()));
+        return !ErrorKind.isStandardRefusal(String.valueOf(reply.text()));
     }
 
     /** Compares the target with the files, and closes them. */
