@@ -225,7 +225,12 @@ public final class SentinelServer {
         CommandDecoder decoder = new CommandDecoder(access.config().maxBulkBytes());
         long maxQueryBytes = access.config().maxQueryBytes();
         RequestSize request = new RequestSize();
+        EndOfInput.deliverTo(socket);
         socket.handler(bytes -> {
+            if (bytes.length() == 0) {
+                client.closeAfterAnswers();
+                return;
+            }
             counters.bytesIn += bytes.length();
             client.beginBatch();
             try {
