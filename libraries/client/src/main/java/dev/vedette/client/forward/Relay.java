@@ -64,8 +64,6 @@ final class Relay {
     /** Starts forwarding. The server may already have sent an error and disconnected. */
     void connect(RelayEnd server) {
         master = server;
-        // A master that refuses further bytes may still have replies in transit.
-        server.channel().config().setAutoClose(false);
         server.sendTo(client);
         client.sendTo(server);
         server.onClose(() -> client.finish(""));

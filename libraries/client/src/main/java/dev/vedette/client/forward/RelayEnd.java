@@ -64,6 +64,8 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         this.onInputEnd = onInputEnd;
         channel = (DuplexChannel) VertxInternals.channel(socket);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        // A peer that refuses further bytes may still have commands or replies in transit.
+        channel.config().setAutoClose(false);
         channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 1024, BUFFER_BYTES));
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(BUFFER_BYTES / 2, BUFFER_BYTES));
         KeepAlive.set(channel, KEEPALIVE_SECONDS);
