@@ -108,10 +108,10 @@ public final class StoreVerticle extends VerticleBase {
         }
         StoreServer made;
         CurrentEncryption encrypting;
+        Environment environment = new Environment();
         try {
             encrypting = CurrentEncryption.of(context, config, log);
             encryption = encrypting;
-            Environment environment = new Environment();
             made = new StoreServer(config, facts, environment, log);
             environment.batches.connect(made.dataset.gate.groupCommit, made.replicasFirst::endIteration);
         } catch (FatalConfigException e) {
@@ -137,7 +137,8 @@ public final class StoreVerticle extends VerticleBase {
                 made.dispatcher,
                 made.users,
                 encrypting,
-                this::later);
+                this::later,
+                environment::afterIo);
         clients = serving;
         Housekeeping housekeeping = new Housekeeping(made, garbage, serving::check);
         made.scripting.connect(this::later, NestedIteration.of(VertxInternals.eventLoop(context)));

@@ -72,9 +72,14 @@ public final class Certificates {
 
     /** Opens a TLS connection to a loopback port. It trusts this CA, and has no client certificate. */
     public Socket connect(int port) throws IOException, GeneralSecurityException {
+        return encrypt(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /** Like {@link #connect}, over a connected socket. */
+    public Socket encrypt(Socket plain) throws IOException, GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {authority.toTrustManager()}, null);
-        return tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+        return tls.getSocketFactory().createSocket(plain, null, plain.getPort(), true);
     }
 
     /** Returns the TLS directives for a server with that certificate, which requires client certificates. */

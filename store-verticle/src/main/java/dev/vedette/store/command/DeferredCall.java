@@ -130,6 +130,11 @@ public class DeferredCall implements DeferredReply, Session.Wait {
     }
 
     @Override
+    public final boolean isForOwnWork() {
+        return true;
+    }
+
+    @Override
     public final boolean survivesRoleChange() {
         return work == Work.ADMIN_IN_ANY_ROLE;
     }

@@ -279,12 +279,17 @@ public final class Dispatcher {
 
     /** Removes all server state of a disconnected client. */
     public void forget(Session session) {
+        release(session);
+        clients.registry.remove(session);
+        memory.clients.forget(session);
+    }
+
+    /** Ends the wait, subscriptions and watches of a client that runs no more commands. Its output still counts as its memory. */
+    public void release(Session session) {
         Session.Wait wait = session.waiting();
         if (wait != null) {
             blocked.cancel(session, wait);
         }
         clients.release(session);
-        clients.registry.remove(session);
-        memory.clients.forget(session);
     }
 }

@@ -14,15 +14,18 @@ import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
+import io.netty.channel.socket.DuplexChannelConfig;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.channels.ClosedChannelException;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +95,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        closeOnPeerEnd(ctx.channel().config(), false);
         output.takePath(new DirectPath(socket, ctx, clients.writeBuffers));
+    }
+
+    /** By default, Netty closes a socket on the peer's FIN or a failed write, and drops the unsent and unread bytes. */
+    private static void closeOnPeerEnd(ChannelConfig config, boolean automatically) {
+        if (config instanceof DuplexChannelConfig duplex) {
+            duplex.setAllowHalfClosure(!automatically);
+        }
+        config.setAutoClose(automatically);
     }
 
     @Override
@@ -177,6 +189,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     void writable() {
+        session.touch(clients.instance.clock.nowMillis()); // a client that reads is not idle
         output.writable();
     }
 
@@ -200,7 +213,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     private boolean canMove() {
-        return !closed && !session.isClosing() && output.isFlushed();
+        return receivesInput() && !output.isDiscarding() && output.isFlushed();
     }
 
     /** Requests the socket back from its I/O loop. Returns false if it is not on one or cannot move now. */
@@ -233,7 +246,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
      * hand the socket over, unless unsent replies make them fail anyway.
      */
     boolean waitsForSocket(@Nullable Command command) {
-        if (output.path() instanceof DirectPath || command == null || !command.has(CommandFlag.TAKES_SOCKET)) {
+        if (command == null || !command.has(CommandFlag.TAKES_SOCKET)) {
+            return false;
+        }
+        if (input.isComplete() || output.isDiscarding()) {
+            finish(); // the replication verticle would never see the end of this socket
+            return true;
+        }
+        if (output.path() instanceof DirectPath) {
             return false;
         }
         unsentAtSync = pendingOutputBytes() + session.replies().length();
@@ -255,31 +275,78 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
             inputEnded();
+        } else if (event instanceof ChannelOutputShutdownEvent) {
+            failed(new ClosedChannelException());
         } else {
             ctx.fireUserEventTriggered(event);
         }
     }
 
-    /** Handles the end of input. The client still receives the replies to the commands that have run. */
+    /** Returns whether more commands may arrive and run. */
+    boolean receivesInput() {
+        return !closed && !session.isClosing() && !input.isComplete();
+    }
+
+    /** Handles the peer's FIN or close_notify. The commands that have arrived still run, and their replies are sent. */
     void inputEnded() {
         if (handedOver) {
             closeNow();
-            return;
+        } else if (!closed) {
+            clients.halfClosed(this);
+            input.complete();
+            if (pinned) {
+                resume();
+            }
         }
-        if (closed || input.defersEnd()) {
-            return;
-        }
-        if (session.isBlocked()) {
-            clients.dispatcher.closeAfterReply(session); // otherwise it could pop an element and lose it
+    }
+
+    /** Closes the connection after its replies. A blocked command ends first, or it could pop an element and lose it. */
+    void finish() {
+        clients.dispatcher.release(session);
+        if (output.isDiscarding()) {
+            closeNow();
         } else {
             closeAfterFlush();
+        }
+    }
+
+    /** Replies to the next command with an error that gives the reason, and runs no further command. */
+    void failPipeline(String reason) {
+        String remedy = "; use smaller pipelines, or read replies while sending";
+        clients.log(
+                Level.WARNING,
+                "Closing client id=" + session.id() + " addr=" + remote + ", which sends commands without reading: "
+                        + reason + remedy);
+        clients.stats.increment(Counter.OUTPUT_LIMIT_DISCONNECTIONS);
+        clients.dispatcher.refuse(session, "ERR this and all later commands were not executed: " + reason + remedy);
+        clients.dispatcher.release(session);
+        input.discard();
+        halfCloseAfterFlush();
+    }
+
+    /** Handles a socket that has closed. Its commands still run, unless the server closed it. */
+    private void socketClosed() {
+        if (session.isClosing() || clients.isStopping()) {
+            ended();
+        } else if (!closed) {
+            output.discard();
+            inputEnded();
+        }
+    }
+
+    /** Handles Vert.x's request to close a socket that is on an I/O loop. */
+    void closeRequested() {
+        if (handedOver) {
+            closeNow();
+        } else if (!closed) {
+            finish();
         }
     }
 
     /** Handles a socket that closed while away from this loop, and delivers the event that Vert.x's handler missed. */
     void closedElsewhere() {
         hold(); // its I/O loop slot may be reused by another socket
-        ended();
+        socketClosed();
         if (inactive) {
             return;
         }
@@ -321,7 +388,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (!handedOver) {
-            ended();
+            socketClosed();
         }
         if (!inactive) {
             inactive = true;
@@ -348,19 +415,35 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     void failed(Throwable cause) {
-        if (cause instanceof IOException) {
-            clients.log(Level.DEBUG, "Reading from client: " + cause.getMessage());
-        } else {
-            try {
-                clients.instance.log.log(
-                        Level.ERROR, "Bug in the connection of client id=" + session.id() + " addr=" + remote, cause);
-            } finally {
-                if (cause instanceof OutOfMemoryError full) {
-                    clients.memory.reportOutOfMemory(full);
-                }
+        if (cause instanceof IOException failure) {
+            socketFailed(failure);
+            return;
+        }
+        try {
+            clients.instance.log.log(
+                    Level.ERROR, "Bug in the connection of client id=" + session.id() + " addr=" + remote, cause);
+        } finally {
+            if (cause instanceof OutOfMemoryError full) {
+                clients.memory.reportOutOfMemory(full);
             }
         }
         closeNow();
+    }
+
+    /** A peer that closes without reading makes the next write fail, while its last commands are still in the kernel. */
+    private void socketFailed(IOException failure) {
+        if (!output.isDiscarding()) {
+            clients.log(Level.DEBUG, "Reading from client: " + failure.getMessage());
+        }
+        if (session.isClosing()) {
+            closeNow();
+        } else if (!closed) {
+            output.discard();
+            // The transport reports the end of input after its own errors, but not after those of TLS.
+            if (failure instanceof SSLException && !input.isComplete()) {
+                output.path().hangUp();
+            }
+        }
     }
 
     @Override
@@ -371,8 +454,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
         }
         pinned = true;
         output.flushNow();
-        output.resumeReading();
-        from.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        output.backpressure.requestsWait(0);
+        closeOnPeerEnd(from.channel().config(), true);
         socket.pause();
         Buffer unread = Buffer.buffer(input.handOver());
         handedOver = true;
@@ -384,7 +467,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
 
     /** Releases the buffers of an idle client. */
     void releaseBuffers() {
-
         if (session.replies().length() == 0) {
             session.replies().output().release();
         }
@@ -392,6 +474,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
 
     void checkOutputLimits() {
         output.checkOutputLimits();
+    }
+
+    /** Returns whether the client waits for the server, so that it is not idle. */
+    boolean isWaiting() {
+        return session.isBlocked() || session.isPostponed() || output.isHeld();
     }
 
     boolean isHandedOver() {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Input is parsed in the shared read buffer. Only leftovers, such as an incomplete command or commands behind a
  * blocked one, are copied to an array from {@link InputArrays}. A long argument goes from the socket's buffer straight to
  * its {@link PagedArgument}.
+ *
+ * <p>Invariant: every complete command that arrived before the end of input runs, unless it follows a blocked command.
  */
 final class ClientInput {
 
@@ -70,10 +72,12 @@ final class ClientInput {
 
     private boolean movingToTask;
     private boolean resuming;
-    /** Whether the socket has been closed or handed over. */
+    /** Whether the backlog continues in the next event-loop iteration. */
+    private boolean yielding;
+    /** Whether the connection has been closed or handed over. */
     private boolean ended;
-    /** Whether the peer has half-closed the connection while some of its commands are still pending. */
-    private boolean endsAfterInput;
+    /** Whether no more input will arrive. */
+    private boolean complete;
 
     ClientInput(Clients clients, ClientConnection connection, Session client, ClientOutput output) {
         this.clients = clients;
@@ -154,7 +158,9 @@ final class ClientInput {
         clients.stats.add(Counter.NET_INPUT_BYTES, length);
         client.traffic.received(length);
         clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
-        if (pendingBytes() + length > clients.instance.settings().queryBufferLimitBytes) {
+        // Backpressure bounds the backlog, except that of a blocked client.
+        long countedBytes = pendingBytes() - (client.isWaitingForOthers() ? 0 : backlogBytes());
+        if (countedBytes + length > clients.instance.settings().queryBufferLimitBytes) {
             clients.stats.increment(Counter.INPUT_LIMIT_DISCONNECTIONS);
             clients.log(
                     Level.WARNING,
@@ -180,15 +186,30 @@ final class ClientInput {
             runBacklog();
             checkMemory();
         }
+        backlogChanged();
     }
 
+    private void backlogChanged() {
+        if (!ended) {
+            output.backpressure.requestsWait(backlogBytes());
+        }
+    }
+
+    /** Runs the next slice of the backlog. Other clients are served before the rest, as they are between two reads. */
     private void runBacklog() {
-        while (backlog != null && !isHeldUp()) {
+        if (backlog != null && !isHeldUp()) {
             byte[] next = backlog.take(clients.scratch.length);
             if (backlog.size() == 0) {
                 backlog = null;
             }
             consume(Unpooled.wrappedBuffer(next));
+        }
+        if (backlog != null && !isHeldUp() && !yielding) {
+            yielding = true;
+            clients.afterIo(() -> {
+                yielding = false;
+                runPending();
+            });
         }
     }
 
@@ -282,12 +303,7 @@ final class ClientInput {
     }
 
     private boolean isHeldUp() {
-        return running
-                || paused
-                || output.pausesCommands()
-                || client.isBlocked()
-                || client.isClosing()
-                || output.isBackedUp();
+        return running || paused || output.pausesCommands() || client.isBlocked() || client.isClosing();
     }
 
     // ------------------------------------------------------------------ running
@@ -308,7 +324,11 @@ final class ClientInput {
         clients.dispatcher.runner().beginRun();
         int commands = 0;
         try {
-            while (!ended && !client.isClosing() && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
+            while (!ended
+                    && !client.isClosing()
+                    && !client.isBlocked()
+                    && !output.backpressure.pausesCommands()
+                    && step(ahead, read)) {
                 commands++;
                 if (client.replies().length() > GATHERED_BYTES) {
                     output.send();
@@ -330,7 +350,6 @@ final class ClientInput {
         }
         readSizes.received(earlierBytes + end - from, Math.max(1, commands));
         keep(bytes, batchAt, end);
-        output.resumeReading();
     }
 
     /** Runs the next command. Returns false if none can run now. */
@@ -429,9 +448,6 @@ final class ClientInput {
                 System.arraycopy(bytes, from, input, 0, inputLength);
             }
         }
-        if (backlog != null && !isHeldUp()) {
-            runLater();
-        }
     }
 
     // ------------------------------------------------------------------ resuming
@@ -451,7 +467,7 @@ final class ClientInput {
     private void runInTask() {
         resuming = false;
         if (ended || running) {
-            return;
+            return; // the task that is running continues with the backlog
         }
         inTask = true;
         try {
@@ -462,11 +478,10 @@ final class ClientInput {
         }
         if (!ended) {
             output.flush();
-            output.resumeReading();
+            backlogChanged();
         }
-        if (endsAfterInput) {
-            endsAfterInput = false;
-            connection.inputEnded();
+        if (complete && !resuming) {
+            finishUnlessPending(backlog != null || (hasPending() && isHeldUp()));
         }
     }
 
@@ -492,13 +507,25 @@ final class ClientInput {
 
     // ------------------------------------------------------------------ closing
 
-    /**
-     * Returns whether the end of input must wait for pending commands. If so, {@link ClientConnection#inputEnded} is
-     * called again after they have run.
-     */
-    boolean defersEnd() {
-        endsAfterInput = hasPending() && (resuming || output.pausesCommands());
-        return endsAfterInput;
+    /** Handles the end of input. Calls {@link ClientConnection#finish} once the commands that arrived before it have run. */
+    void complete() {
+        complete = true;
+        if (!running) {
+            finishUnlessPending(hasPending());
+        }
+        if (!ended && !client.isClosing()) {
+            runLater(); // only an attempt shows whether the pending bytes are a complete command
+        }
+    }
+
+    boolean isComplete() {
+        return complete;
+    }
+
+    private void finishUnlessPending(boolean pending) {
+        if (!ended && (client.isClosing() || client.withdrawsOnClose() || !(pending || client.isBlocked()))) {
+            connection.finish();
+        }
     }
 
     /** Stops running commands and returns the input that follows the current one. */
@@ -512,6 +539,11 @@ final class ClientInput {
 
     void close() {
         ended = true;
+        discard();
+    }
+
+    /** Frees the input that has not run. Must not be called during a command, unless the connection has closed. */
+    void discard() {
         input = NONE;
         inputLength = 0;
         if (backlog != null) {

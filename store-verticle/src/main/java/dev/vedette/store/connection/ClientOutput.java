@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a client's replies to its socket once they have passed the reply gate. It applies
- * backpressure and output limits to slow readers. Thread: the store's event loop.
+ * {@link Backpressure} and output limits to slow readers. Thread: the store's event loop.
  *
  * <p>The replies to one read are sent with one write and one flush. A large reply is written in pieces, as fast as the
  * kernel accepts them.
@@ -25,12 +25,10 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
 
     /** No further piece is written while this many bytes are pending in the channel. */
     private static final int IN_FLIGHT_BYTES_MAX = 1024 * 1024;
-    /** A client's commands are paused while its unsent replies exceed this size or its share of client memory. */
-    private static final long UNREAD_REPLIES_BYTES_MAX = 64L * 1024 * 1024;
-    /** Unsent replies up to this size never cause backpressure. */
-    private static final int UNREAD_ALWAYS_BYTES = 128 * 1024;
     /** As in Redis, this much of a reply does not count towards the output limits. */
     private static final int UNCOUNTED_BYTES = 16 * 1024;
+
+    final Backpressure backpressure;
 
     private final Clients clients;
     private final ClientConnection connection;
@@ -43,9 +41,8 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
 
     private boolean flushing;
     private boolean closed;
-    private boolean readingStopped;
-    /** Whether to resume reading once the buffered commands have run. */
-    private boolean readingDue;
+    /** Whether the socket accepts no more output. Replies still pass the gate, so that a slow disk pauses the client. */
+    private boolean discarding;
     /** Whether the client exceeded its output limit and will be closed after the current command. */
     private boolean overLimit;
 
@@ -68,6 +65,7 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         this.connection = connection;
         this.client = client;
         this.held = new HeldReplies(clients.dataset.gate, client, this);
+        this.backpressure = new Backpressure(clients, connection, client, this);
         this.outputLimit = new OutputLimitWatch(clients.instance, clients.stats);
         client.replies().output().useParts(new OutputParts(clients.writeBuffers::take, OutputParts.SHARED_BYTES_MIN));
         client.replies().stream().setLimit(this);
@@ -91,13 +89,25 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
 
     /** Restores the read and write state after the socket has moved between loops and missed events. */
     void catchUp() {
-        path.setReading(!readingStopped);
-        if (readingStopped || !pieces.isEmpty()) {
+        path.setReading(backpressure.isReading());
+        if (backpressure.pausesCommands() || !pieces.isEmpty()) {
             writable();
         }
         if (wrote) {
             flushSoon(); // the move may have cancelled the read-complete event that would flush
         }
+    }
+
+    /** Drops all present and future output. The client's commands continue to run. */
+    void discard() {
+        if (!discarding) {
+            discarding = true;
+            writable();
+        }
+    }
+
+    boolean isDiscarding() {
+        return discarding;
     }
 
     void close() {
@@ -117,9 +127,14 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         held.begin();
     }
 
-    /** See {@link HeldReplies#pausesCommands}. */
+    /** Returns whether the client's commands wait for held replies, or for the client to read. */
     boolean pausesCommands() {
-        return held.pausesCommands();
+        return held.pausesCommands() || backpressure.pausesCommands();
+    }
+
+    /** Returns whether any output waits at the gate. */
+    boolean isHeld() {
+        return !held.isEmpty();
     }
 
     /** See {@link SessionTransport#replyAwaitsDisk}. */
@@ -192,6 +207,7 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
 
     void endWith(Consumer<SocketPath> action) {
         ending = action;
+        backpressure.updateReading();
         flushSoon();
     }
 
@@ -233,6 +249,7 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
             return;
         }
         if (replies.output().isContiguous()
+                && !discarding
                 && pieces.isEmpty()
                 && inFlightBytes() < IN_FLIGHT_BYTES_MAX
                 && held.passesNow()) {
@@ -252,6 +269,7 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         Replies replies = client.replies();
         if (!(path instanceof RelayPath relay)
                 || closed
+                || discarding
                 || piecesBytes > 0
                 || !replies.stream().isIdle()
                 || !held.isOpen()
@@ -301,6 +319,10 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         while (!pieces.isEmpty() && inFlightBytes() < IN_FLIGHT_BYTES_MAX) {
             ByteBuf piece = pieces.remove();
             piecesBytes -= piece.readableBytes();
+            if (discarding) {
+                piece.release();
+                continue;
+            }
             path.write(piece);
             wrote = true;
             if (inFlightBytes() >= IN_FLIGHT_BYTES_MAX) {
@@ -314,7 +336,7 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         if (pieces.isEmpty() && held.isEmpty()) {
             client.replies().output().releaseChunk();
         }
-        if (!closed && (readingStopped && held.isEmpty() || !pieces.isEmpty())) {
+        if (!closed && (backpressure.pausesCommands() && held.isEmpty() || !pieces.isEmpty())) {
             path.awaitWritable();
         }
     }
@@ -325,46 +347,23 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
             return;
         }
         writePieces();
-        if (readingStopped && pendingBytes() < unreadBytesMax() / 2) {
-            readingStopped = false;
-            readingDue = true;
-            connection.resume();
-        }
+        backpressure.repliesShrank();
         if (pieces.isEmpty() && client.isClosing()) {
             flush();
         }
     }
 
-    /**
-     * Resumes reading after the buffered commands have run. Resuming earlier would accept requests faster than they are
-     * served.
-     */
-    void resumeReading() {
-        if (readingDue && !readingStopped && !closed) {
-            readingDue = false;
-            path.setReading(true);
-        }
-    }
-
     private long inFlightBytes() {
-        return path.unsentBytesAtMost();
+        return discarding ? 0 : path.unsentBytesAtMost();
     }
 
     // ------------------------------------------------------------------ limits
 
     private void enforceOutputLimits() {
         long pending = heldBytes();
-        if (pending > UNREAD_ALWAYS_BYTES && !readingStopped && pending > unreadBytesMax()) {
-            readingStopped = true;
-            path.setReading(false);
-            path.awaitWritable();
-        }
+        backpressure.repliesGrew(pending);
         boolean near = outputLimit.reaches(client, pending);
         checkOutputLimits(near ? pendingBytes() : pending); // never disconnect based on an estimate
-    }
-
-    private long unreadBytesMax() {
-        return clients.memory.clients.unreadBytesMax(client, UNREAD_REPLIES_BYTES_MAX);
     }
 
     /** Closes the client if its unsent replies exceed client-output-buffer-limit. */
@@ -380,13 +379,8 @@ final class ClientOutput implements ReplyStream.Limit, HeldReplies.Outlet {
         }
     }
 
-    /** Returns whether the client's commands are paused because of too much unsent output. */
-    boolean isBackedUp() {
-        return readingStopped;
-    }
-
     long pendingBytes() {
-        return path.unsentBytes() + piecesBytes + held.bytes();
+        return (discarding ? 0 : path.unsentBytes()) + piecesBytes + held.bytes();
     }
 
     /** Returns an upper bound on {@link #pendingBytes} that is cheaper to compute. */

@@ -52,6 +52,7 @@ public final class ClientServer {
     /**
      * @param encryption the TLS configuration for {@code tls-port}
      * @param loop schedules a task on the store's event loop, on which all methods must be called
+     * @param afterIo schedules a task for after that loop has polled its sockets
      */
     public ClientServer(
             Vertx vertx,
@@ -65,15 +66,16 @@ public final class ClientServer {
             Dispatcher dispatcher,
             Users users,
             CurrentEncryption encryption,
-            Executor loop) {
+            Executor loop,
+            Executor afterIo) {
         this.vertx = vertx;
         this.instance = instance;
         this.registry = registry;
         this.endpoints = endpoints;
         endpoints.attachTls(encryption::ifEnabled);
         IoThreads ioThreads = new IoThreads(vertx.getOrCreateContext(), instance, dataset, stats, commands);
-        Clients all =
-                new Clients(instance, dataset, registry, memory, stats, commands, dispatcher, users, ioThreads, loop);
+        Clients all = new Clients(
+                instance, dataset, registry, memory, stats, commands, dispatcher, users, ioThreads, loop, afterIo);
         this.clients = all;
         Set<Integer> left = new HashSet<>();
         this.plain = new ListeningPort(
@@ -177,6 +179,7 @@ public final class ClientServer {
      * @return a future that completes when the ports are free, including those that an earlier call began to close
      */
     public Future<Void> stopListening() {
+        clients.stop();
         closing.add(plain.close());
         closing.add(encrypted.close());
         if (!unix.isEmpty()) {

@@ -26,7 +26,9 @@ import java.lang.System.Logger.Level;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,7 @@ final class Clients {
     final CommandTable<Command> commands;
     final Dispatcher dispatcher;
     private final Executor loop;
+    private final Executor afterIo;
     final Users users;
     final IoThreads ioThreads;
     final DirectBuffers writeBuffers = new DirectBuffers(DirectPath.BUFFER_BYTES);
@@ -70,12 +73,18 @@ final class Clients {
     private byte @Nullable [] replyArray;
     private @Nullable Lookahead lookahead = new Lookahead();
 
+    /** The connections whose input has ended, oldest first. They still have commands to run or replies to send. */
+    private final SequencedSet<ClientConnection> halfClosed = new LinkedHashSet<>();
+
+    private boolean stopping;
+
     private List<ClientOutput> toFlush = new ArrayList<>();
     private List<ClientOutput> flushing = new ArrayList<>();
     private final Runnable flushAll = this::flushAll;
 
     /**
      * @param loop schedules a task on the event loop
+     * @param afterIo schedules a task for after the loop has polled its sockets
      */
     Clients(
             Instance instance,
@@ -87,7 +96,8 @@ final class Clients {
             Dispatcher dispatcher,
             Users users,
             IoThreads ioThreads,
-            Executor loop) {
+            Executor loop,
+            Executor afterIo) {
         this.instance = instance;
         this.dataset = dataset;
         this.registry = registry;
@@ -96,6 +106,7 @@ final class Clients {
         this.commands = commands;
         this.dispatcher = dispatcher;
         this.loop = loop;
+        this.afterIo = afterIo;
         this.users = users;
         this.ioThreads = ioThreads;
     }
@@ -126,6 +137,10 @@ final class Clients {
 
     void later(Runnable task) {
         loop.execute(task);
+    }
+
+    void afterIo(Runnable task) {
+        afterIo.execute(task);
     }
 
     void log(Level level, String text) {
@@ -178,6 +193,9 @@ final class Clients {
         if (encryption == null) {
             connection.sizeReads(channel.config()); // TLS would hold a large buffer for each incomplete record
         }
+        if (unixSocket) {
+            UnixHalfClosure.install(channel);
+        }
         channel.pipeline().addFirst("resp", connection);
         socket.shutdownHandler(elsewhere -> {}); // keep the client when its listening socket closes
         log(Level.DEBUG, "Accepted " + remote);
@@ -204,7 +222,7 @@ final class Clients {
     }
 
     private byte[] refusal(NetSocket socket, boolean unixSocket) {
-        if (registry.count() >= instance.settings().maxClients) {
+        if (registry.count() >= instance.settings().maxClients && !closeOldestHalfClosed()) {
             return TOO_MANY;
         }
         if (!unixSocket
@@ -216,12 +234,42 @@ final class Clients {
         return new byte[0];
     }
 
+    /** Clients that time out and reconnect during a long pause must not lock everyone out. Returns true if a slot is free. */
+    private boolean closeOldestHalfClosed() {
+        while (!halfClosed.isEmpty() && registry.count() >= instance.settings().maxClients) {
+            ClientConnection oldest = halfClosed.removeFirst();
+            if (!oldest.session().isClosing()) {
+                log(
+                        Level.WARNING,
+                        "Discarding the pending commands of the disconnected client id="
+                                + oldest.session().id() + " addr=" + oldest.remoteAddress() + " cmd="
+                                + oldest.session().lastCommand() + ", because maxclients is reached");
+            }
+            oldest.closeNow();
+        }
+        return registry.count() < instance.settings().maxClients;
+    }
+
     private static boolean isLoopback(SocketAddress address) {
         String host = address.hostAddress();
         return host == null || host.startsWith("127.") || host.equals("::1") || host.equals("0:0:0:0:0:0:0:1");
     }
 
+    void halfClosed(ClientConnection connection) {
+        halfClosed.add(connection);
+    }
+
+    /** Called before the listening sockets close for good, which also closes their connections. */
+    void stop() {
+        stopping = true;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
     void gone(ClientConnection connection) {
+        halfClosed.remove(connection);
         log(
                 Level.DEBUG,
                 "Client closed connection id=" + connection.session().id() + " addr=" + connection.remoteAddress());
@@ -263,7 +311,7 @@ final class Clients {
         // Like Redis, compare whole seconds of the clock.
         if (timeoutSeconds > 0
                 && now / 1000 - session.lastInteractionMillis() / 1000 > timeoutSeconds
-                && !session.isBlocked()
+                && !connection.isWaiting()
                 && !session.isSubscribed()
                 && session.kind() == Session.Kind.NORMAL) {
             log(Level.DEBUG, "Closing idle client");

@@ -4,6 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
@@ -32,6 +33,14 @@ final class HalfClose extends ChannelInboundHandlerAdapter {
                 out.close();
             }
         });
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        // Later handlers would take the end of output for a failed write.
+        if (!(event instanceof ChannelOutputShutdownEvent)) {
+            context.fireUserEventTriggered(event);
+        }
     }
 
     @Override

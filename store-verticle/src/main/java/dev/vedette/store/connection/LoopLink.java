@@ -9,7 +9,6 @@ import dev.vedette.store.platform.thread.Doorbell;
 import dev.vedette.store.platform.thread.Mailbox;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -87,9 +86,7 @@ final class LoopLink {
         lent[slot] = new Lent(connection, home, new RelayPath(this, slot, remote));
         connection.hold();
         Channel channel = home.context().channel();
-        // Without half-closure, Netty would close on the peer's FIN, before the replies to its last commands are sent.
-        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        channel.pipeline().addLast(new CloseGuard(() -> storeLoop.execute(connection::inputEnded)));
+        channel.pipeline().addLast(new CloseGuard(() -> storeLoop.execute(connection::closeRequested)));
         SocketMove.detach(channel, outcome -> {
             switch (outcome) {
                 case DETACHED -> orders().attach(Mail.ADOPT, slot, remote);

@@ -7,8 +7,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.net.NetSocket;
+import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,6 +190,8 @@ final class LoopSocket extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent && loop.holds(slot, this)) {
             loop.report(Mail.END_OF_INPUT, slot);
+        } else if (event instanceof ChannelOutputShutdownEvent) {
+            exceptionCaught(context, new ClosedChannelException());
         }
     }
 

@@ -13,6 +13,7 @@ import dev.vedette.store.persistence.aof.ManualDisk;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -21,6 +22,8 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,8 +38,12 @@ final class GatedServer implements ServerEnvironment {
     Consumer<ToReplication.ChangeBatch> onReplicated = batch -> {};
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final List<Due> timers = new ArrayList<>();
+    private long nowMillis = 1_700_000_000_000L;
     final Clients clients;
     private boolean takingChanges;
+
+    private record Due(long atMillis, Runnable task) {}
 
     GatedServer() throws FatalConfigException {
         ServerConfig config = ServerConfig.of(Path.of("target").toAbsolutePath(), "notify-keyspace-events E$");
@@ -57,6 +64,7 @@ final class GatedServer implements ServerEnvironment {
                 store.dispatcher,
                 store.users,
                 unused,
+                this::later,
                 this::later);
     }
 
@@ -106,6 +114,24 @@ final class GatedServer implements ServerEnvironment {
             stalled = true;
         }
 
+        /** Takes the oldest buffers that {@link #stall} has left in the channel. */
+        void read(int buffers) {
+            ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+            unsent.addFlush();
+            for (int i = 0; i < buffers && unsent.current() instanceof ByteBuf bytes; i++) {
+                split(bytes);
+                unsent.remove();
+            }
+            runTasks();
+        }
+
+        /** Reads until the server sends nothing more. */
+        void readAll() {
+            while (channel.isOpen() && DirectPath.unsentBytesOf(channel) > 0) {
+                read(1);
+            }
+        }
+
         @Override
         public void flush(ChannelHandlerContext context) {
             if (!stalled) {
@@ -120,9 +146,14 @@ final class GatedServer implements ServerEnvironment {
                 return;
             }
             ByteBuf bytes = (ByteBuf) message;
+            split(bytes);
+            bytes.release();
+            promise.trySuccess();
+        }
+
+        private void split(ByteBuf bytes) {
             int searched = partial.length();
             partial.append(bytes.toString(ISO_8859_1));
-            bytes.release();
             for (int end = partial.indexOf("\n", searched); end >= 0; end = partial.indexOf("\n")) {
                 String line = partial.substring(0, end - 1);
                 partial.delete(0, end + 1);
@@ -130,7 +161,6 @@ final class GatedServer implements ServerEnvironment {
                     onLine.accept(line);
                 }
             }
-            promise.trySuccess();
         }
     }
 
@@ -143,6 +173,17 @@ final class GatedServer implements ServerEnvironment {
     void syncAll() {
         runTasks();
         disk.synced(store.dataset.changes.offset(), store.dataset.changes.sequence());
+        runTasks();
+    }
+
+    /** Moves the clock forward, and runs the timers that were due by then. */
+    void advance(long millis) {
+        nowMillis += millis;
+        store.instance.clock.tick();
+        List<Due> due =
+                timers.stream().filter(timer -> timer.atMillis <= nowMillis).toList();
+        timers.removeAll(due);
+        due.forEach(timer -> timer.task.run());
         runTasks();
     }
 
@@ -188,12 +229,14 @@ final class GatedServer implements ServerEnvironment {
 
     @Override
     public Timer after(long delayMillis, Runnable task) {
-        return () -> {};
+        Due timer = new Due(nowMillis + delayMillis, task);
+        timers.add(timer);
+        return () -> timers.remove(timer);
     }
 
     @Override
     public long nowMillis() {
-        return 1_700_000_000_000L;
+        return nowMillis;
     }
 
     @Override

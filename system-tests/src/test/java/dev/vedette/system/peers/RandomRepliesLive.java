@@ -17,16 +17,18 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sends the same random pipelines, transactions and scripts to Redis 8.8 and to Vedette. Every reply must be equal. */
+/** Sends the same random pipelines, transactions and scripts to Redis 8.8 and to Vedette. Replies and data must be equal. */
 class RandomRepliesLive {
 
     private static final long SEED = Long.getLong("vedette.peers.seed", 1);
     private static final int ROUNDS = 75;
+    private static final int ENDED_CONNECTIONS = 30;
 
     @TempDir
     Path directory;
@@ -57,6 +59,47 @@ class RandomRepliesLive {
             }
             assertEquals("PONG", vedette.fast.text("PING"));
             assertEquals("PONG", vedette.slow.text("PING"));
+        }
+    }
+
+    /** Vedette's replies wait for an fsync, so most of a connection's commands are still pending when it ends. */
+    @ParameterizedTest
+    @CsvSource({"1", "4"})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void connectionsThatEndAnywhereLeaveTheSameData(int ioThreads) throws IOException {
+        long seed = SEED * 100 + ioThreads;
+        ReplyWorkload workload = new ReplyWorkload(seed);
+        Random random = new Random(seed);
+        try (Servers servers = new Servers(directory)) {
+            Node redis = servers.start(Peer.REDIS8);
+            Node vedette = servers.start(
+                    Maker.VEDETTE,
+                    "io-threads " + ioThreads,
+                    "events-per-io-thread 0",
+                    "appendonly yes",
+                    "appendfsync always");
+            for (int round = 0; round < ENDED_CONNECTIONS; round++) {
+                String where = "seed " + SEED + ", round " + round;
+                List<byte[][]> commands = new ArrayList<>(workload.writes());
+                commands.addAll(workload.pipeline());
+                commands.addAll(workload.writes());
+                TruncatedPipeline sent = new TruncatedPipeline(commands, random);
+                if (random.nextBoolean()) {
+                    sent.sendAndClose(redis);
+                    sent.sendAndClose(vedette);
+                } else {
+                    // Redis drops the replies that it has not sent when it reads the FIN.
+                    List<Reply> expected = sent.sendAndHalfClose(redis);
+                    List<Reply> actual = sent.sendAndHalfClose(vedette);
+                    assertEquals(sent.completeCommands(), actual.size(), where);
+                    compare(where, commands.subList(0, expected.size()), expected, actual);
+                }
+                List<byte[][]> reads = ReplyWorkload.readsOfAllData();
+                try (TestClient expected = redis.connect();
+                        TestClient actual = vedette.connect()) {
+                    compare(where, reads, expected.pipeline(reads), actual.pipeline(reads));
+                }
+            }
         }
     }
 

@@ -86,6 +86,22 @@ final class ReplyWorkload {
         return Stream.generate(() -> command(pick(WRITES))).limit(4).toList();
     }
 
+    /** Returns commands that read everything that the workload can write. */
+    static List<byte[][]> readsOfAllData() {
+        return Stream.of(
+                        "MGET string0 string1 body",
+                        "HGETALL hash0",
+                        "HGETALL hash1",
+                        "LRANGE list 0 -1",
+                        "ZRANGE zset 0 -1 WITHSCORES",
+                        "SMEMBERS set",
+                        "XRANGE stream - +",
+                        "DBSIZE")
+                .map(read ->
+                        Stream.of(read.split(" ")).map(ReplyWorkload::bytes).toArray(byte[][]::new))
+                .toList();
+    }
+
     /** Returns a mix of commands, scripts and transactions. */
     List<byte[][]> pipeline() {
         List<byte[][]> commands = new ArrayList<>();

@@ -25,6 +25,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server on a 512 MB machine keeps serving while other clients and their data try to exhaust its memory. */
@@ -103,6 +104,22 @@ class SmallMachineIT {
             send(new byte[0], bytes("GET big\r\n"), 20_000);
         }
         othersAreServed();
+    }
+
+    /** Like redis-py and Jedis, this client reads only after it has sent everything. The replies would not fit. */
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPipelineThatIsSentBeforeItIsRead() throws Exception {
+        String key = "k".repeat(100);
+        String value = "v".repeat(2000);
+        int count = 250_000;
+        try (TestClient client = new TestClient(port)) {
+            client.text("SET", key, value);
+            client.write(bytes(("GET " + key + "\r\n").repeat(count)));
+            for (int i = 0; i < count; i++) {
+                assertEquals(value, client.read().text());
+            }
+        }
     }
 
     @Test

@@ -163,6 +163,39 @@ public final class ClientMemory {
         return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
     }
 
+    /** Returns the most bytes of waiting requests that a client may have without approaching a configured limit. */
+    public long configuredRequestBytes() {
+        long configured = configuredBytes();
+        return Math.min(instance.settings().queryBufferLimitBytes, configured == 0 ? Long.MAX_VALUE : configured / 4);
+    }
+
+    /** Returns how much the buffers of stalled pipelines may still grow. A reserve remains for the other clients. */
+    public long spareBytes() {
+        bytes.refresh();
+        return Math.min(-excessBytes() - room.clientBytesMax() / 4, configuredSpareBytes());
+    }
+
+    private long configuredSpareBytes() {
+        return configuredBytes() == 0
+                ? Long.MAX_VALUE
+                : configuredBytes() - bytes.sum().total();
+    }
+
+    /** Names the limit of {@link #spareBytes}, for an error message. */
+    public String describeSpareLimit() {
+        return spareBytes() == configuredSpareBytes() ? describeConfiguredLimit() : describeBuiltInLimit();
+    }
+
+    private String describeConfiguredLimit() {
+        return "maxmemory-clients (" + configuredBytes() + " bytes)";
+    }
+
+    private String describeBuiltInLimit() {
+        return "the memory left for clients (" + (Math.min(room.clientBytesMax(), totalBytesMax()) >> 20)
+                + " MB for all requests, " + (Math.min(outputBytesMax(), totalBytesMax()) >> 20)
+                + " MB for all replies; the server has " + usage.bounds() + ")";
+    }
+
     /** Returns whether a request may grow by this many off-heap bytes. The margin keeps it from causing an eviction. */
     public boolean hasRoomFor(long length) {
         return excessBytes() + 2 * ADMITTED_BYTES <= 0 && bytes.total() + length <= shareOf(usage.valueLeftBytes());
@@ -175,7 +208,7 @@ public final class ClientMemory {
         long configured = configuredBytes();
         if (configured != 0 && bytes.sum().total() > configured) {
             measure();
-            evict(bytes.sum().total() - configured, CountedBytes::total, false);
+            evict(bytes.sum().total() - configured, CountedBytes::total, false, describeConfiguredLimit());
         }
         if (bytes.total() > ADMITTED_BYTES && excessBytes() > 0) {
             measure();
@@ -193,7 +226,8 @@ public final class ClientMemory {
                 .sum();
         // Running out of memory would kill the server, so CLIENT NO-EVICT is honored only if the others hold enough.
         boolean othersHoldEnough = evictable >= excess;
-        evict(evict(excess, cost, !othersHoldEnough), cost, othersHoldEnough);
+        String limit = describeBuiltInLimit();
+        evict(evict(excess, cost, !othersHoldEnough, limit), cost, othersHoldEnough, limit);
     }
 
     private Stream<Session> candidates(boolean spared) {
@@ -203,10 +237,13 @@ public final class ClientMemory {
     }
 
     /** Evicts clients until their costs reach {@code excess}, and returns the remaining excess. */
-    private long evict(long excess, ToLongFunction<CountedBytes> cost, boolean spared) {
+    private long evict(long excess, ToLongFunction<CountedBytes> cost, boolean spared, String limit) {
         List<Session> largest = candidates(spared)
                 .sorted(Comparator.comparingLong(session -> -cost.applyAsLong(session.counted)))
                 .toList();
+        if (excess > 0 && !largest.isEmpty()) {
+            instance.log.log(Level.INFO, "Clients exceed " + limit + ", so the largest are disconnected");
+        }
         long left = excess;
         for (int i = 0; i < largest.size() && left > 0; i++) {
             Session session = largest.get(i);

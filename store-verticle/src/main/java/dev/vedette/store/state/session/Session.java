@@ -73,6 +73,11 @@ public final class Session {
         /** Deregisters the wait. Called when the client disconnects or is unblocked. */
         void cancel(Session session);
 
+        /** Returns whether the client waits for its own command's work, where Redis would simply run the command. */
+        default boolean isForOwnWork() {
+            return false;
+        }
+
         /** Returns whether the wait continues when the server becomes a replica. */
         default boolean survivesRoleChange() {
             return false;
@@ -143,6 +148,19 @@ public final class Session {
 
     public boolean isBlocked() {
         return waiting != null;
+    }
+
+    /** Returns whether the client is blocked as it would be in Redis: by a command such as BLPOP or WAIT. */
+    public boolean isWaitingForOthers() {
+        return waiting != null && !waiting.isForOwnWork();
+    }
+
+    /** Returns whether the end of the client's input cancels its current command, and thereby all later ones. */
+    public boolean withdrawsOnClose() {
+        // A postponed BLPOP would take an element for a worker that has gone.
+        boolean blocked = isWaitingForOthers() || (postponed && lastCommandHas(CommandFlag.BLOCKING_POP));
+        // Sentinels and voters close a link when its request has timed out, and then decide without it.
+        return blocked || ((postponed || waiting != null) && (isSentinel() || options.has(ClientOptions.Flag.VOTER)));
     }
 
     /** Returns the authenticated user's name, or {@code (superuser)} for an unrestricted session. */

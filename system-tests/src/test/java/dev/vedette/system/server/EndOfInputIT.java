@@ -1,0 +1,166 @@
+package dev.vedette.system.server;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The end of a real connection, on each transport. Writes wait for an fsync, and a script waits for its own task. */
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class EndOfInputIT {
+
+    private static final int WRITES = 2000;
+    private static final int CONNECTIONS = 5;
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest(name = "{0} transport, io-threads {1}, {2}")
+    @CsvSource({
+        "best, 1, boringssl",
+        "best, 2, jdk",
+        "epoll, 1, jdk",
+        "epoll, 2, boringssl",
+        "nio, 1, jdk",
+        "nio, 2, jdk"
+    })
+    void everyCommandBeforeTheEndRuns(String transport, int ioThreads, String tlsLibrary) throws Exception {
+        Certificates certificates = Certificates.in(directory.resolve("tls")).issue("node");
+        int tlsPort = Ports.reserve();
+        Path unixSocket = directory.resolve("socket");
+        List<String> config = new ArrayList<>(certificates.directives("node"));
+        config.addAll(List.of("tls-port " + tlsPort, "tls-auth-clients no", "tls-library " + tlsLibrary));
+        config.addAll(List.of("unixsocket " + unixSocket, "save \"\"", "appendonly yes", "appendfsync always"));
+        config.addAll(List.of("io-threads " + ioThreads, "events-per-io-thread 0"));
+        try (Node server = new Node(Maker.VEDETTE, Node.Kind.SERVER, directory.resolve("server"), Ports.reserve())) {
+            server.configure(config);
+            server.setVariable("VEDETTE_TRANSPORT", transport);
+            server.start();
+            server.awaitServing();
+            Callable<Socket> plain = () -> new Socket(InetAddress.getLoopbackAddress(), server.port());
+            Callable<Socket> tls = () -> certificates.connect(tlsPort);
+
+            closeAfterWrites(server, plain, "muted", "CLIENT REPLY OFF\r\n");
+            closeAfterWrites(server, plain, "unread", "");
+            closeAfterWrites(server, tls, "tls-muted", "CLIENT REPLY OFF\r\n");
+            closeAfterWrites(server, tls, "tls-unread", "");
+            halfCloseAfterWrites(plain, "plain");
+            try (Socket tcp = new Socket(InetAddress.getLoopbackAddress(), tlsPort);
+                    TestClient client = new TestClient(certificates.encrypt(tcp))) {
+                client.write(writes("tls-fin"));
+                tcp.shutdownOutput();
+                assertReplies("TLS without close_notify", client.readToEnd());
+            }
+            if (tlsLibrary.equals("jdk")) {
+                halfCloseAfterWrites(tls, "tls"); // BoringSSL sends nothing after the peer's close_notify
+            }
+            try (SocketChannel unix = SocketChannel.open(UnixDomainSocketAddress.of(unixSocket))) {
+                unix.write(ByteBuffer.wrap(writes("unix")));
+                unix.shutdownOutput();
+                assertReplies("unix", new String(Channels.newInputStream(unix).readAllBytes(), US_ASCII));
+            }
+            try (TestClient probe = new TestClient(tlsPort)) {
+                probe.endOutput();
+                assertEquals("", probe.readToEnd());
+            }
+            server.awaitInfo("clients", "connected_clients", "1");
+            assertFalse(server.log().contains("Bug in"), server.log());
+        }
+    }
+
+    private static byte[] writes(String key) {
+        return ("EVAL \"return 0\" 0\r\n" + ("INCR " + key + "\r\n").repeat(WRITES)).getBytes(US_ASCII);
+    }
+
+    private static void assertReplies(String kind, String received) {
+        StringBuilder replies = new StringBuilder();
+        for (int i = 0; i <= WRITES; i++) {
+            replies.append(':').append(i).append("\r\n");
+        }
+        assertTrue(
+                received.contentEquals(replies),
+                kind + ": " + received.length() + " of " + replies.length() + " bytes");
+    }
+
+    /** A client that leaves replies unread resets the connection. */
+    private static void closeAfterWrites(Node server, Callable<Socket> connect, String key, String first)
+            throws Exception {
+        for (int i = 0; i < CONNECTIONS; i++) {
+            try (TestClient client = new TestClient(connect.call())) {
+                client.text("PING"); // the socket moves to an I/O loop with its first reply
+                client.write((first + new String(writes(key), US_ASCII)).getBytes(US_ASCII));
+            }
+        }
+        Eventually.equal(key, Integer.toString(CONNECTIONS * WRITES), () -> TestClient.text(server.port(), "GET", key));
+    }
+
+    private static void halfCloseAfterWrites(Callable<Socket> connect, String key) throws Exception {
+        for (int i = 0; i < CONNECTIONS; i++) {
+            try (TestClient client = new TestClient(connect.call())) {
+                client.write(writes(key + i));
+                client.endOutput();
+                assertReplies(key, client.readToEnd());
+            }
+        }
+    }
+
+    @Test
+    void aSentinelRepliesToAClientThatHasHalfClosed() throws IOException {
+        try (Node sentinel = new Node(Maker.VEDETTE, Node.Kind.SENTINEL, directory, Ports.reserve())) {
+            sentinel.configure(List.of());
+            sentinel.start();
+            sentinel.awaitServing();
+            for (int i = 0; i < 20; i++) {
+                try (TestClient client = sentinel.connect()) {
+                    client.write("PING\r\nSENTINEL FLUSHCONFIG\r\nPING\r\n".getBytes(US_ASCII));
+                    client.endOutput();
+                    assertEquals("+PONG\r\n+OK\r\n+PONG\r\n", client.readToEnd());
+                }
+            }
+            sentinel.awaitInfo("clients", "connected_clients", "1");
+        }
+    }
+
+    @Test
+    void disconnectedClientsWithPausedCommandsDoNotExhaustMaxclients() throws IOException {
+        try (Node server = InProcess.server(Maker.VEDETTE, directory, "maxclients 5");
+                TestClient admin = server.connect()) {
+            admin.text("CLIENT", "PAUSE", "600000", "WRITE");
+            for (int i = 0; i < 8; i++) {
+                try (TestClient impatient = server.connect()) {
+                    impatient.text("PING");
+                    impatient.send("INCR", "n");
+                }
+                String waiting = Integer.toString(Math.min(i + 1, 4));
+                Eventually.equal("postponed clients", waiting, () -> admin.info("clients", "blocked_clients"));
+            }
+            server.awaitLog("Discarding the pending commands of the disconnected client");
+            admin.text("CLIENT", "UNPAUSE");
+            Eventually.equal("the last four writes", "4", () -> admin.text("GET", "n"));
+        }
+    }
+}
