@@ -106,11 +106,16 @@ class CacheSourcesLive extends ImportFixture {
         assertEquals("100", TestClient.text(target.port(), "DBSIZE"));
     }
 
-    @Test
-    void aValueWithoutPagesThatDoesNotFitIsRefused() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aValueWithoutPagesThatDoesNotFitIsRefused(boolean stream) throws Exception {
         Node source = sources.startServer(CACHE);
-        for (int i = 0; i < 5; i++) {
-            send(source, "XADD events * field " + text(1_000_000));
+        if (stream) {
+            for (int i = 0; i < 5; i++) {
+                send(source, "XADD events * field " + text(1_000_000));
+            }
+        } else {
+            send(source, "HSET events field " + text(5_000_000));
         }
         limit(source);
         whileInUse(

@@ -61,7 +61,7 @@ final class KeyDumps {
         receiver.accept(key, time == MISSING ? null : payload, time < 0 ? -1 : origin + time);
     }
 
-    /** Returns false if the key's type has no pages that hold its whole state. */
+    /** Returns false if the key's value has no pages that hold its whole state and fit the budget. */
     private boolean readPaged(String key, ValueSize size, Receiver receiver) throws IOException, ToolException {
         boolean watches = server.works("WATCH", Probe.KEY) && server.works("MULTI");
         for (int reads = 1; ; reads++) {
@@ -73,7 +73,7 @@ final class KeyDumps {
                 server.call("WATCH", key);
             }
             AssembledValue value = new AssembledValue();
-            new PagedValue(server, key, value, _ -> false).read(type, size);
+            boolean paged = new PagedValue(server, key, value, _ -> false).read(type, size);
             Reply expiry = server.call(expiryCommand, key);
             // Without WATCH, only a change of the length is noticed.
             boolean intact = server.attempt(Objects.requireNonNull(PagedValue.LENGTH_COMMANDS.get(type)), key)
@@ -81,8 +81,8 @@ final class KeyDumps {
             if (watches) {
                 intact &= isUnchangedSinceWatch();
             }
-            if (intact && value.length() == 0) {
-                // The key is gone or an empty string, so DUMP is cheap.
+            // An empty value is a deleted key or an empty string, for which DUMP is cheap.
+            if (!paged || (intact && value.length() == 0)) {
                 return false;
             }
             if (intact || reads == PAGED_READS_MAX) {

@@ -60,7 +60,7 @@ final class PagedValue {
         this.abandoned = abandoned;
     }
 
-    /** Reads the value. Returns false if its type has no commands for pages. */
+    /** Reads the value. Returns false if its type has no commands for pages, or if single elements are too large. */
     boolean read(String type, ValueSize size) throws ToolException {
         String lengthCommand = LENGTH_COMMANDS.get(type);
         if (lengthCommand == null) {
@@ -68,6 +68,12 @@ final class PagedValue {
         }
         valueBytes = size.worstBytes();
         length = number(query(lengthCommand, key));
+        if (!type.equals("string")
+                && size.isMeasured()
+                && length > 0
+                && !server.headroom().tolerates(valueBytes / length)) {
+            return false;
+        }
         // The memory that Redis needs for an element besides its content, roughly.
         overheadBytes = switch (type) {
             case "list", "stream" -> 8;

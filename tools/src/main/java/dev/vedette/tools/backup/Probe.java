@@ -9,9 +9,9 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +163,7 @@ public final class Probe implements AutoCloseable {
             return reply;
         } catch (InterruptedIOException | ClosedByInterruptException noReply) {
             throw ToolException.failed(server + " sent no reply to " + command.getFirst() + ": "
-                    + (noReply instanceof SocketTimeoutException ? "timed out" : "interrupted"));
+                    + Objects.requireNonNullElse(noReply.getMessage(), "interrupted"));
         } catch (IOException closed) {
             return null;
         } finally {

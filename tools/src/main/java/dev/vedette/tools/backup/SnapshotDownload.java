@@ -198,8 +198,8 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
                 String[] fullResync = reply.text().split(" ", -1);
                 offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
                 replicationId = fullResync.length == 3 ? fullResync[1] : "";
-            } else if (ErrorKind.of(reply.text()) == ErrorKind.REFUSAL) {
-                // Users that were set up for redis-cli --rdb may run only SYNC.
+            } else if (!follow && ErrorKind.of(reply.text()) == ErrorKind.REFUSAL) {
+                // Users that were set up for redis-cli --rdb may run only SYNC. It gives no offset to follow from.
                 server.send(List.of("SYNC"));
             } else {
                 throw refusal(server, reply.text());
@@ -216,7 +216,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     /** Retries a temporary error, except for a follower, which must first check that the server's history is still the same. */
     private Frame psync(RawConnection server, boolean follow) throws IOException, ToolException {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(watch.timeoutSeconds());
-        while (true) {
+        for (boolean first = true; ; first = false) {
             server.send(List.of("PSYNC", "?", "-1"));
             watch.awaitData(server);
             Frame reply = server.reply();
@@ -225,6 +225,9 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
                     || !ErrorKind.mayPass(reply.text())
                     || System.nanoTime() - deadlineNanos >= 0) {
                 return reply;
+            }
+            if (first) {
+                StatusLine.println(watch.out(), "Waiting: " + server.address() + " replies to PSYNC: " + reply.text());
             }
             var _ = server.awaitInput(Duration.ofMillis(RETRY_MILLIS));
         }

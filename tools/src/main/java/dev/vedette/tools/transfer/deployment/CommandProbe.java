@@ -117,6 +117,10 @@ public final class CommandProbe {
 
     /** See {@link Probe#permitsReplication}. */
     public static boolean permitsReplication(NodeConnections nodes, NodeAddress node) throws ToolException {
+        // A disconnected replica refuses PSYNC for as long as its master is down. The Check step reports that at once.
+        if (nodes.info(node).text("master_link_status").equals("down")) {
+            return true;
+        }
         try (Probe probe = nodes.probe(node)) {
             return probe.permitsReplication();
         }
