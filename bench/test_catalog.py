@@ -2,6 +2,7 @@
 import contextlib
 import io
 import re
+import shlex
 import subprocess
 import unittest
 
@@ -46,6 +47,34 @@ RELEASED = {
     "console --families 2 charts": ("console", {"groups": 2, "views": ["charts"]}),
     "embedded --only Group --jdk x": ("embedded", {"class_filter": "Group", "jdks": ["x"]}),
 }
+# The other options and values that released versions accepted.
+ALSO_ACCEPTED = """
+    quick --all --skip eviction --rounds 1 --seconds 1 --minutes 1 --resume --output x --peer x --peer y
+    large --rounds 1 --seconds 1 --no-warm-up --output x
+    eviction --no-peer --no-warm-up --output x
+    throughput --rounds 1 --commands set,get,incr,lpush,rpop,sadd,hset,zadd,lrange_100,mset --pipelines 1,16,64 --sizes 3,256
+    documents --rounds 1
+    vectors --rounds 1 --seconds 0.5 --no-warm-up
+    proportion --rounds 1 --only ''
+    memory 3
+    memory --rounds 0 --warm-up yes
+    churn 10 0 --rounds 1 --minutes 0 --warm-up no
+    limits --write --cases data-short,data-long,one-client,hundred-clients,synchronization,snapshot
+    start 3
+    aof --rounds 1
+    quorum --rounds 1 --seconds 1.5
+    failover --rounds 1 --kind vedette
+    partition --seconds 1.5 --down-after 9 --kinds vedette,clustered,redis
+    partition --cases master,master-replica,master-unheard,master-deaf,replica-deaf,sentinels
+    cluster --rounds 1 --no-warm-up
+    cluster-failover --rounds 1 --signals KILL,STOP --no-peer
+    migration --keys 9 --rounds 1 --no-warm-up
+    reshard --keys-per-slot 0 --rounds 1 --no-warm-up
+    hosts --seconds 1.5 --keep
+    first-calls --rounds 1 --top 0 --write
+    console --seconds 1 blank charts/day
+    embedded --rounds 1 --only ''
+"""
 RELEASED_JAVA = ["micro", "overwrites"]
 
 
@@ -58,6 +87,25 @@ class CatalogTest(unittest.TestCase):
                 self.assertIn(case, cases)
                 self.assertEqual(settings, {field: getattr(plan, field) for field in settings})
                 self.assertIn("--list", cli.parser_of(BENCHMARKS[name]).format_help())
+
+    def test_released_options_and_values_are_accepted(self) -> None:
+        for line in ALSO_ACCEPTED.strip().splitlines():
+            with self.subTest(line):
+                name, *arguments = shlex.split(line)
+                self.assertTrue(cli.parse(name, arguments)[1])
+
+    def test_only_takes_a_part_of_a_released_title(self) -> None:
+        for line, cases in {"cores --only 'GET, 50 clients'": ["cores/get/clients"],
+                            "cores --only 'of 400' --only '1 MB'": ["cores/get/backlog", "cores/set/backlog", "cores/replies"],
+                            "cores --only ''": BENCHMARKS["cores"].cases,
+                            "memory --only '5,000,000 keys' --only sets,lists":
+                                ["memory/5m-small", "memory/5m", "memory/sets", "memory/lists"],
+                            "memory --only 'zset of 1,000' --only PONG": ["memory/elements", "start/first-reply"]}.items():
+            with self.subTest(line):
+                name, *arguments = shlex.split(line)
+                self.assertEqual(cases, cli.parse(name, arguments)[1])
+        for benchmark in BENCHMARKS.values():
+            self.assertLessEqual(set(benchmark.titles.values()), set(benchmark.cases))
 
     def test_the_java_programs_exist(self) -> None:
         for name in RELEASED_JAVA:
@@ -78,6 +126,6 @@ class CatalogTest(unittest.TestCase):
 
     def test_invalid_command_lines_are_refused(self) -> None:
         for line in ["hosts --peer x", "tls --only kill", "tls 0", "failover --kind x", "summary --publish --rounds 1",
-                     "summary --publish --no-warm-up"]:
+                     "summary --publish --no-warm-up", "memory --only nothing", "churn --minutes -1"]:
             with self.subTest(line), self.assertRaises(SystemExit), contextlib.redirect_stderr(io.StringIO()):
                 cli.parse(line.split()[0], line.split()[1:])

@@ -2,8 +2,9 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from . import clusters, footprint, large, migrations, persistence, quorums, replication, session, startup, tails
-from .options import CASES, DOWN_AFTER, KEEP, KEYS, MINUTES, SUITE, WARM_UP, Option, counts, names, positive, selector, switch, value
+from . import clusters, footprint, former_titles, large, migrations, persistence, quorums, replication, session, startup, tails
+from .options import (CASES, DOWN_AFTER, KEEP, KEYS, MINUTES, SUITE, WARM_UP, Option, count_or_zero, counts, names, non_negative, positive,
+                      selector, switch, value)
 from .plan import QUICK, SUMMARY, Plan
 from .programs import DEFAULT_PEERS
 
@@ -18,6 +19,7 @@ class Benchmark:
     kinds: Sequence[str] = ("vedette", "redis")  # see cli.contenders
     positionals: Sequence[str] = ("rounds",)  # fields of the plan
     aliases: Mapping[str, Sequence[str]] = field(default_factory=dict)  # further terms that select cases
+    titles: Mapping[str, str] = field(default_factory=dict)  # see cli.selected
 
     @property
     def cases(self) -> list[str]:
@@ -50,7 +52,7 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
                        selector("--pipelines", "of 1,16,64"),
                        value("--sizes", "value_sizes", "bytes per value", counts),
                        value("--other", "more_peers", "a further peer; repeatable", str, action="append")]),
-    Benchmark(Plan("cores"), "CPU per thread with I/O threads, and projected rates",
+    Benchmark(Plan("cores"), "CPU per thread with I/O threads, and projected rates", titles=former_titles.CORES,
               options=[value("--threads", "io_threads", "io-threads; default: by the number of cores"),
                        switch("--short", "round_seconds", "the same as --seconds 1", 1)]),
     Benchmark(Plan("tls"), "SET and GET over TLS"),
@@ -64,14 +66,16 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[value("--n", "command_size", "the smaller size"),
                        value("--only", "command_filter", "rows or groups with one of these words, separated by commas", names),
                        switch("--all", "all_rows", "also print the rows that are not outliers")]),
-    Benchmark(Plan("first-calls"), "CPU time of each command's first call", options=[value("--top", "top", "calls to show")], peers=None),
+    Benchmark(Plan("first-calls"), "CPU time of each command's first call", peers=None,
+              options=[value("--top", "top", "calls to show", count_or_zero)]),
     Benchmark(Plan("latency", round_seconds=10), "Latency at a fixed rate, also during snapshots and expiry",
               [tails.STEADY, tails.BGSAVE, tails.EXPIRY], [KEYS]),
 
-    Benchmark(Plan("memory"), "Resident memory for each data type", ["memory", startup.FIRST_REPLY], [WARM_UP],
-              aliases={"loads": list(footprint.DATASETS)}),
+    Benchmark(Plan("memory"), "Resident memory for each data type", ["memory", startup.FIRST_REPLY],
+              [WARM_UP, value("--rounds", "rounds", "rounds of every case", lambda text: count_or_zero(text) or None)],
+              aliases={"loads": list(footprint.DATASETS)}, titles=former_titles.MEMORY),
     Benchmark(Plan("churn"), "Master and replica memory after mixed writes", positionals=["keys", "writes"],
-              options=[WARM_UP, value("--minutes", "churn_minutes", "spread a round's writes over this time", positive)]),
+              options=[WARM_UP, value("--minutes", "churn_minutes", "spread a round's writes over this time, or 0", non_negative)]),
     Benchmark(Plan("limits"), "Behaviour when 256 MB to 2 GB of memory fills up",
               options=[CASES, value("--machines", "machine_mib", "their sizes in MiB", counts)]),
     Benchmark(Plan("start", rounds=11), "Time from exec to the first reply, idle CPU, and the start of the demo"),
@@ -114,7 +118,8 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
                        value("--rate", "migration_rate", "requests per second"),
                        switch("--reshard-vedette", "reshard_vedette", "also run redis-cli against Vedette")]),
     Benchmark(Plan("reshard", detailed=True), "redis-cli --cluster reshard and rebalance, with empty and full slots", ["cluster/reshard"],
-              [value("--slots", "slots", "that each command moves"), value("--keys-per-slot", "keys_per_slot", "in full slots")],
+              [value("--slots", "slots", "that each command moves"),
+               value("--keys-per-slot", "keys_per_slot", "in full slots", count_or_zero)],
               peers=["valkey9"]),
     Benchmark(Plan("cut-over"), "Write outage of an import's cut-over, beside the peer's replication and FAILOVER", options=[KEYS, BEFORE],
               peers=["redis8"]),

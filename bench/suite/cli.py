@@ -47,7 +47,8 @@ def parser_of(benchmark: Benchmark) -> argparse.ArgumentParser:
         if text and text is not True and action.const is None:
             action.help = f"{action.help}; default: {text}"
     for name in benchmark.positionals:
-        parser.add_argument(f"positional_{name}", metavar=name.upper(), nargs="?", type=options.count)
+        parser.add_argument(f"positional_{name}", metavar=name.upper(), nargs="?",
+                            type=options.count_or_zero if name == "writes" else options.count)
     if options.KEYS in benchmark.options:
         parser.set_defaults(keys=os.environ.get("VEDETTE_BENCH_KEYS"))
     return parser
@@ -67,11 +68,22 @@ def plan_of(benchmark: Benchmark, given: Given) -> Plan:
     return plan
 
 
+def matching(benchmark: Benchmark, cases: Sequence[str], terms: Sequence[str]) -> list[str]:
+    return select(cases, [each for term in terms for each in benchmark.aliases.get(term.lower(), [term])])
+
+
+def selected(benchmark: Benchmark, cases: Sequence[str], text: str) -> list[str]:
+    """Returns the cases for one value of a selector. A text that is not a list of terms may be a part of a title, commas included."""
+    try:
+        return matching(benchmark, cases, options.names(text))
+    except ValueError:
+        if titled := [case for title, case in benchmark.titles.items() if text in title]:
+            return titled
+        raise
+
+
 def parse(name: str, arguments: Sequence[str]) -> tuple[Plan, list[str], Given]:
     """Returns the plan, the selected cases and the options, in which "skip" and "redo" are lists of cases."""
-    def matching(cases: Sequence[str], terms: Sequence[str]) -> list[str]:
-        return select(cases, [each for term in terms for each in benchmark.aliases.get(term.lower(), [term])])
-
     benchmark = BENCHMARKS[name]
     parser = parser_of(benchmark)
     given = {key.removeprefix("positional_"): value for key, value in vars(parser.parse_args(arguments)).items() if value not in (None, [])}
@@ -80,13 +92,14 @@ def parse(name: str, arguments: Sequence[str]) -> tuple[Plan, list[str], Given]:
     try:
         plan = plan_of(benchmark, given)
         available = session.ALL_CASES if benchmark.options is options.SUITE else benchmark.cases
-        selections = [terms for key, terms in given.items() if key.startswith("select_")]
+        selections = [texts for key, texts in given.items() if key.startswith("select_")]
         cases = available if selections or "all" in given else BENCHMARKS[plan.name].cases
-        for terms in selections:
-            cases = matching(cases, terms)
-        given["skip"] = matching(available, given.get("skip", []))
+        for texts in selections:
+            chosen = {case for text in texts for case in selected(benchmark, cases, text)}
+            cases = [case for case in cases if case in chosen]
+        given["skip"] = matching(benchmark, available, given.get("skip", []))
         cases = [case for case in cases if case not in given["skip"]]
-        given["redo"] = matching(cases, given.get("redo", []))
+        given["redo"] = matching(benchmark, cases, given.get("redo", []))
     except ValueError as problem:
         parser.error(str(problem))
     return plan, cases, given

@@ -23,6 +23,18 @@ def count(text: str) -> int:
     return int(text)
 
 
+def non_negative(text: str) -> float:
+    if not 0 <= float(text) < math.inf:
+        raise argparse.ArgumentTypeError("must be 0 or a positive number")
+    return float(text)
+
+
+def count_or_zero(text: str) -> int:
+    if int(text) < 0:
+        raise argparse.ArgumentTypeError("must not be negative")
+    return int(text)
+
+
 def names(text: str) -> list[str]:
     return text.split(",")
 
@@ -45,7 +57,7 @@ def switch(flag: str, destination: str, help: str, constant: object = True) -> O
 
 def selector(flag: str, help: str) -> Option:
     """Narrows the cases to those that match one of its comma-separated terms."""
-    return value(flag, f"select_{flag[2:]}", help, names, action="extend", metavar="NAMES")
+    return value(flag, f"select_{flag[2:]}", help, str, action="append", metavar="NAMES")
 
 
 SKIP = value("--skip", "skip", "cases to leave out; the published pages list them as not measured", names, action="extend")

@@ -7,11 +7,27 @@ import {useAnswer} from './requests.js';
 
 /** @typedef {{index: string, query: string, offset: string, only: string, similar: string, attribute: string, from: string}} Place The parameters in the page's URL. */
 /** @typedef {{key: string, fields: [name: string, value: string][], omitted: number, matches: string[][], distance: string | null}} Row */
-/** @typedef {{node: string, index: string, vectors: string[], place: Place, move: (to: Partial<Place>) => void, keyLink: (key: string) => unknown}} Props */
+/** @typedef {{name: string, source: string}} Vector */
+/** @typedef {{node: string, index: string, vectors: Vector[], place: Place, move: (to: Partial<Place>) => void, keyLink: (key: string) => unknown}} Props */
 
-/** @param {Row} row */
-const content = ({fields, omitted}) => [
-  fields.map(([name, value]) => h('div', null, h('b', null, data(name)), ' ', data(value))),
+/** Enough for the fields that follow a long vector in a JSON document. */
+const DOCUMENT_BYTES = 256 * 1024;
+
+/** Matches a JSON string, or the start of an array of more than eight numbers. The group has the first three. */
+const STRING_OR_NUMBERS = /"(?:[^"\\]|\\.)*"|(\[(?:[-+.\deE]+,){3})(?:[-+.\deE]+,){5}[-+.\deE,]+/g;
+
+/**
+ * Shortens a value for display: a hash's binary vector, a JSON document's long arrays of numbers, and then the document.
+ * @type {(name: string, value: string, vectors: Vector[]) => string}
+ */
+function shortened(name, value, vectors) {
+  if (name !== '$') return vectors.some(({source}) => source === name) ? '[…]' : value;
+  return value.replace(STRING_OR_NUMBERS, (match, first) => (first ? `${first}…` : match)).replace(/^(.{500}).+/su, '$1…');
+}
+
+/** @type {(row: Row, vectors: Vector[]) => unknown} */
+const content = ({fields, omitted}, vectors) => [
+  fields.map(([name, value]) => h('div', null, h('b', null, data(name)), ' ', data(shortened(name, value, vectors)))),
   omitted > 0 && hint(t('search.more-fields', {count: omitted})),
 ];
 
@@ -23,12 +39,13 @@ const excerpts = ({matches}) => matches.map(([name, ...parts]) => h('div', null,
 function Results({node, index, vectors, place, move, keyLink}) {
   const offset = Number(place.offset) || 0;
   const keysOnly = place.only === 'keys';
-  const page = useAnswer('api/search/query', {node, index, query: place.query, similar: place.similar, attribute: place.attribute, offset, keysOnly});
+  const page = useAnswer('api/search/query', {node, index, query: place.query, similar: place.similar, attribute: place.attribute, offset, keysOnly,
+    documentBytes: DOCUMENT_BYTES});
   if (!page.answer) return pending(page);
   const {total, rows, pageRows} = page.answer;
   /** @type {(id: string, label: string, to: number, disabled: boolean) => unknown} */
   const turn = (id, label, to, disabled) => h('button', {type: 'button', id, disabled, onClick: () => move({offset: to > 0 ? String(to) : ''})}, label);
-  const findSimilar = (/** @type {Row} */ {key}) => vectors.map(attribute =>
+  const findSimilar = (/** @type {Row} */ {key}) => vectors.map(({name: attribute}) =>
     h('button', {type: 'button', onClick: () => move({similar: key, attribute, offset: ''})},
       vectors.length > 1 ? t('search.find-similar-by', {attribute}) : t('search.find-similar')));
   return [
@@ -41,7 +58,7 @@ function Results({node, index, vectors, place, move, keyLink}) {
       [t('ui.key'), (/** @type {Row} */ {key}) => keyLink(key), 'lead address'],
       place.similar && !keysOnly && [t('search.distance'), (/** @type {Row} */ {distance}) => String(Number(Number(distance).toPrecision(4)))],
       rows.some((/** @type {Row} */ {matches}) => matches.length > 0) && [t('search.matching-text'), excerpts],
-      !keysOnly && [t('ui.fields'), content],
+      !keysOnly && [t('ui.fields'), (/** @type {Row} */ row) => content(row, vectors)],
       vectors.length > 0 && [t('search.vector'), findSimilar, 'num'],
     ], t('ui.nothing-matches')),
   ];

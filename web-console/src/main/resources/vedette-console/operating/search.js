@@ -104,7 +104,7 @@ function Indexes({id, reader, place}) {
       ]),
     open && !open.error && [
       h('div', {class: 'halves'}, schema(open), failures(open, keyLink)),
-      h(Query, {key: open.name, node: reader, index: open.name, vectors: open.attributes.filter(({type}) => type === 'VECTOR').map(({name}) => name), place, move, keyLink}),
+      h(Query, {key: open.name, node: reader, index: open.name, vectors: open.attributes.filter(({type}) => type === 'VECTOR'), place, move, keyLink}),
     ],
   ];
 }

@@ -2,7 +2,9 @@ package dev.vedette.search;
 
 import dev.vedette.commands.Args;
 import dev.vedette.search.admin.DefinitionHandlers;
+import dev.vedette.search.admin.ServerInfo;
 import dev.vedette.search.index.Catalog;
+import dev.vedette.search.index.SearchUsage;
 import dev.vedette.search.suggest.DictionaryType;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionHost;
@@ -11,6 +13,7 @@ import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.ModuleCommand;
 import dev.vedette.store.extension.ModuleType;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The counterpart of Redis's search module. */
@@ -44,6 +47,11 @@ public final class SearchExtension implements Extension {
     @Override
     public @Nullable String definitionError(Args command, JsonDocument.PathSyntax paths) {
         return DefinitionHandlers.error(command, paths);
+    }
+
+    @Override
+    public Map<String, Map<String, Object>> info(@Nullable ExtensionState state) {
+        return ServerInfo.sections(version(), state == null ? SearchUsage.NONE : ((Catalog) state).usage());
     }
 
     @Override

@@ -41,7 +41,10 @@ final class SearchHandlers {
             case "ft.search" -> SearchHandler.search(call, call.args(), catalog.queries());
             case "ft.aggregate" -> AggregateHandlers.aggregate(call, call.args(), catalog.queries(), catalog.cursors());
             case "ft.hybrid" -> AggregateHandlers.hybrid(call, call.args(), catalog.queries(), false);
-            case "ft.cursor|read" -> AggregateHandlers.readCursor(call, catalog.cursors());
+            case "ft.cursor|read" -> {
+                AggregateHandlers.readCursor(call, catalog.cursors());
+                catalog.countCursorRead();
+            }
             case "ft.cursor|del" -> AggregateHandlers.deleteCursor(call, catalog.cursors());
             case "ft.explain" -> Explanation.explain(call, catalog.reports(), false);
             case "ft.explaincli" -> Explanation.explain(call, catalog.reports(), true);

@@ -2,7 +2,7 @@ package dev.vedette.syntax;
 
 import java.math.BigDecimal;
 
-/** Parses and formats doubles exactly as Redis does. */
+/** Parses and formats doubles. Where Redis's versions and Valkey accept different spellings, it follows the most lenient. */
 public final class Doubles {
 
     private Doubles() {}
@@ -94,8 +94,36 @@ public final class Doubles {
         return parse(new String(array, from, left, java.nio.charset.StandardCharsets.ISO_8859_1));
     }
 
-    /** Fast path for plain decimals of up to 15 digits. Returns NaN for any other text. */
-    private static double parseSimple(byte[] array, int offset, int length) {
+    /** Long enough for 17 digits in any usual notation. Servers differ in how much longer a text they read. */
+    private static final int PORTABLE_LENGTH_MAX = 32;
+
+    /**
+     * Returns whether Redis 7.0, Redis 8 and Valkey all read the text as {@code value}. They disagree on other spellings, such as
+     * hexadecimal, spaces, empty text, overflow and underflow.
+     *
+     * @param value the result of {@link #parse} or {@link #parseBound} for this text; not NaN
+     */
+    public static boolean isPortable(byte[] array, int offset, int length, double value) {
+        if (length == 0 || length > PORTABLE_LENGTH_MAX) {
+            return false;
+        }
+        if (Double.isInfinite(value)) {
+            int at = array[offset] == '-' || array[offset] == '+' ? offset + 1 : offset;
+            return offset + length - at == 3 && array[at] == 'i' && array[at + 1] == 'n' && array[at + 2] == 'f';
+        }
+        boolean mayUnderflow = Math.abs(value) <= Double.MIN_NORMAL;
+        for (int at = offset; at < offset + length; at++) {
+            byte next = array[at];
+            boolean inExponent = next == 'e' || next == 'E' || next == '+' && at > offset;
+            if (inExponent ? mayUnderflow : (next < '0' || next > '9') && next != '.' && next != '-') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Fast path for plain decimals of up to 15 digits, which are all {@linkplain #isPortable portable}. Returns NaN for any other text. */
+    public static double parseSimple(byte[] array, int offset, int length) {
         int at = offset;
         int end = offset + length;
         boolean negative = at < end && array[at] == '-';

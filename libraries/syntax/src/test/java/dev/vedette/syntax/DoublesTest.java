@@ -1,6 +1,7 @@
 package dev.vedette.syntax;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,31 @@ class DoublesTest {
     void readsWhatJavaReadsAndWhatItWrote(@ForAll double value) {
         if (!Double.isNaN(value)) {
             assertEquals(value, parse(Doubles.text(value)));
+        }
+    }
+
+    private static boolean isPortable(String text) {
+        byte[] padded = ("7" + text + "7").getBytes(StandardCharsets.ISO_8859_1);
+        return Doubles.isPortable(padded, 1, padded.length - 2, bound(text));
+    }
+
+    @Property
+    void usualNotationsOfNormalNumbersArePortable(@ForAll long bits) {
+        double value = Double.longBitsToDouble(bits);
+        if (Math.abs(value) > Double.MIN_NORMAL && Double.isFinite(value)) {
+            assertTrue(isPortable(Doubles.text(value)) && isPortable(Double.toString(value)));
+            assertFalse(isPortable(Double.toHexString(value)));
+        }
+    }
+
+    /** Each of the spellings that are not portable is rejected somewhere by Redis 7.0, Redis 8.8 or Valkey 9.1. */
+    @Test
+    void spellingsThatServersDisagreeOnAreNotPortable() {
+        for (String text : new String[] {"", " 1", "\t1", "0x10", "0x1e2", "1e999", "-1e999", "1e-999", "5e-324"}) {
+            assertFalse(isPortable(text), text);
+        }
+        for (String text : new String[] {"0", "-0.0", "1.", ".5", "007", "inf", "+inf", "-inf"}) {
+            assertTrue(isPortable(text), text);
         }
     }
 

@@ -244,6 +244,7 @@ public final class Call extends Request {
         return commands;
     }
 
+    @Override
     public Propagation propagation() {
         return propagation;
     }
@@ -251,6 +252,11 @@ public final class Call extends Request {
     @Override
     public void propagate(byte[]... replacement) {
         propagation.command(replacement);
+    }
+
+    @Override
+    public void propagateFirstArgs(int count) {
+        propagation.copyArgs(count);
     }
 
     public boolean inClusterMode() {

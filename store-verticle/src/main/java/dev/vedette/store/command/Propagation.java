@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a call's effect to the change stream. By default, a command that reports a change is written verbatim. A
- * command whose effect depends on time or randomness must substitute a deterministic one.
+ * command whose effect depends on time or randomness must substitute a deterministic one. A number whose spelling servers
+ * disagree on is {@linkplain #replaceArg replaced} where it is parsed.
  */
 @ApiStatus.Internal
 public final class Propagation {
@@ -29,6 +30,9 @@ public final class Propagation {
     private Mode mode = Mode.VERBATIM;
     private boolean forced;
     private int argsToCome;
+    /** The replacements of single arguments, by index. Null if there are none. */
+    private byte @Nullable [] @Nullable [] replacedArgs;
+
     private byte @Nullable [] encoded;
     private int encodedOffset;
     private int encodedLength;
@@ -42,6 +46,9 @@ public final class Propagation {
     void reset() {
         if (mode != Mode.VERBATIM) {
             mode = Mode.VERBATIM;
+        }
+        if (replacedArgs != null) {
+            replacedArgs = null;
         }
         forced = false;
     }
@@ -71,6 +78,19 @@ public final class Propagation {
      */
     public void command(byte[]... args) {
         commandIn(call.db().number(), args);
+    }
+
+    /**
+     * Replaces one argument of the original command in the change stream, because a replica might parse it differently. Does not
+     * cause propagation, and also applies to {@link #copyArg}.
+     */
+    public void replaceArg(int arg, String text) {
+        if (propagates()) {
+            if (replacedArgs == null) {
+                replacedArgs = new byte[call.argc()][];
+            }
+            replacedArgs[arg] = ByteText.bytes(text);
+        }
     }
 
     /** Like {@link #command}, in another database. */
@@ -130,6 +150,11 @@ public final class Propagation {
 
     /** Like {@link #arg}, but copies an argument of the original command. */
     public void copyArg(int arg) {
+        byte[] replacement = replacedArgs == null ? null : replacedArgs[arg];
+        if (replacement != null) {
+            arg(replacement);
+            return;
+        }
         if (propagates()) {
             changes.word(call.args(), arg);
         }
@@ -170,10 +195,20 @@ public final class Propagation {
         return mode == Mode.REPLACED || (mode == Mode.VERBATIM && (changed || forced));
     }
 
+    /** Propagates the first {@code count} arguments of the original command, with their replacements. */
+    void copyArgs(int count) {
+        begin(count);
+        for (int i = 0; i < count; i++) {
+            copyArg(i);
+        }
+    }
+
     /** Propagates the original command, unless it was replaced, suppressed or without effect. */
     void finish(boolean changed) {
         if (mode == Mode.VERBATIM && (changed || forced) && propagates()) {
-            if (encoded != null) {
+            if (replacedArgs != null) {
+                copyArgs(call.argc());
+            } else if (encoded != null) {
                 changes.addEncoded(call.db().number(), encoded, encodedOffset, encodedLength);
             } else {
                 changes.add(call.db().number(), call.args());

@@ -27,6 +27,9 @@ abstract sealed class Request implements ModuleCall permits Call {
     /** Returns the time for timeouts and statistics. Unlike {@link #nowMillis}, tests cannot advance it. */
     public abstract long wallMillis();
 
+    /** Returns the writer of this call's effect. */
+    public abstract Propagation propagation();
+
     @Override
     public Args args() {
         return args;
@@ -104,9 +107,26 @@ abstract sealed class Request implements ModuleCall permits Call {
 
     @Override
     public double doubleArg(int arg, String error) {
-        double value = Doubles.parse(args.array(arg), args.offset(arg), args.length(arg));
+        double value = doubleArgOrNaN(arg);
         if (Double.isNaN(value)) {
             fail(error);
+        }
+        return value;
+    }
+
+    /**
+     * Parses the argument as a double, and returns NaN without a reply if it is invalid. A spelling that a replica might reject is
+     * propagated in canonical form.
+     */
+    public double doubleArgOrNaN(int arg) {
+        double value = Doubles.parseSimple(args.array(arg), args.offset(arg), args.length(arg));
+        return Double.isNaN(value) ? parseOtherDouble(arg) : value;
+    }
+
+    private double parseOtherDouble(int arg) {
+        double value = Doubles.parse(args.array(arg), args.offset(arg), args.length(arg));
+        if (!Double.isNaN(value) && !Doubles.isPortable(args.array(arg), args.offset(arg), args.length(arg), value)) {
+            propagation().replaceArg(arg, Doubles.text(value));
         }
         return value;
     }

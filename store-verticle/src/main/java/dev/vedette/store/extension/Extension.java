@@ -2,6 +2,7 @@ package dev.vedette.store.extension;
 
 import dev.vedette.commands.Args;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,16 @@ public interface Extension {
     /** Creates this extension's state in one server. Called for the first {@link ModuleCall#state} or the first loaded definition. */
     default ExtensionState newState(ExtensionHost host) {
         throw new UnsupportedOperationException(name() + " keeps no state");
+    }
+
+    /**
+     * Returns this extension's INFO fields by section, in the order of the reply. INFO prefixes the names of both with the
+     * extension's name. Called on the store's event loop for every status report, so it must not wait or read keys.
+     *
+     * @param state null if the server has not needed one yet
+     */
+    default Map<String, Map<String, Object>> info(@Nullable ExtensionState state) {
+        return Map.of();
     }
 
     /** Returns whether this is the one extension that uses {@link Shards#definitions}. Its state is created when there are any. */

@@ -92,6 +92,9 @@ public interface ModuleCall {
     /** Sends this command to replicas and the AOF instead of the original one. May be called several times. */
     void propagate(byte[]... replacement);
 
+    /** Like {@link #propagate}, with the first {@code count} arguments of the original command. Its numbers are in portable form. */
+    void propagateFirstArgs(int count);
+
     /** Returns whether the command comes from this node's master and must therefore not be rejected. */
     boolean fromMaster();
 

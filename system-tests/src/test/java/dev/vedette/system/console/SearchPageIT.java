@@ -120,14 +120,13 @@ class SearchPageIT {
     @ParameterizedTest
     @CsvSource({"HASH,INT8", "JSON,FLOAT32", "JSON,FLOAT64", "JSON,FLOAT16", "JSON,BFLOAT16", "JSON,INT8", "JSON,UINT8"
     })
-    void aHitShowsItsMatchInsteadOfItsVectorAndHasNeighbours(String keyType, String elementType) throws Exception {
+    void aHitHasItsMatchItsVectorAndNeighbours(String keyType, String elementType) throws Exception {
         String index = "help" + keyType + elementType;
         createArticles(index, keyType, elementType);
         JsonObject hit = rows(console.expect(200, "search/query", node, "index", index, "query", "refund"), "rows")
                 .getFirst();
         assertEquals("Refunds", hit.getJsonArray("matches").getJsonArray(0).getString(2));
-        assertTrue(hit.encode().contains("[...]"), hit::encode);
-        assertFalse(hit.encode().matches(".*(BC|66,67).*"), hit::encode);
+        assertTrue(hit.encode().contains(keyType.equals("JSON") ? "[65,66,67]" : "[\"v\",\"ABC\"]"), hit::encode);
 
         JsonObject nearest = similar(200, index, index + ":1", "the-vector");
         assertEquals(List.of(index + ":1", index + ":3", index + ":2"), column(nearest, "rows", "key"));
@@ -135,6 +134,47 @@ class SearchPageIT {
         similar(404, index, "missing", "the-vector");
         similar(404, index, index + ":1", "body");
         send("FT.DROPINDEX " + index);
+    }
+
+    /** Stores one JSON document and one hash, each with a vector of 768 dimensions before its other fields. Returns the document. */
+    private String createLongVectors() {
+        String vector = "VECTOR FLAT 6 TYPE FLOAT32 DIM 768 DISTANCE_METRIC L2";
+        send("FT.CREATE crates ON JSON PREFIX 1 crate: SCHEMA $.v AS v " + vector);
+        send("FT.CREATE boxes PREFIX 1 box: SCHEMA embedding AS v " + vector);
+        String document =
+                "{\"v\":[" + "0.125,".repeat(767) + "1],\"size\":[40,30,20],\"code\":\"[1,2,3,4,5,6,7,8,9]\"}";
+        send("JSON.SET crate:1 $ " + document);
+        send("HSET box:1 embedding " + "\1\2\3?".repeat(768) + " __distance far");
+        return document;
+    }
+
+    private void dropLongVectors() {
+        send("FT.DROPINDEX crates DD");
+        send("FT.DROPINDEX boxes DD");
+    }
+
+    private JsonArray fields(Object... parameters) throws Exception {
+        return rows(console.expect(200, "search/query", node, parameters), "rows")
+                .getFirst()
+                .getJsonArray("fields");
+    }
+
+    @Test
+    void theRouteReturnsStoredValues() throws Exception {
+        String document = createLongVectors();
+        assertEquals(
+                JsonArray.of(JsonArray.of("$", document.substring(0, 500) + "…")),
+                fields("index", "crates", "query", "*"));
+        assertEquals(
+                JsonArray.of(JsonArray.of("$", document)),
+                fields("index", "crates", "query", "*", "documentBytes", 10_000));
+        assertEquals(
+                JsonArray.of(
+                        JsonArray.of("embedding", "\\x01\\x02\\x03?".repeat(125) + "…"),
+                        JsonArray.of("__distance", "far")),
+                fields("index", "boxes", "query", "*"));
+        console.expect(400, "search/query", node, "index", "crates", "query", "*", "documentBytes", 1 << 20);
+        dropLongVectors();
     }
 
     @Test
@@ -188,7 +228,18 @@ class SearchPageIT {
             browser.click("#failed-keys a");
             browser.awaitText("#elements", "soon");
 
+            // The page lists the indexes only when it opens.
             createArticles("help", "JSON", "FLOAT32");
+            createLongVectors();
+            browser.go("search/" + node + "?index=boxes&query=*");
+            browser.awaitText("#results", "embedding […]");
+            browser.go("search/" + node + "?index=crates&query=*");
+            browser.awaitText(
+                    "#results", "[0.125,0.125,0.125,…],\"size\":[40,30,20],\"code\":\"[1,2,3,4,5,6,7,8,9]\"}");
+            browser.assertFits();
+            browser.screenshots("search-vectors");
+            dropLongVectors();
+
             browser.go("search/" + node + "?index=help&query=refund");
             browser.awaitText("#results mark", "Refunds");
             browser.assertFits();

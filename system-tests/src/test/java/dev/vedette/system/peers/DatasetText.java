@@ -106,7 +106,8 @@ final class DatasetText {
         List<Reply> pairs = call("ZRANGE", key, "0", "-1", "WITHSCORES").elements();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < pairs.size(); i += 2) {
-            double score = Double.parseDouble(String.valueOf(pairs.get(i + 1).text())) + 0.0;
+            double score =
+                    Double.parseDouble(String.valueOf(pairs.get(i + 1).text()).replace("inf", "Infinity")) + 0.0;
             text.append(text(pairs.get(i))).append(' ').append(score).append('\n');
         }
         return text.toString();

@@ -46,6 +46,21 @@ class ReplicationLive {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aReplicaReadsOddNumbersAsVedetteDoes(Peer peer) throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node vedette = servers.start(Maker.VEDETTE);
+            Node replica = servers.start(peer);
+            replica.follow(vedette);
+            replica.awaitSynced(vedette);
+            WriteWorkload.withOddNumbers(peer, SEED).run(vedette, ROUNDS);
+            assertEqual(peer, vedette, replica, "after odd numbers");
+            assertEquals("0", replica.info("stats", "unexpected_error_replies"), replica.log());
+            assertEquals("1", vedette.info("stats", "sync_full"), "a second full sync would hide differences");
+        }
+    }
+
     private static void replicate(Peer peer, WriteWorkload workload, Node first, Node second) throws IOException {
         TestClient.text(second.port(), "REPLICAOF", "NO", "ONE");
         TestClient.text(first.port(), "REPLICAOF", "NO", "ONE");

@@ -38,12 +38,23 @@ final class WriteWorkload {
     private final List<String> templates = new ArrayList<>();
     private final Set<String> succeeded = new HashSet<>();
     private final Random random;
+    private final OddNumbers odd;
     private final long nowMillis = System.currentTimeMillis();
     private long lastId = 10;
 
     WriteWorkload(Peer peer, long seed) throws IOException {
+        this("write-commands.txt", peer, seed);
+    }
+
+    /** Returns the workload of {@code odd-numbers.txt}, which only a Vedette master accepts. */
+    static WriteWorkload withOddNumbers(Peer peer, long seed) throws IOException {
+        return new WriteWorkload("odd-numbers.txt", peer, seed);
+    }
+
+    private WriteWorkload(String file, Peer peer, long seed) throws IOException {
         random = new Random(seed);
-        try (InputStream in = WriteWorkload.class.getResourceAsStream("/peers/write-commands.txt")) {
+        odd = new OddNumbers(random);
+        try (InputStream in = WriteWorkload.class.getResourceAsStream("/peers/" + file)) {
             boolean applies = false;
             for (String line : ByteText.of(Objects.requireNonNull(in).readAllBytes())
                     .lines()
@@ -127,6 +138,13 @@ final class WriteWorkload {
             case "next" -> ++lastId + "-1";
             case "added" -> Long.toString(lastId * 100);
             case "id" -> Math.max(1, lastId - random.nextInt(20)) + "-1";
+            case "score" -> odd.score();
+            case "bound" -> odd.bound();
+            case "weight" -> odd.weight();
+            case "degrees" -> odd.between(0, 3);
+            case "distance" -> odd.between(100, 600);
+            case "long" -> odd.extremeInteger();
+            case "oddid" -> odd.streamId();
             default -> kind + ":" + random.nextInt(6);
         };
     }

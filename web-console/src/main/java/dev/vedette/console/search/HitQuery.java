@@ -24,6 +24,7 @@ final class HitQuery {
     private static final int SIMILAR_ROWS = 100;
     private static final int FIELDS_MAX = 50;
     private static final int VALUE_BYTES_MAX = 500;
+    private static final int DOCUMENT_BYTES_MAX = 256 << 10;
     private static final String DISTANCE = "__distance";
 
     /** Surrounds each matching word. */
@@ -33,12 +34,16 @@ final class HitQuery {
     private final String index;
     private final long offset;
     private final boolean keysOnly;
+    private final boolean findsSimilar;
+    private final int documentBytes;
 
     HitQuery(ApiRequest request) {
         this.request = request;
         index = Escapes.bytes(request.text("index"));
         offset = request.number("offset", 0, 0, Integer.MAX_VALUE);
         keysOnly = request.flag("keysOnly");
+        findsSimilar = !request.text("similar").isEmpty();
+        documentBytes = (int) request.number("documentBytes", VALUE_BYTES_MAX, 1, DOCUMENT_BYTES_MAX);
     }
 
     Future<JsonObject> run(NodeSession node) {
@@ -48,10 +53,8 @@ final class HitQuery {
             List<VectorAttribute> vectors = attributes(info, "VECTOR")
                     .map(each -> new VectorAttribute(each, json))
                     .toList();
-            Future<List<Reply>> found =
-                    request.text("similar").isEmpty() ? matching(node, info) : similar(node, vectors);
-            return found.map(
-                    replies -> page(node.unlessError(replies.getFirst()), at(new Reply.Array(replies), 1), vectors));
+            Future<List<Reply>> found = findsSimilar ? similar(node, vectors) : matching(node, info);
+            return found.map(replies -> page(node.unlessError(replies.getFirst()), at(new Reply.Array(replies), 1)));
         });
     }
 
@@ -96,23 +99,25 @@ final class HitQuery {
         return command;
     }
 
-    private JsonObject page(Reply hits, Reply excerpts, List<VectorAttribute> vectors) {
+    private JsonObject page(Reply hits, Reply excerpts) {
         Reply excerptsByKey =
                 new Reply.Array(excerpts.elements().stream().skip(1).toList());
         List<JsonObject> rows = IntStream.iterate(1, i -> i < hits.elements().size(), i -> i + (keysOnly ? 1 : 2))
-                .mapToObj(i -> row(at(hits, i), keysOnly ? new Reply.Null(false) : at(hits, i + 1), vectors)
+                .mapToObj(i -> row(at(hits, i), keysOnly ? new Reply.Null(false) : at(hits, i + 1))
                         .put("matches", matches(field(excerptsByKey, bytes(at(hits, i))))))
                 .toList();
         return JsonObject.of("total", ReplyFields.number(at(hits, 0)), "pageRows", PAGE_ROWS, "rows", rows);
     }
 
-    private static JsonObject row(Reply key, Reply content, List<VectorAttribute> vectors) {
+    private JsonObject row(Reply key, Reply content) {
         Map<String, String> values = ReplyFields.pairs(content);
-        String distance = values.remove(DISTANCE);
-        vectors.forEach(vector -> vector.hideIn(values));
+        String distance = findsSimilar ? values.remove(DISTANCE) : values.get(DISTANCE);
         List<List<String>> fields = values.entrySet().stream()
                 .limit(FIELDS_MAX)
-                .map(field -> List.of(shown(field.getKey()), shown(field.getValue())))
+                .map(field -> List.of(
+                        shown(field.getKey()),
+                        Escapes.abbreviated(
+                                field.getValue(), field.getKey().equals("$") ? documentBytes : VALUE_BYTES_MAX)))
                 .toList();
         int omitted = values.size() - fields.size();
         return JsonObject.of(

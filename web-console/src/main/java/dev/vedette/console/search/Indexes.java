@@ -47,7 +47,7 @@ public final class Indexes {
 
     /**
      * Returns the page of results of {@code query} on {@code index} that starts at {@code offset}. Long values are
-     * truncated. With {@code keysOnly}, the node sends no values. With {@code similar} and {@code attribute}, the results
+     * truncated, a JSON document at {@code documentBytes}. With {@code keysOnly}, the node sends no values. With {@code similar} and {@code attribute}, the results
      * are the nearest neighbours of that key's vector.
      */
     public Future<JsonObject> query(ApiRequest request) {

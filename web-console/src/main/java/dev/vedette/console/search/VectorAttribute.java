@@ -11,13 +11,10 @@ import dev.vedette.wire.resp.Reply;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** A VECTOR attribute of FT.INFO. Texts have one byte per char. */
 record VectorAttribute(Reply info, boolean json) {
-
-    private static final String HIDDEN = "[...]";
 
     static Refusal missing() {
         return new Refusal(404, Message.of("search.no-vector"));
@@ -25,16 +22,6 @@ record VectorAttribute(Reply info, boolean json) {
 
     String name() {
         return bytes(field(info, "attribute"));
-    }
-
-    /** Replaces the hash field or, in a JSON document, each array of numbers that has the vector's length. */
-    void hideIn(Map<String, String> fields) {
-        if (json) {
-            fields.computeIfPresent(
-                    "$", (_, document) -> arrays().matcher(document).replaceAll(HIDDEN));
-        } else {
-            fields.replace(bytes(field(info, "identifier")), HIDDEN);
-        }
     }
 
     /** Converts a stored value to a query parameter. Of several JSON vectors, it takes the first. */

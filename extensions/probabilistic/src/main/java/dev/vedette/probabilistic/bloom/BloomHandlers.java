@@ -188,7 +188,7 @@ final class BloomHandlers {
         if (changed) {
             SketchCalls.modified(call);
             if (created || i < args.count()) {
-                SketchCalls.propagateUpTo(call, i);
+                call.propagateFirstArgs(i);
             }
         }
     }

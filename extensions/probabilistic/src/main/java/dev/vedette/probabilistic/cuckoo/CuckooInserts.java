@@ -200,7 +200,7 @@ final class CuckooInserts {
         if (changed) {
             SketchCalls.modified(call);
             if (created || i < call.argc()) {
-                SketchCalls.propagateUpTo(call, i);
+                call.propagateFirstArgs(i);
             }
         }
     }

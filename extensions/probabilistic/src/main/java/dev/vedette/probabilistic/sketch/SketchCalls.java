@@ -8,7 +8,6 @@ import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Steps that the handlers of the probabilistic types share. The key is always argument 1. */
@@ -59,7 +58,7 @@ public final class SketchCalls {
         store(call, value);
         if (exists) {
             call.propagate(ByteText.bytes("DEL"), call.args().bytes(1));
-            propagateUpTo(call, call.argc());
+            call.propagateFirstArgs(call.argc());
         }
     }
 
@@ -81,10 +80,5 @@ public final class SketchCalls {
                 new ArrayList<>(List.of(name, ByteText.of(call.args().bytes(1))));
         words.addAll(List.of(arguments.split(" ", -1)));
         call.propagate(ByteText.bytes(words));
-    }
-
-    /** Propagates the original command without its arguments from index {@code end}. */
-    public static void propagateUpTo(ModuleCall call, int end) {
-        call.propagate(IntStream.range(0, end).mapToObj(call.args()::bytes).toArray(byte[][]::new));
     }
 }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeoutMillis -1 if not given
  * @param scored whether the property {@code __score} exists
+ * @param loadsAll whether {@code LOAD *} precedes the first step
+ * @param loads the properties that are loaded before the first step
  * @param cursor null without WITHCURSOR
  */
 record Aggregation(

@@ -28,6 +28,7 @@ final class AggregationParser {
 
     private final ArgumentReader in;
     private final QueryOptions options;
+    private final boolean hybrid;
     private final List<Load> loads = new ArrayList<>();
 
     /** PARAMS may follow an expression, so each step is built from the parameters at the end. */
@@ -46,14 +47,15 @@ final class AggregationParser {
     private boolean pageHasCount;
     private final Set<String> appliedAfterPage = new HashSet<>();
 
-    AggregationParser(ArgumentReader in, int defaultDialect) {
+    AggregationParser(ArgumentReader in, int defaultDialect, boolean hybrid) {
         this.in = in;
+        this.hybrid = hybrid;
         options = new QueryOptions(defaultDialect);
     }
 
     /** @throws SearchException if an argument is invalid */
     static Aggregation parse(Args args, int defaultDialect) {
-        AggregationParser parser = new AggregationParser(new ArgumentReader(args, 3), defaultDialect);
+        AggregationParser parser = new AggregationParser(new ArgumentReader(args, 3), defaultDialect, false);
         while (parser.in.hasNext()) {
             parser.readClause();
         }
@@ -136,15 +138,25 @@ final class AggregationParser {
         if (grouped) {
             throw new SearchException("LOAD cannot be applied after projectors or reducers");
         }
-        if (in.accept("*")) {
-            loadsAll = true;
-            return;
+        boolean all = in.accept("*");
+        List<Load> listed = all ? List.of() : listedLoads();
+        // As in Redis, FT.HYBRID loads before it combines its two queries, wherever LOAD is written.
+        if (steps.isEmpty() || hybrid) {
+            loadsAll |= all;
+            loads.addAll(listed);
+        } else {
+            steps.add(_ -> new Step.LateLoad(listed, all));
         }
+    }
+
+    private List<Load> listedLoads() {
+        List<Load> listed = new ArrayList<>();
         ArgumentReader list = counted("LOAD");
         while (list.hasNext()) {
             String source = list.property("LOAD");
-            loads.add(new Load(source, list.accept("as") ? list.byteText("LOAD") : source));
+            listed.add(new Load(source, list.accept("as") ? list.byteText("LOAD") : source));
         }
+        return listed;
     }
 
     private void group() {

@@ -42,7 +42,7 @@ final class Hybrid {
     /** @throws SearchException if an argument is invalid */
     Hybrid(Args args, int defaultDialect) {
         ArgumentReader in = new ArgumentReader(args, 2);
-        AggregationParser steps = new AggregationParser(in, Math.max(defaultDialect, 2));
+        AggregationParser steps = new AggregationParser(in, Math.max(defaultDialect, 2), true);
         expect(in, "SEARCH");
         String text = in.text("SEARCH");
         textAlias = alias(in, null);
@@ -126,7 +126,7 @@ final class Hybrid {
         Map<String, Rows.Row> byKey = new HashMap<>();
         combine(byKey, source.fetch(text.page(0, window)), Rows.Row::score, alpha, textAlias);
         combine(byKey, source.fetch(nearest.page(0, window)), row -> vectors.score(row, index), beta, vectors.alias());
-        Pipeline pipeline = new Pipeline(aggregation.steps(), source.deadline());
+        Pipeline pipeline = new Pipeline(inputs.steps(), source.deadline());
         byKey.values().forEach(row -> pipeline.add(inputs.convert(row, List.of(), null)));
         return pipeline.finish(byKey.size());
     }

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +27,9 @@ final class Inputs {
 
     static final String KEY = "__key";
     static final String SCORE = "__score";
+
+    /** Prefixes the name of a property until the LOAD step that adds it to the row. */
+    private static final String PENDING = "\0pending:";
 
     private enum Conversion {
         NONE,
@@ -55,6 +59,18 @@ final class Inputs {
     /** The properties that exist at the step that is being checked. */
     private final Set<String> available = new HashSet<>();
 
+    /** The available properties that hold the index's lower-case sort value. Only these are replaced by a later LOAD. */
+    private final Set<String> normalized = new LinkedHashSet<>();
+
+    /** The first LOAD of each name that follows another step. */
+    private final Map<String, Aggregation.Load> lateLoads = new HashMap<>();
+
+    private final List<Step> steps = new ArrayList<>();
+    private final boolean loadsAll;
+
+    /** Whether {@code LOAD *} precedes the step that is being checked. */
+    private boolean allLoaded;
+
     private boolean grouped;
 
     /** @throws SearchException if a step reads a property that does not exist there */
@@ -62,34 +78,42 @@ final class Inputs {
         this.aggregation = aggregation;
         this.definition = definition;
         json = definition.keyType() == IndexDefinition.KeyType.JSON;
+        allLoaded = aggregation.loadsAll();
+        boolean loadsAllLater = false;
+        for (Step step : aggregation.steps()) {
+            if (step instanceof Step.LateLoad late) {
+                loadsAllLater |= late.all();
+                late.loads().forEach(load -> lateLoads.putIfAbsent(load.name(), load));
+            }
+        }
+        loadsAll = allLoaded || loadsAllLater;
         List<String> distanceNames = distances.stream().map(ByteText::encode).toList();
         computed.addAll(distanceNames);
         require(distanceNames, false);
         if (aggregation.scored()) {
             computed.add(SCORE);
         }
-        if (aggregation.loadsAll() && !json) {
+        if (loadsAll && !json) {
             definition.attributes().stream()
                     .filter(attribute -> attribute.type() instanceof Attribute.Numeric)
                     .forEach(attribute -> conversions.put(ByteText.encode(attribute.identifier()), Conversion.NUMBER));
         }
         for (Aggregation.Load load : aggregation.loads()) {
-            if (!available.add(load.name())) {
-                continue;
-            }
-            if (computed.contains(load.source())) {
-                properties.add(new Property(load.name(), load.source(), -1));
-            } else {
-                load(load.source(), load.name(), conversion(attribute(load.source())));
+            if (available.add(load.name())) {
+                loadExplicitly(load.source(), load.name());
             }
         }
         aggregation.steps().forEach(this::check);
     }
 
+    /** Returns the steps for the {@link Pipeline}. Each later LOAD now renames the properties that {@link #convert} has added for it. */
+    List<Step> steps() {
+        return steps;
+    }
+
     /** Returns a request for an empty page. */
     RowRequest request(QueryText query, @Nullable String distance) {
-        return new RowRequest(
-                query, null, aggregation.scorer(), null, distance, true, 0, 0, aggregation.loadsAll(), loads);
+        return new RowRequest(query, null, aggregation.scorer(), null, distance, true, 0, 0, loadsAll, loads);
     }
 
     /** Returns the loads whose converted content equals the sort value in the index. */
@@ -102,6 +126,11 @@ final class Inputs {
             case Step.Apply apply -> {
                 require(apply.expression().byteProperties(), true);
                 available.add(apply.name());
+                normalized.remove(apply.name());
+            }
+            case Step.LateLoad late -> {
+                checkLoad(late);
+                return;
             }
             case Step.Filter filter -> require(filter.expression().byteProperties(), true);
             case Step.Page page ->
@@ -114,6 +143,42 @@ final class Inputs {
                 available.addAll(group.properties());
                 group.reducers().forEach(reducer -> available.add(reducer.name()));
             }
+        }
+        steps.add(step);
+    }
+
+    private void checkLoad(Step.LateLoad step) {
+        List<Aggregation.Load> requested = new ArrayList<>(step.loads());
+        if (step.all()) {
+            allLoaded = true;
+            normalized.stream()
+                    .filter(this::isHashField)
+                    .forEach(name -> requested.add(new Aggregation.Load(name, name)));
+        }
+        List<Aggregation.Load> renamings = new ArrayList<>();
+        for (Aggregation.Load load : requested) {
+            // As in Redis, LOAD keeps a property that an earlier step has loaded or computed.
+            if (available.add(load.name()) || normalized.remove(load.name())) {
+                loadExplicitly(load.source(), PENDING + load.name());
+                renamings.add(new Aggregation.Load(PENDING + load.name(), load.name()));
+            }
+        }
+        if (!renamings.isEmpty()) {
+            steps.add(new Step.LateLoad(renamings, false));
+        }
+    }
+
+    /** Returns whether the attribute has the name of its hash field, so that {@code LOAD *} sets it. */
+    private boolean isHashField(String name) {
+        Attribute attribute = definition.attribute(ByteText.decode(name));
+        return !json && attribute != null && attribute.identifier().equals(attribute.name());
+    }
+
+    private void loadExplicitly(String source, String name) {
+        if (computed.contains(source)) {
+            properties.add(new Property(name, source, -1));
+        } else {
+            load(source, name, conversion(attribute(source)));
         }
     }
 
@@ -134,16 +199,22 @@ final class Inputs {
                     property + " not loaded nor in schema; GROUPBY keeps only its properties and reducers");
         } else if (computed.contains(name)) {
             properties.add(new Property(name, name, -1));
+        } else if (attribute != null && isNormalized(attribute) && !(allLoaded && isHashField(name))) {
+            normalized.add(name);
+            load(name, name, Conversion.LOWER_CASE);
+        } else if (attribute != null && (allLoaded || !inExpression || attribute.has(Attribute.Option.SORTABLE))) {
+            load(name, name, conversion(attribute));
+        } else if (lateLoads.containsKey(name)) {
+            // Redis refuses a property before its LOAD. Released versions accept it.
+            loadExplicitly(lateLoads.get(name).source(), name);
         } else if (attribute == null) {
-            if (json || !aggregation.loadsAll()) {
+            if (json || !loadsAll) {
                 throw new SearchException(property + " not loaded nor in schema");
             }
-        } else if (aggregation.loadsAll()) {
+        } else if (loadsAll) {
             load(name, name, conversion(attribute));
-        } else if (inExpression && !attribute.has(Attribute.Option.SORTABLE)) {
-            throw new SearchException(property + " not loaded nor in pipeline; add it to LOAD or declare it SORTABLE");
         } else {
-            load(name, name, isNormalized(attribute) ? Conversion.LOWER_CASE : conversion(attribute));
+            throw new SearchException(property + " not loaded nor in pipeline; add it to LOAD or declare it SORTABLE");
         }
     }
 
@@ -201,7 +272,7 @@ final class Inputs {
                 row.put(property.name(), value);
             }
         }
-        if (aggregation.loadsAll()) {
+        if (loadsAll) {
             document.fields().forEach((name, bytes) -> row.computeIfAbsent(name, _ -> loaded(name, bytes)));
         }
         double rank = order == null ? -document.score() : document.distances().getOrDefault(order, Double.NaN);

@@ -55,8 +55,10 @@ final class Pipeline {
         QueryText text = aggregation.query();
         // A mere filter on tags leaves the rows in the order of their keys.
         RowRequest request = inputs.request(aggregation.scored() ? text : text.withoutTagScores(), order);
-        List<Step> steps = new ArrayList<>(aggregation.steps());
-        int first = (int) steps.stream().takeWhile(Step.Apply.class::isInstance).count();
+        List<Step> steps = new ArrayList<>(inputs.steps());
+        int first = (int) steps.stream()
+                .takeWhile(step -> step instanceof Step.Apply || step instanceof Step.LateLoad)
+                .count();
         Step leading = first < steps.size() ? steps.get(first) : null;
         if (leading instanceof Step.Page page && page.keys().isEmpty() && page.end() <= Limits.RESULTS_MAX) {
             steps.remove(first);
@@ -121,6 +123,7 @@ final class Pipeline {
     private Stage start(Step step) {
         return switch (step) {
             case Step.Apply apply -> row -> apply(apply, row);
+            case Step.LateLoad load -> row -> load(load, row);
             case Step.Filter filter -> row -> filter(filter, row);
             case Step.Page page -> new Paging(page);
             case Step.Group group -> new Grouping(group, this::progress, memory);
@@ -133,6 +136,17 @@ final class Pipeline {
         memory.take(bytes);
         appliedBytes += bytes;
         row.properties().put(step.name(), value);
+        return true;
+    }
+
+    /** The values were read with the document. {@link Inputs#steps} gives their temporary names as the sources. */
+    private static boolean load(Step.LateLoad step, Row row) {
+        for (Aggregation.Load load : step.loads()) {
+            Object value = row.properties().remove(load.source());
+            if (value != null) {
+                row.properties().put(load.name(), value);
+            }
+        }
         return true;
     }
 

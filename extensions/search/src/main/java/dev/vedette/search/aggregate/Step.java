@@ -8,6 +8,9 @@ sealed interface Step {
 
     record Apply(Expression expression, String name) implements Step {}
 
+    /** A LOAD that follows another step. {@code all} is true for {@code LOAD *}. */
+    record LateLoad(List<Aggregation.Load> loads, boolean all) implements Step {}
+
     record Filter(Expression expression) implements Step {}
 
     /** SORTBY and LIMIT together. Without keys, the rows keep their order. */

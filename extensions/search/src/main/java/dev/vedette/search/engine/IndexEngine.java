@@ -154,6 +154,11 @@ public final class IndexEngine implements AutoCloseable {
         return memory.bytes();
     }
 
+    /** Returns the size of the vectors and their graphs, as of the last refresh. */
+    public synchronized long vectorBytes() {
+        return latest == null ? 0 : latest.vectorBytes();
+    }
+
     /** Returns the number of puts whose document was invalid. */
     public long failures() {
         return failures.count();

@@ -69,6 +69,10 @@ public final class IndexSnapshot implements AutoCloseable {
         return query(unlimited(), searcher -> searcher.count(Slots.filter(searcher, slots)));
     }
 
+    long vectorBytes() {
+        return bytes.vectors();
+    }
+
     public IndexSizes sizes() {
         return query(
                 unlimited(),

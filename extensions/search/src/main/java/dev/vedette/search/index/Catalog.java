@@ -19,9 +19,13 @@ import dev.vedette.search.schema.LocalDefinitions;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ExtensionState;
 import dev.vedette.store.extension.ModuleCall;
+import dev.vedette.store.extension.ReplyWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** All of search's state in one server: indexes, aliases, cursors and running queries. Thread: the event loop. */
@@ -37,6 +41,11 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
     private final Queries queries;
     private final Cursors cursors;
     private final ClusterDefinitions clusterDefinitions;
+
+    // Query threads add to these two.
+    private final AtomicLong queryCount = new AtomicLong();
+    private final AtomicLong queryNanos = new AtomicLong();
+    private long cursorReads;
 
     public Catalog(ExtensionHost host) {
         this.host = host;
@@ -117,7 +126,29 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
     }
 
     public QueryRunner queries() {
-        return (call, index, timeoutMillis, query) -> queries.runEverywhere(call, index, timeoutMillis, false, query);
+        return (call, index, timeoutMillis, query) ->
+                queries.runEverywhere(call, index, timeoutMillis, false, source -> {
+                    long startNanos = System.nanoTime();
+                    Consumer<ReplyWriter> result = query.run(source);
+                    queryNanos.addAndGet(System.nanoTime() - startNanos);
+                    queryCount.incrementAndGet();
+                    return result;
+                });
+    }
+
+    /** Counts a successful FT.CURSOR READ. */
+    public void countCursorRead() {
+        cursorReads++;
+    }
+
+    /** Returns the current statistics, without waiting for any index. */
+    public SearchUsage usage() {
+        List<SearchUsage.Index> each = indexes.all().stream()
+                .map(index -> index.usage(
+                        queries.unfinished(index), indexes.feeder().builds().contains(index)))
+                .toList();
+        return new SearchUsage(
+                each, cursors.count(), queryCount.get(), cursorReads, TimeUnit.NANOSECONDS.toMillis(queryNanos.get()));
     }
 
     /** Returns a runner that does not wait for the initial scan. Its queries may use only the index's status. */

@@ -275,6 +275,20 @@ final class LiveIndex {
         }
     }
 
+    SearchUsage.Index usage(int activeQueries, boolean building) {
+        boolean indexing = failure == null
+                && (building || !overflow.isEmpty() || engine.load().bytes() > 0);
+        return new SearchUsage.Index(
+                definition.attributes(),
+                failure == null ? engine.documents() : 0,
+                engine.memoryBytes(),
+                engine.vectorBytes(),
+                engine.failures(),
+                activeQueries,
+                indexing,
+                failure != null && failure.startsWith("OOM "));
+    }
+
     private double queuedFraction() {
         double missing =
                 (double) (unbuilt.size() + overflow.size()) / Math.max(1, Math.max(count.keys(), engine.documents()));

@@ -134,6 +134,12 @@ final class Queries {
         return line;
     }
 
+    /** Returns the number of an index's queries that run or wait, without FT.INFO and FT.EXPLAIN. */
+    int unfinished(LiveIndex index) {
+        Line line = lines.get(new LineName(index.definition().name(), false));
+        return line == null ? 0 : line.unfinished;
+    }
+
     /** Starts the waiting queries of an index if it is ready; if {@code urgent}, even before their turn. */
     void advance(String index, boolean urgent) {
         for (boolean onlyStatus : new boolean[] {false, true}) {

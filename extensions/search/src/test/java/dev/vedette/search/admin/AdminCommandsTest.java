@@ -163,6 +163,26 @@ class AdminCommandsTest {
         expect("OK", "FT.DROPINDEX i");
     }
 
+    /** Redis has other categories. Adopting them would take these commands from existing users. */
+    @Test
+    void categoriesGrantTheReleasedCommands() {
+        expect("OK", "ACL SETUSER reader on nopass ~* +@read -@admin -@dangerous");
+        expect("OK", "ACL SETUSER writer on nopass ~* +@write -@admin -@dangerous");
+        for (String read : List.of("FT.INFO i", "FT._LIST", "FT.TAGVALS i t", "FT.EXPLAIN i *", "FT.EXPLAINCLI i *")) {
+            expect("OK", "ACL DRYRUN reader " + read);
+            assertTrue(redis.run("ACL DRYRUN writer " + read).contains("no permissions"), read);
+        }
+        for (String write : List.of(
+                "FT.CREATE j SCHEMA t TAG",
+                "FT.ALTER i SCHEMA ADD x TAG",
+                "FT.ALIASADD a i",
+                "FT.ALIASUPDATE a i",
+                "FT.ALIASDEL a")) {
+            expect("OK", "ACL DRYRUN writer " + write);
+            assertTrue(redis.run("ACL DRYRUN reader " + write).contains("no permissions"), write);
+        }
+    }
+
     @Test
     void sortableJsonTextKeepsItsCase() {
         expect("OK", "FT.CREATE json ON JSON SCHEMA $.t AS t TEXT SORTABLE");

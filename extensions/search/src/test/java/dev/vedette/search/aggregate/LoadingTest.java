@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.vedette.search.SearchServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The values that searches and aggregations read from the index and from the keys. */
 class LoadingTest {
@@ -42,6 +44,38 @@ class LoadingTest {
                 server.run(
                         "FT.AGGREGATE idx red GROUPBY 0 REDUCE FIRST_VALUE 1 @__key AS f REDUCE TOLIST 1 @__key AS l"));
         assertEquals("2 __key a __key b", server.run("FT.AGGREGATE idx @g:{x} LOAD 1 __key"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SORTBY 2 @name ASC LIMIT 0 2 LOAD 1 @name           | 4 name apple name Banana
+            SORTBY 2 @name ASC LOAD 1 @name LIMIT 1 2           | 4 name Banana name cherry
+            LIMIT 0 2 LOAD 1 @name SORTBY 2 @name DESC          | 4 name Date name cherry
+            LOAD 1 @name SORTBY 2 @name ASC LIMIT 0 2           | 4 name Banana name Date
+            SORTBY 1 @name MAX 2                                | 4 name apple name banana
+            SORTBY 2 @name DESC MAX 1 LOAD *                    | 4 name Date price 3 kind K3 note N3
+            LOAD * SORTBY 2 @name DESC MAX 1                    | 4 name cherry price 2 kind K2 note N2
+            LOAD * SORTBY 2 @alias DESC MAX 1                   | 4 alias k3 name Date price 3 kind K3 note N3
+            SORTBY 2 @alias DESC MAX 1 LOAD 1 @alias            | 4 alias K3
+            SORTBY 2 @name DESC MAX 1 LOAD 3 note AS name       | 4 name N3
+            SORTBY 2 @name DESC MAX 1 LOAD 1 name LOAD 1 name   | 4 name Date
+            SORTBY 2 @price DESC MAX 1 LOAD 3 __key note price  | 4 price 3 __key p:3 note N3
+            FILTER @name=='date' LOAD 1 @name                   | 1 name Date
+            APPLY @name AS a LOAD 1 @name APPLY @name AS b LIMIT 1 1 | 4 name Banana a banana b Banana
+            APPLY 7 AS name LOAD 1 @name LIMIT 0 1              | 4 name 7
+            SORTBY 1 @name MAX 2 LOAD 1 @name GROUPBY 1 @name   | 2 name apple name Banana
+            FILTER @note=='N1' LOAD 1 note                      | 1 note N1
+            FILTER @note=='N1' LOAD *                           | 1 name Banana price 1 kind K1 note N1
+            LOAD 1 @name SORTBY 2 @price ASC MAX 2 LIMIT 2 2    | 4 name cherry price 2 name Date price 3
+            LIMIT 1 3 SORTBY 2 @price ASC MAX 1 LOAD 1 @name    | 4 price 1 name Banana
+            """)
+    void loadAffectsOnlyTheStepsAfterIt(String steps, String expected) {
+        server.run("FT.CREATE idx SCHEMA name TEXT SORTABLE price NUMERIC SORTABLE kind AS alias TAG SORTABLE");
+        String[] names = {"apple", "Banana", "cherry", "Date"};
+        for (int i = 0; i < names.length; i++) {
+            server.call("HSET", "p:" + i, "name", names[i], "price", i, "kind", "K" + i, "note", "N" + i);
+        }
+        assertEquals(expected, server.run("FT.AGGREGATE idx * " + steps));
     }
 
     @Test

@@ -167,11 +167,12 @@ public final class SortCommands {
             call.put(arg, list);
             call.modified(arg, NotifyClass.LIST, "sortstore");
             call.addChanges(size - 1);
-            if (sorting.mayTie) {
-                propagateResult(call, arg, list);
-            }
         } else if (call.remove(arg)) {
             call.modified(arg, NotifyClass.GENERIC, "del");
+        }
+        // An empty result needs this too: a replica that rejects a weight would keep the old destination.
+        if (call.changes() > 0 && sorting.mayDifferOnReplicas()) {
+            propagateResult(call, arg, list);
         }
         call.out().integer(size);
     }

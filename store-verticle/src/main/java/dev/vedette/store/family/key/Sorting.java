@@ -53,7 +53,9 @@ final class Sorting {
     long limitCount = -1;
     int storeArg;
     /** True if distinct elements can tie. Their order then differs between servers. */
-    boolean mayTie;
+    private boolean mayTie;
+    /** True if a replica might reject a weight, or read the options differently. */
+    private boolean ambiguous;
 
     final List<SortPattern> gets = new ArrayList<>();
 
@@ -71,6 +73,8 @@ final class Sorting {
 
     /** Sets the BY pattern. */
     void by(byte[] pattern) {
+        // Redis does not sort if any BY is constant. Here the last one applies.
+        ambiguous |= by != null;
         by = new SortPattern(pattern);
         unsorted = by.isConstant();
     }
@@ -107,6 +111,11 @@ final class Sorting {
             sort(words, start, end);
         }
         elements = elements.subList(start, end);
+    }
+
+    /** Returns whether a replica that runs the same command could get another result. Call after {@link #run}. */
+    boolean mayDifferOnReplicas() {
+        return mayTie || ambiguous;
     }
 
     private void sort(Comparator<Element> ascending, int start, int end) {
@@ -197,6 +206,8 @@ final class Sorting {
                 element.score = score(weight);
                 if (Double.isNaN(element.score)) {
                     call.fail("ERR One or more scores can't be converted into double");
+                } else if (storeArg != 0 && !Doubles.isPortable(weight, 0, weight.length, element.score)) {
+                    ambiguous = true;
                 }
             }
         }

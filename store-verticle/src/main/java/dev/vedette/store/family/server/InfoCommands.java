@@ -55,7 +55,6 @@ public final class InfoCommands {
         if (sections.isEmpty() || sections.contains("default")) {
             sections.addAll(DEFAULT);
         }
-        boolean all = sections.contains("all") || sections.contains("everything");
-        call.out().verbatim("txt", report.text(all ? null : sections).getBytes(StandardCharsets.UTF_8));
+        call.out().verbatim("txt", report.text(sections).getBytes(StandardCharsets.UTF_8));
     }
 }

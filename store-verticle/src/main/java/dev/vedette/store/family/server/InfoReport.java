@@ -96,12 +96,13 @@ public final class InfoReport {
         this.endpoints = endpoints;
     }
 
-    /** Returns the sections with the given lower-case names, or all sections for null. */
-    String text(@Nullable Set<String> sections) {
-        if (sections == null || sections.contains("replication")) {
+    /** Returns the sections with the given lower-case names, which may include {@code all} and {@code everything}. */
+    String text(Set<String> sections) {
+        boolean all = sections.contains("all") || sections.contains("everything");
+        if (all || sections.contains("replication")) {
             roles.checkMasterLink();
         }
-        wanted = sections;
+        wanted = all ? null : sections;
         out.setLength(0);
         section("server", "Server", this::server);
         section("clients", "Clients", this::clients);
@@ -122,6 +123,7 @@ public final class InfoReport {
                 section("tls", "TLS", () -> tls.forEach(this::field));
             }
         }
+        ExtensionInfo.append(out, sections, dataset.extensions);
         return out.toString();
     }
 

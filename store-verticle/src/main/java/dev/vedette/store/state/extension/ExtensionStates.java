@@ -57,12 +57,21 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         installed.add(extension);
     }
 
-    /** Returns the state of an installed extension, and creates it if necessary. */
-    public ExtensionState state(String name) {
+    /** Returns the state of an extension, or null if nothing has needed it yet. */
+    public @Nullable ExtensionState existingState(String name) {
         for (Host host : hosts) {
             if (host.extension.name().equals(name)) {
                 return host.state();
             }
+        }
+        return null;
+    }
+
+    /** Returns the state of an installed extension, and creates it if necessary. */
+    public ExtensionState state(String name) {
+        ExtensionState existing = existingState(name);
+        if (existing != null) {
+            return existing;
         }
         for (Extension extension : installed) {
             if (extension.name().equals(name)) {

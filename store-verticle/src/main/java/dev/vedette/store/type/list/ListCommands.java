@@ -487,6 +487,10 @@ final class ListCommands {
             return;
         }
         Args args = call.args();
+        if (count == Long.MIN_VALUE) {
+            // Redis 8 and Valkey reject this count.
+            call.propagation().replaceArg(2, Long.toString(-Long.MAX_VALUE));
+        }
         long max = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
         long removed = list.removeEqual(args.array(3), args.offset(3), args.length(3), max, count < 0);
         if (removed > 0) {

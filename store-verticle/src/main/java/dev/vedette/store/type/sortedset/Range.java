@@ -53,8 +53,8 @@ sealed interface Range {
         /** Parses the two bounds. Replies with an error and returns null if one is invalid. */
         static @Nullable ByScore arg(Call call, int min, int max) {
             Args args = call.args();
-            double low = bound(args, min);
-            double high = bound(args, max);
+            double low = bound(call, min);
+            double high = bound(call, max);
             if (Double.isNaN(low) || Double.isNaN(high)) {
                 call.fail("ERR min or max is not a float");
                 return null;
@@ -66,9 +66,20 @@ sealed interface Range {
             return args.length(arg) > 0 && args.array(arg)[args.offset(arg)] == '(';
         }
 
-        private static double bound(Args args, int arg) {
+        private static double bound(Call call, int arg) {
+            Args args = call.args();
             int skip = isOpen(args, arg) ? 1 : 0;
-            return Doubles.parseBound(args.array(arg), args.offset(arg) + skip, args.length(arg) - skip);
+            byte[] array = args.array(arg);
+            int offset = args.offset(arg) + skip;
+            int length = args.length(arg) - skip;
+            double value = Doubles.parseSimple(array, offset, length);
+            if (Double.isNaN(value)) {
+                value = Doubles.parseBound(array, offset, length);
+                if (!Double.isNaN(value) && !Doubles.isPortable(array, offset, length, value)) {
+                    call.propagation().replaceArg(arg, "(".repeat(skip) + Doubles.text(value));
+                }
+            }
+            return value;
         }
 
         @Override

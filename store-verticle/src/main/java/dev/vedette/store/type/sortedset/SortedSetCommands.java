@@ -243,7 +243,8 @@ final class SortedSetCommands {
         // Validate all scores first, so that an invalid one leaves the set unchanged.
         double score = 0;
         for (int i = first; i < args.count(); i += 2) {
-            score = score(args, i);
+            // GEOADD passes its own arguments, and propagates those.
+            score = args == call.args() ? call.doubleArgOrNaN(i) : score(args, i);
             if (Double.isNaN(score)) {
                 call.fail(Errors.NOT_A_FLOAT);
                 return;
