@@ -167,22 +167,29 @@ public final class StoreServer {
         ServerClock clock =
                 new ServerClock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
         instance = new Instance(config, keyspace, log, clock, RandomId.next());
-        commandLogs = CommandLogs.of(config);
         latency = new LatencyMonitor(instance);
         clients = new ClientState(instance, keyspace);
         dataset = new Dataset(keyspace, changes, clients, instance, stats);
         dataset.persistence.saved(0, clock.startMillis());
         memory = new MemoryState(instance, dataset, clients.registry, stats);
         config.afterChange(memory.clients::limitChanged, "maxmemory", "maxmemory-clients");
+        CommandLogs logs = CommandLogs.of(config, memory.tables::logBytesMax);
+        commandLogs = logs;
         ReplicationState replication = dataset.replication;
         MissingFeatures.watch(config, log);
 
-        users = new Users(commands, config, clients.registry, clock, log);
+        users = new Users(commands, config, clients.registry, clock, memory.tables, log);
         Scripting scripts = new Scripting(instance, dataset, memory, stats, commands);
         scripting = scripts;
         memory.usage.countScripts(() -> scripts.scriptMemoryBytes() + scripts.functionMemoryBytes());
-        Eviction eviction = new Eviction(instance, dataset, clients, memory.usage, stats, latency);
+        memory.usage.countTables(
+                () -> clients.tracking.heapBytes() + scripts.scriptBytes() + scripts.functionBytes(),
+                () -> users.acl().heapBytes() + logs.heapBytes());
+        clients.tracking.limitBy(memory.tables::bytesMax);
+        Eviction eviction = new Eviction(instance, dataset, clients, memory, stats, latency);
         config.afterChange(eviction::limitChanged, "maxmemory");
+        config.afterChange(memory.sizing::check, "maxmemory", "maxmemory-policy");
+        memory.sizing.check();
         localExpiry = new ReplicaLocalExpiry(keyspace);
         dispatcher = new Dispatcher(
                 instance,

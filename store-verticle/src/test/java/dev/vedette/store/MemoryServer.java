@@ -42,6 +42,10 @@ public final class MemoryServer {
 
     /** Creates a server with these configuration lines and an open change stream. */
     public MemoryServer(String... configuration) {
+        this(System.getLogger("test"), configuration);
+    }
+
+    public MemoryServer(System.Logger log, String... configuration) {
         try {
             ServerConfig config = ServerConfig.of(Files.createDirectories(FOLDER), configuration);
             NodeFacts facts = new NodeFacts(
@@ -50,7 +54,7 @@ public final class MemoryServer {
                     "memory",
                     ProcessHandle.current().pid(),
                     () -> "off");
-            store = new StoreServer(config, facts, environment, System.getLogger("test"));
+            store = new StoreServer(config, facts, environment, log);
         } catch (FatalConfigException | IOException e) {
             throw new IllegalArgumentException(e);
         }

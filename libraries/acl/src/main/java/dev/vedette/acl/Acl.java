@@ -4,6 +4,7 @@ import dev.vedette.commands.CommandTable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ public final class Acl {
 
     public static final String DEFAULT = "default";
 
+    /** The rules that only remove something. Repeating them cannot grow a user beyond one rule per command. */
+    private static final Pattern REVOCATION = Pattern.compile("(?is)off|reset\\w*|nocommands|clearselectors|[-<!].*");
+
     final CommandTable<?> commands;
     final AclHost host;
     final System.Logger logger;
@@ -24,6 +28,8 @@ public final class Acl {
     private final Map<String, User> users = new TreeMap<>();
     private final User defaultUser;
     private UserLines lines = new UserLines();
+    /** The approximate heap size of all users. */
+    private long userBytes;
 
     /** Creates the default user, with all permissions and no password. */
     public Acl(CommandTable<?> commands, AclHost host, System.Logger logger) {
@@ -65,6 +71,12 @@ public final class Acl {
         if (!hasFile()) {
             warnIfRequirepassIsIgnored();
         }
+        userBytes = users.values().stream().mapToLong(User::heapBytes).sum();
+    }
+
+    /** Returns the approximate heap size of the users and the ACL LOG, in constant time. */
+    public long heapBytes() {
+        return userBytes + log.heapBytes();
     }
 
     /** As in Redis, an ACL file or a {@code user default} directive replaces the user that requirepass protects. */
@@ -80,8 +92,10 @@ public final class Acl {
     /** Replaces the default user's passwords with the current value of requirepass. */
     public void applyRequirepass() {
         String password = host.setting("requirepass");
+        userBytes -= defaultUser.heapBytes();
         defaultUser.apply("resetpass");
         defaultUser.apply(password.isEmpty() ? "nopass" : ">" + password);
+        userBytes += defaultUser.heapBytes();
     }
 
     boolean hasFile() {
@@ -185,10 +199,29 @@ public final class Acl {
 
     private void record(String client, SecurityLog.Violation violation) {
         host.denials().add(violation.reason());
-        log.add(violation, host.nowMillis(), client, Long.parseLong(host.setting("acllog-max-len")));
+        log.add(
+                violation,
+                host.nowMillis(),
+                client,
+                Long.parseLong(host.setting("acllog-max-len")),
+                host.logBytesMax());
     }
 
     // ------------------------------------------------------------------ user management
+
+    /** Returns the error reply, with its code, if the memory has no space for a change of this user. Otherwise returns null. */
+    @Nullable
+    String memoryRefusal(String name, List<String> words) {
+        User user = find(name);
+        long bytes = User.heapBytesOf(words);
+        if (user == null) {
+            return host.memoryRefusal(userBytes, bytes + name.length());
+        }
+        // An operator must be able to revoke permissions and passwords when the limit is reached.
+        boolean grows =
+                words.stream().anyMatch(word -> !REVOCATION.matcher(word).matches());
+        return grows ? host.memoryRefusal(userBytes, bytes) : null;
+    }
 
     /**
      * Creates or modifies a user. Applies all rules or none.
@@ -217,6 +250,7 @@ public final class Acl {
     /** Adds a user or replaces its rules, and disconnects its clients whose subscriptions are no longer allowed. */
     private void update(@Nullable AclClient caller, User draft) {
         User user = users.putIfAbsent(draft.name(), draft);
+        userBytes += draft.heapBytes() - (user == null ? 0 : user.heapBytes());
         if (user == null) {
             return;
         }
@@ -234,6 +268,7 @@ public final class Acl {
     /** Deletes a user other than the default user, and disconnects its clients. Returns false for an unknown user. */
     boolean remove(@Nullable AclClient caller, String name) {
         User user = users.remove(name);
+        userBytes -= user == null ? 0 : user.heapBytes();
         if (user != null && caller != null) {
             for (AclClient client : host.clients()) {
                 if (client.user() == user) {

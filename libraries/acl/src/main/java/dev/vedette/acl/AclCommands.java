@@ -8,6 +8,7 @@ import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.commands.ReplyValues.NULL;
 import static dev.vedette.commands.ReplyValues.OK;
 import static dev.vedette.commands.ReplyValues.error;
+import static dev.vedette.commands.ReplyValues.errorWithCode;
 import static dev.vedette.commands.ReplyValues.text;
 import static dev.vedette.commands.ReplyValues.texts;
 
@@ -149,9 +150,13 @@ public final class AclCommands {
     }
 
     private Reply setUser(AclClient client, Args args) {
-        return ByteText.hasBlankOrZero(args.latin(2))
-                ? error("Usernames can't contain spaces or null characters")
-                : okOr(acl.change(client, args.latin(2), args.latinFrom(3)));
+        String name = args.latin(2);
+        if (ByteText.hasBlankOrZero(name)) {
+            return error("Usernames can't contain spaces or null characters");
+        }
+        List<String> words = args.latinFrom(3);
+        String refusal = acl.memoryRefusal(name, words);
+        return refusal == null ? okOr(acl.change(client, name, words)) : errorWithCode(refusal);
     }
 
     private Reply removeUsers(AclClient client, Args args) {

@@ -2,6 +2,7 @@ package dev.vedette.acl;
 
 import java.nio.file.Path;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /** The server that an {@link Acl} protects. Settings are read on each use, so CONFIG SET takes effect immediately. */
 public interface AclHost {
@@ -20,4 +21,14 @@ public interface AclHost {
 
     /** Resolves a path from the configuration. */
     Path resolve(String path);
+
+    /** Returns the memory limit of the ACL LOG, whatever its configured length. */
+    default long logBytesMax() {
+        return Runtime.getRuntime().maxMemory() / 64;
+    }
+
+    /** Returns the error reply, with its code, if the users cannot grow by {@code moreBytes}. Otherwise returns null. */
+    default @Nullable String memoryRefusal(long heldBytes, long moreBytes) {
+        return null;
+    }
 }

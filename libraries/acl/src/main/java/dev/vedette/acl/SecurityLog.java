@@ -14,6 +14,7 @@ final class SecurityLog {
 
     private static final long SAME_WITHIN_MILLIS = 60_000;
     private static final int DUPLICATE_SEARCH_MAX = 10;
+    private static final long ENTRY_BYTES = 256;
 
     /**
      * A denied command or failed login.
@@ -39,30 +40,39 @@ final class SecurityLog {
             this.atMillis = atMillis;
             this.client = client;
         }
+
+        private long heapBytes() {
+            return ENTRY_BYTES + client.length() + violation.object.length() + violation.user.length();
+        }
     }
 
     private final Deque<Entry> entries = new ArrayDeque<>();
     private long nextId;
+    private long heapBytes;
 
     /**
      * Adds an entry, or merges it with a recent duplicate.
      *
      * @param client the client's CLIENT LIST line
      * @param lengthMax maximum number of entries to keep
+     * @param bytesMax the memory limit of all entries
      */
-    void add(Violation violation, long nowMillis, String client, long lengthMax) {
+    void add(Violation violation, long nowMillis, String client, long lengthMax, long bytesMax) {
         Entry same = lengthMax == 0 ? null : takeSame(violation, nowMillis);
         if (same != null) {
             same.count++;
             same.atMillis = nowMillis;
             same.client = client;
-            entries.addFirst(same);
-            return;
         }
-        entries.addFirst(new Entry(violation, nextId++, nowMillis, client));
-        while (entries.size() > lengthMax) {
-            entries.removeLast();
+        entries.addFirst(same == null ? new Entry(violation, nextId++, nowMillis, client) : same);
+        heapBytes += entries.getFirst().heapBytes();
+        while (same == null && entries.size() > lengthMax || heapBytes > bytesMax) {
+            heapBytes -= entries.removeLast().heapBytes();
         }
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     private @Nullable Entry takeSame(Violation violation, long nowMillis) {
@@ -71,6 +81,7 @@ final class SecurityLog {
             Entry entry = newest.next();
             if (entry.violation.equals(violation) && Math.abs(nowMillis - entry.atMillis) <= SAME_WITHIN_MILLIS) {
                 newest.remove();
+                heapBytes -= entry.heapBytes();
                 return entry;
             }
         }
@@ -84,5 +95,6 @@ final class SecurityLog {
 
     void clear() {
         entries.clear();
+        heapBytes = 0;
     }
 }

@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class User {
 
+    private static final long USER_BYTES = 300;
+    private static final long PASSWORD_BYTES = 150;
+    private static final long SELECTOR_BYTES = 400;
+    private static final long RULE_BYTES = 90;
+
     private final String name;
     private final CommandTable<?> table;
     private final AclHost host;
@@ -243,6 +248,29 @@ public final class User {
         selectors.add(selector);
         extraUnrestricted |= selector.isUnrestricted();
         return null;
+    }
+
+    // ------------------------------------------------------------------ memory
+
+    /** Returns the approximate heap size. It does not depend on the flags, so a user can always be disabled. */
+    long heapBytes() {
+        long bytes = USER_BYTES + name.length() + passwords.size() * PASSWORD_BYTES;
+        for (Selector selector : selectors) {
+            bytes += SELECTOR_BYTES + heapBytesOfWords(selector.describe());
+        }
+        return bytes;
+    }
+
+    /** Returns an estimate of the heap that applying these rules would add. */
+    static long heapBytesOf(List<String> rules) {
+        return rules.stream()
+                .mapToLong(rule -> (rule.startsWith("(") ? SELECTOR_BYTES : 0) + heapBytesOfWords(rule))
+                .sum();
+    }
+
+    private static long heapBytesOfWords(String rules) {
+        return rules.length()
+                + RULE_BYTES * (1 + rules.chars().filter(c -> c == ' ').count());
     }
 
     // ------------------------------------------------------------------ description

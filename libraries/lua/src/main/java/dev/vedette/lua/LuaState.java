@@ -85,7 +85,7 @@ public final class LuaState implements AutoCloseable {
         }
         memory = new LuaMemory(main, maxBytes);
         limits = new RunLimits(main, memory);
-        reader = new SourceReader(callbacks, limits::pollWatchdog);
+        reader = new SourceReader(callbacks, limits::pollWatchdog, memory);
         compiler = new LuaCompiler(reader);
         defaultAllocator = Lua.allocator(main);
     }

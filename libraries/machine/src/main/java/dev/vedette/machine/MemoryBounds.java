@@ -18,6 +18,12 @@ public record MemoryBounds(long heapBytes, long machineBytes) {
     /** Off-heap memory that the process uses without any data. */
     private static final long PROCESS_BYTES = 96L << 20;
 
+    private static final int RESERVE_SHARE = 8;
+    /** Limits a reserve, so that a large server with the recommended size reaches maxmemory first. */
+    private static final long RESERVE_BYTES = 64L << 20;
+
+    private static final int LARGE_MACHINE_RESERVE_SHARE = 64;
+
     /** Returns the limits of the current process. */
     public static MemoryBounds ofProcess() {
         return new MemoryBounds(Runtime.getRuntime().maxMemory(), MachineMemory.bytes());
@@ -46,6 +52,17 @@ public record MemoryBounds(long heapBytes, long machineBytes) {
     public long machineLeftBytes(long onHeap, long outside) {
         long heap = Math.min(heapBytes, onHeap + onHeap / 4 + GARBAGE_BYTES);
         return machineBytes - machineBytes / 32 - PROCESS_BYTES - heap - outside;
+    }
+
+    /** Returns the heap that a cache keeps free by eviction, for requests, replies and the next writes. */
+    public long heapReserveBytes() {
+        return Math.clamp(heapLeftBytes(0) / RESERVE_SHARE, 0, RESERVE_BYTES);
+    }
+
+    /** Like {@link #heapReserveBytes}, for the machine's limit. */
+    public long machineReserveBytes() {
+        return Math.clamp(
+                machineLeftBytes(0, 0) / RESERVE_SHARE, 0, RESERVE_BYTES + machineBytes / LARGE_MACHINE_RESERVE_SHARE);
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class BlockedClients {
     }
 
     /** Approximate bookkeeping overhead per awaited key, excluding its name. */
-    private static final int WAITED_KEY_BYTES = 250;
+    private static final long WAITED_KEY_BYTES = 200;
 
     private static final long PAUSED_RETRY_MILLIS = 100;
     /** A longer delay is shortened, so that timers cannot overflow. An early retry is harmless. */
@@ -116,10 +116,17 @@ public final class BlockedClients {
             boolean failsOnLoss) {
         Session session = call.session();
         Command command = call.command();
+        // The names are held twice: as arguments, and as keys of the table.
+        long heldBytes = call.args().heldBytes()
+                + names.stream()
+                        .mapToLong(name -> WAITED_KEY_BYTES + name.length)
+                        .sum();
+        if (!call.admitsClientState("blocked keys", heldBytes)) {
+            return;
+        }
         Args args = call.args().copy();
         int database = call.db().number();
         List<ByteKey> keys = names.stream().map(ByteKey::new).distinct().toList();
-        long heldBytes = args.heldBytes() + (long) WAITED_KEY_BYTES * keys.size();
 
         final class BlockedCommand implements Session.Wait, KeyWaits.KeyWait {
             @Override

@@ -293,6 +293,28 @@ public final class Call extends Request {
         fail(headroom.doesNotFit(subject));
     }
 
+    /**
+     * Returns whether the client may get more state on the heap. Otherwise replies with an OOM error, and logs it.
+     *
+     * @param entries the kind of state, as a plural
+     */
+    public boolean admitsClientState(String entries, long bytes) {
+        String refusal = dispatcher.tableLimits().refusal(session, entries, bytes);
+        if (refusal != null) {
+            fail(refusal);
+        }
+        return refusal == null;
+    }
+
+    /** Like {@link #admitsClientState}, for one entry per argument after the command's name. */
+    public boolean admitsEntries(String entries, long overheadBytes) {
+        long bytes = 0;
+        for (int i = 1; i < argc(); i++) {
+            bytes += overheadBytes + args.length(i);
+        }
+        return admitsClientState(entries, bytes);
+    }
+
     @Override
     public boolean fitsMaxMemory(long bytes) {
         long rest = settings().maxMemoryBytes - bytes;

@@ -69,17 +69,17 @@ public final class CommandChecks {
                 && (write || CommandFlag.READONLY.isIn(anyFlags) && !session.options.has(Flag.READS_FROM_REPLICA))) {
             return Errors.redirect(dataset.replication.masterHost(), dataset.replication.masterPort());
         }
+        headroom.beforeCommand(commandBytes);
+        if (tracking.isActive()) {
+            tracking.forgetKeysBeyondLimit();
+        }
         outOfMemory = !scripts.isBusy()
-                && (instance.settings().maxMemoryBytes > 0 && !eviction.evictIfNeeded()
-                        || headroom.isFull(commandBytes));
+                && (instance.settings().maxMemoryBytes > 0 && !eviction.evictIfNeeded() || headroom.isFull());
         if (outOfMemory) {
             boolean nests = session.inTransaction() && command.has(CommandFlag.OPENS_QUEUE);
             if (nests || command.isQueuedBy(session) || CommandFlag.DENYOOM.isIn(anyFlags)) {
                 return Errors.OOM;
             }
-        }
-        if (tracking.isActive()) {
-            tracking.forgetKeysBeyondLimit();
         }
         if ((write || command.has(CommandFlag.HEALTH_CHECK)) && !dataset.replication.isReplica()) {
             String diskError = diskError();

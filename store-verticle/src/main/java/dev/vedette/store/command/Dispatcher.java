@@ -8,6 +8,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.Eviction;
 import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.memory.TableLimits;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
@@ -93,6 +94,10 @@ public final class Dispatcher {
 
     public LongRequests longRequests() {
         return longRequests;
+    }
+
+    TableLimits tableLimits() {
+        return memory.tables;
     }
 
     public AccessControl accessControl() {
@@ -218,8 +223,7 @@ public final class Dispatcher {
             return false;
         }
         if (transaction != null && !command.has(CommandFlag.NOT_QUEUED)) {
-            transaction.add(args, flags, session.isWatchBroken());
-            session.replies().queued();
+            queue(session, transaction, command, args, flags);
             return true;
         }
 
@@ -246,6 +250,19 @@ public final class Dispatcher {
         blocked.afterCommand();
         dataset.changes.setDeferringLocal(false);
         return session.progress() == null || !session.isPostponed();
+    }
+
+    private void queue(Session session, Transaction transaction, Command command, Args args, long flags) {
+        // A transaction that is certain to fail keeps no commands, and long arguments were admitted as they arrived.
+        boolean kept = !transaction.isAborted() && !session.isWatchBroken();
+        long bytes = kept ? args.heldBytes() - args.longArgumentBytes() : 0;
+        String refusal = memory.tables.refusal(session, "queued commands", bytes);
+        if (refusal != null) {
+            admission.reject(session, command, refusal);
+            return;
+        }
+        transaction.add(args, flags, session.isWatchBroken());
+        session.replies().queued();
     }
 
     /** Discards the client's queued transaction and its watched keys. */

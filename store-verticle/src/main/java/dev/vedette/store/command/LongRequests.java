@@ -76,16 +76,30 @@ public final class LongRequests {
         boolean stored = storesPages(head);
         long copiedBytes = (stored ? 0 : totalBytes) + (dataset.changes.isOpen() ? totalBytes : 0);
         // Any other handler may need the arguments on the heap.
-        boolean fitsHeap = stored || memory.headroom.hasRoomOnHeap(totalBytes);
-        boolean fits = fitsHeap && fits(Math.max(missingBytes, RESERVED_BYTES), copiedBytes);
-        if (!fits && fitsHeap && totalBytes < instance.settings().maxMemoryBytes && !scripts.isBusy()) {
-            // Requests count towards maxmemory, so a full cache evicts for one as it arrives.
-            fits = eviction.evictIfNeeded() && fits(RESERVED_BYTES, copiedBytes);
+        long heapBytes = stored ? 0 : totalBytes;
+        boolean fits = fits(Math.max(missingBytes, RESERVED_BYTES), copiedBytes, heapBytes);
+        if (!fits && totalBytes < instance.settings().maxMemoryBytes && !scripts.isBusy()) {
+            fits = fitsAfterEviction(totalBytes, missingBytes, copiedBytes, heapBytes);
         }
         return fits ? null : memory.headroom.doesNotFit("a request of at least " + totalBytes + " bytes");
     }
 
-    private boolean fits(long moreBytes, long copiedBytes) {
-        return memory.clients.hasRoomFor(moreBytes) && memory.headroom.hasRoomForCopy(moreBytes + copiedBytes);
+    /** Requests count towards maxmemory, so a full cache evicts for one as it arrives. */
+    private boolean fitsAfterEviction(long totalBytes, long missingBytes, long copiedBytes, long heapBytes) {
+        if (!eviction.canEvictFor(heapBytes, totalBytes + copiedBytes)) {
+            return false;
+        }
+        // A declared length alone must not evict keys.
+        double arrived = Math.min(1, (double) (totalBytes - missingBytes + RESERVED_BYTES) / totalBytes);
+        long copied = (long) (arrived * copiedBytes);
+        long onHeap = (long) (arrived * heapBytes);
+        eviction.evictForRequest(onHeap, RESERVED_BYTES + copied - onHeap);
+        return fits(RESERVED_BYTES, copied, onHeap);
+    }
+
+    private boolean fits(long moreBytes, long copiedBytes, long heapBytes) {
+        return (heapBytes == 0 || memory.headroom.hasRoomOnHeap(heapBytes))
+                && memory.clients.hasRoomFor(moreBytes)
+                && memory.headroom.hasRoomForCopy(moreBytes + copiedBytes);
     }
 }

@@ -14,8 +14,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -24,17 +24,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outgoing connections to other servers. As in Redis, each is cached for ten seconds after its last use. Thread: the
+ * Outgoing connections to other servers. As in Redis, up to 64 are cached for ten seconds after their last use. Thread: the
  * store's event loop.
  */
 public final class ServerConnections implements OtherServers {
 
     private static final long KEPT_MILLIS = 10_000;
+    private static final int KEPT_MAX = 64;
     private static final int CONNECT_MILLIS = 60_000;
 
     private final Vertx vertx;
     private final Client client;
-    private final Map<String, Idle> idle = new HashMap<>();
+    /** Least recently used first. */
+    private final LinkedHashMap<String, Idle> idle = new LinkedHashMap<>();
 
     private record Idle(Connection connection, long timer) {}
 
@@ -76,6 +78,10 @@ public final class ServerConnections implements OtherServers {
         if (idle.containsKey(name)) {
             connection.close();
             return;
+        }
+        if (idle.size() == KEPT_MAX) {
+            Map.Entry<String, Idle> oldest = idle.firstEntry();
+            forget(oldest.getKey(), oldest.getValue().connection);
         }
         long timer = vertx.setTimer(KEPT_MILLIS, due -> forget(name, connection));
         idle.put(name, new Idle(connection, timer));

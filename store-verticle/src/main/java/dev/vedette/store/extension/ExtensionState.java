@@ -45,7 +45,12 @@ public interface ExtensionState {
      */
     long memoryBytes();
 
-    /** Returns all heap memory of this state. Temporary memory counts here, and causes no eviction. */
+    /** Returns the part of {@link #heapBytes} that open cursors hold. It is in {@code used_memory}, but evicts no keys. Must be cheap. */
+    default long cursorBytes() {
+        return 0;
+    }
+
+    /** Returns all heap memory of this state. Temporary memory counts here, and not towards maxmemory. */
     long heapBytes();
 
     /** Like {@link #heapBytes}, outside the heap. */

@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** The commands that change indexes and aliases. A handler that throws {@link SearchException} has changed nothing. */
 public final class DefinitionHandlers {
 
+    /** A full server still accepts its first aliases. */
+    private static final int ALIASES_ALWAYS_ALLOWED = 4;
+
+    /** A new alias leaves this much memory free, so that it is refused before writes are. */
+    private static final long ALIAS_FREE_BYTES = 4 << 20;
+
     private DefinitionHandlers() {}
 
     /** Returns the error that a command from a file would cause in any server, or null. Thread-safe. */
@@ -37,6 +43,10 @@ public final class DefinitionHandlers {
             throw new SearchException("Cannot create index on db != 0");
         }
         Catalog catalog = Catalog.of(call);
+        if (!call.fromMaster() && addsAlias(call, catalog) && !call.hasRoomFor(ALIAS_FREE_BYTES)) {
+            throw new SearchException("OOM not enough memory for another alias (jvm_heap_max, process_memory_limit)."
+                    + " Delete aliases or keys, or give the server more memory");
+        }
         if (!call.fromMaster() && catalog.clusterDefinitions().areShared()) {
             catalog.clusterDefinitions().run(call);
             return;
@@ -49,6 +59,15 @@ public final class DefinitionHandlers {
         } else {
             apply(call, change);
         }
+    }
+
+    /** The alias commands lack the denyoom flag, so that a full server can still move an alias to another index. */
+    private static boolean addsAlias(ModuleCall call, Catalog catalog) {
+        boolean sets =
+                call.commandName().equals("ft.aliasadd") || call.commandName().equals("ft.aliasupdate");
+        return sets
+                && catalog.aliases().size() >= ALIASES_ALWAYS_ALLOWED
+                && catalog.find(call.args().text(1)) == null;
     }
 
     /** Applies and propagates a change in this server, and replies. */

@@ -6,6 +6,7 @@ import dev.vedette.search.limits.SearchException;
 import dev.vedette.store.extension.ExtensionHost;
 import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.syntax.ByteText;
+import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class Cursors {
     static final long IDLE_MILLIS_MAX = 300_000;
 
     private static final long SWEEP_MILLIS = 1000;
+    private static final long LOG_MILLIS = 60_000;
 
     /** JavaScript and Lua clients hold an ID in a double. */
     private static final long ID_BOUND = 1L << 53;
@@ -28,6 +30,7 @@ public final class Cursors {
     private final Map<Long, Cursor> open = new HashMap<>();
     private @Nullable SecureRandom random;
     private boolean sweepScheduled;
+    private long nextLogMillis;
 
     public Cursors(ExtensionHost host, QueryMemory memory) {
         this.host = host;
@@ -64,20 +67,31 @@ public final class Cursors {
         closeExpired();
         String index = cursor.index().name();
         if (count(index) >= Limits.CURSORS_PER_INDEX_MAX) {
-            out.error("Too many cursors allocated for index " + ByteText.encode(index) + "; the limit is "
-                    + Limits.CURSORS_PER_INDEX_MAX + ". Read them to the end, or delete them with FT.CURSOR DEL");
+            refuse(
+                    out,
+                    "Too many cursors allocated for index " + ByteText.encode(index) + "; the limit is "
+                            + Limits.CURSORS_PER_INDEX_MAX
+                            + ". Read them to the end, or delete them with FT.CURSOR DEL");
             return;
         }
         try {
             memory.take(cursor.bytes());
         } catch (SearchException full) {
-            out.error(full.reply());
+            refuse(out, full.reply());
             return;
         }
         long id = newId();
         open.put(id, cursor);
         scheduleSweep();
         cursor.writePage(out, id, host.nowMillis());
+    }
+
+    private void refuse(ReplyWriter out, String error) {
+        if (host.nowMillis() >= nextLogMillis) {
+            nextLogMillis = host.nowMillis() + LOG_MILLIS;
+            host.log().log(Level.WARNING, "Rejected a search cursor: " + error);
+        }
+        out.error(error);
     }
 
     /** Returns null if the cursor does not exist, has expired, or belongs to another index. */

@@ -258,6 +258,11 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
     }
 
     @Override
+    public long cursorBytes() {
+        return cursors.memoryBytes();
+    }
+
+    @Override
     public long heapBytes() {
         return budget.heapBytes();
     }

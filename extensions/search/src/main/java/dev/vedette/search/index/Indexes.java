@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** A server's indexes and aliases, by name. Thread: the event loop. */
 final class Indexes {
 
+    /** Approximate overhead per alias, excluding the names. */
+    private static final long ALIAS_BYTES = 128;
+
     private final ExtensionHost host;
     private final Scheduler scheduler;
     private final MemoryBudget budget;
@@ -27,11 +30,13 @@ final class Indexes {
     private final IndexCaches caches;
     private final Map<String, LiveIndex> byName = new TreeMap<>();
     private final Map<String, String> aliases = new TreeMap<>();
+    private final MemoryBudget.Share aliasBytes;
 
     Indexes(ExtensionHost host, Scheduler scheduler, MemoryBudget budget, Consumer<LiveIndex> onAdvanced) {
         this.host = host;
         this.scheduler = scheduler;
         this.budget = budget;
+        aliasBytes = budget.share(MemoryBudget.Use.OTHER_HEAP);
         caches = new IndexCaches(host);
         feeder = new Feeder(
                 host, budget, prefixes, onAdvanced, index -> supervisor().checkBuild(index));
@@ -117,7 +122,10 @@ final class Indexes {
         if (old != null) {
             close(old);
             caches.remove(name);
-            aliases.values().removeIf(name::equals);
+            aliases.keySet().stream()
+                    .filter(alias -> name.equals(aliases.get(alias)))
+                    .toList()
+                    .forEach(this::removeAlias);
             host.watchKeys(!byName.isEmpty());
         }
     }
@@ -134,10 +142,17 @@ final class Indexes {
     }
 
     void setAlias(String alias, String index) {
+        removeAlias(alias);
         aliases.put(alias, index);
+        aliasBytes.add(aliasBytes(alias, index));
     }
 
     void removeAlias(String alias) {
-        aliases.remove(alias);
+        String index = aliases.remove(alias);
+        aliasBytes.add(index == null ? 0 : -aliasBytes(alias, index));
+    }
+
+    private static long aliasBytes(String alias, String index) {
+        return ALIAS_BYTES + 2L * (alias.length() + index.length());
     }
 }

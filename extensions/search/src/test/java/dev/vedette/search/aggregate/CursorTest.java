@@ -3,6 +3,7 @@ package dev.vedette.search.aggregate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.search.SearchServer;
 import dev.vedette.search.aggregate.Aggregation.CursorOptions;
 import dev.vedette.search.index.Catalog;
@@ -73,6 +74,20 @@ class CursorTest {
     }
 
     @Test
+    void aliasesAreRefusedBeforeTheyFillTheHeap() {
+        search.server.store.memory.headroom.setBounds(new MemoryBounds(32 << 20, 1 << 30));
+        String name = "a".repeat(100_000);
+        String reply = "OK";
+        for (int i = 0; i < 500 && reply.equals("OK"); i++) {
+            reply = search.run("FT.ALIASADD " + i + name + " idx");
+        }
+        assertTrue(reply.startsWith("OOM not enough memory for another alias"), reply);
+        assertEquals("OK", search.run("FT.ALIASUPDATE 0" + name + " idx"));
+        assertEquals("OK", search.run("FT.DROPINDEX idx"));
+        assertTrue(catalog().heapBytes() < 4 << 20);
+    }
+
+    @Test
     void aReadNeedsPermissionForTheIndex() {
         String id = open("idx", "");
         search.run("ACL SETUSER guest on >secret +@all ~other:*");
@@ -123,6 +138,8 @@ class CursorTest {
             cursors().start(new Cursor(Objects.requireNonNull(catalog.find("idx")), "idx", large, options), out);
         }
         assertEquals(2 * tenth, cursors().memoryBytes());
+        assertTrue(search.server.store.memory.usage.usedBytes() > 2 * tenth);
+        assertEquals(0, search.server.store.memory.usage.excessBytes(tenth), "cursors evict no keys");
         assertEquals(1, errors.size());
         assertTrue(errors.getFirst().startsWith("OOM"), errors::toString);
     }

@@ -133,7 +133,7 @@ public final class Sandbox {
 
     /** Pops a compiled library from the main thread's stack and runs it, so that it registers its functions. */
     public Outcome load(LuaState.@Nullable Watchdog watchdog) {
-        countUse();
+        afterCompilation();
         long main = state.main();
         long thread = state.prepare();
         Lua.moveTo(main, thread, 1);
@@ -164,8 +164,16 @@ public final class Sandbox {
         countUse();
     }
 
+    /** Frees the garbage of compilations if it is large. */
+    public void afterCompilation() {
+        if (state.memory().hasGrown()) {
+            state.memory().shrink();
+        }
+        countUse();
+    }
+
     /** Counts a run or a compilation, and collects garbage periodically. */
-    public void countUse() {
+    private void countUse() {
         if (++runs >= GC_PERIOD) {
             runs = 0;
             state.collectGarbage(GC_PERIOD);

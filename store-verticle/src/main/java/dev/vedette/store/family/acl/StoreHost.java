@@ -9,6 +9,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.memory.TableLimits;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.syntax.ByteText;
@@ -24,12 +25,14 @@ final class StoreHost implements AclHost {
     private final ServerConfig config;
     private final ClientRegistry clients;
     private final ServerClock clock;
+    private final TableLimits limits;
 
     /** Set once at startup. The dispatcher is created later, because it depends on the ACL checks. */
     @Nullable
     Dispatcher dispatcher;
 
-    StoreHost(ServerConfig config, ClientRegistry clients, ServerClock clock) {
+    StoreHost(ServerConfig config, ClientRegistry clients, ServerClock clock, TableLimits limits) {
+        this.limits = limits;
         this.config = config;
         this.clients = clients;
         this.clock = clock;
@@ -62,6 +65,16 @@ final class StoreHost implements AclHost {
     @Override
     public Path resolve(String path) {
         return config.resolve(path);
+    }
+
+    @Override
+    public long logBytesMax() {
+        return limits.logBytesMax();
+    }
+
+    @Override
+    public @Nullable String memoryRefusal(long heldBytes, long moreBytes) {
+        return limits.refusal("ACL users", heldBytes, moreBytes, "Delete some with ACL DELUSER");
     }
 
     private record Client(Session session, Dispatcher dispatcher, ServerClock clock) implements AclClient {

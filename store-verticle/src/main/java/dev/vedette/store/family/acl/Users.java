@@ -17,6 +17,7 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.memory.TableLimits;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
 import dev.vedette.syntax.ByteText;
@@ -40,9 +41,10 @@ public final class Users implements AccessControl {
             ServerConfig config,
             ClientRegistry clients,
             ServerClock clock,
+            TableLimits limits,
             System.Logger log) {
         this.config = config;
-        this.host = new StoreHost(config, clients, clock);
+        this.host = new StoreHost(config, clients, clock, limits);
         this.acl = new Acl(commands, host, log);
     }
 

@@ -203,6 +203,9 @@ public final class ClientCommands {
     }
 
     private static void setName(Call call) {
+        if (!call.admitsClientState("names", call.args().length(2))) {
+            return;
+        }
         String name = call.args().latin(2);
         if (ByteText.isPrintable(name)) {
             call.session().options.rename(name);
@@ -219,7 +222,7 @@ public final class ClientCommands {
         } else if (!ByteText.isPrintable(call.args().latin(3))) {
             call.fail("ERR " + (name ? "lib-name" : "lib-ver")
                     + " cannot contain spaces, newlines or special characters.");
-        } else {
+        } else if (call.admitsClientState("names", call.args().length(3))) {
             ClientOptions options = call.session().options;
             String value = call.args().text(3);
             options.describeLibrary(name ? value : options.libraryName(), name ? options.libraryVersion() : value);

@@ -174,6 +174,9 @@ public final class ConnectionCommands {
             return;
         }
         if (hello.clientName() != null) {
+            if (!call.admitsClientState("names", hello.clientName().length())) {
+                return;
+            }
             call.session().options.rename(hello.clientName());
         }
         if (hello.protocol() != 0) {

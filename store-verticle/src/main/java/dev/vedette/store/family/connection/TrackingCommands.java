@@ -74,6 +74,12 @@ final class TrackingCommands {
     }
 
     private void enable(Call call, TrackingMode wanted, List<byte[]> prefixes) {
+        long bytes = prefixes.stream()
+                .mapToLong(prefix -> TrackingMode.PREFIX_BYTES + prefix.length)
+                .sum();
+        if (!call.admitsClientState("tracking prefixes", bytes)) {
+            return;
+        }
         TrackingMode before = call.session().tracking();
         String refusal = refusal(wanted, before, prefixes);
         if (refusal != null) {
@@ -81,9 +87,9 @@ final class TrackingCommands {
             return;
         }
         if (wanted.broadcast) {
-            prefixes.forEach(prefix -> wanted.prefixes.add(new ByteKey(prefix)));
+            prefixes.forEach(prefix -> wanted.addPrefix(new ByteKey(prefix)));
             if (prefixes.isEmpty()) {
-                wanted.prefixes.add(new ByteKey(new byte[0]));
+                wanted.addPrefix(new ByteKey(new byte[0]));
             }
         }
         clients.tracking.enable(call.session(), wanted);
@@ -114,14 +120,14 @@ final class TrackingCommands {
     private static @Nullable String overlap(@Nullable TrackingMode before, List<byte[]> prefixes) {
         List<byte[]> all = new ArrayList<>(prefixes);
         if (before != null) {
-            before.prefixes.forEach(old -> all.add(old.bytes()));
+            before.prefixes().forEach(old -> all.add(old.bytes()));
         }
         Set<ByteKey> overlapping = withOverlap(all);
         for (int i = 0; i < prefixes.size(); i++) {
             if (!overlapping.contains(new ByteKey(prefixes.get(i)))) {
                 continue;
             }
-            for (ByteKey old : before == null ? List.<ByteKey>of() : before.prefixes) {
+            for (ByteKey old : before == null ? List.<ByteKey>of() : before.prefixes()) {
                 if (overlap(old.bytes(), prefixes.get(i))) {
                     return overlapping(prefixes.get(i), "an existing prefix", old.bytes());
                 }
@@ -209,9 +215,9 @@ final class TrackingCommands {
         flags.forEach(out::bulk);
         out.field("redirect", redirect(mode));
         out.bulk("prefixes");
-        out.array(mode == null ? 0 : mode.prefixes.size());
+        out.array(mode == null ? 0 : mode.prefixes().size());
         if (mode != null) {
-            mode.prefixes.forEach(prefix -> out.bulk(prefix.bytes()));
+            mode.prefixes().forEach(prefix -> out.bulk(prefix.bytes()));
         }
     }
 

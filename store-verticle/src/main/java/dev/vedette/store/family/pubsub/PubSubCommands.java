@@ -23,6 +23,7 @@ import dev.vedette.store.state.client.PubSub;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.store.state.session.Subscriptions.Kind;
 import dev.vedette.syntax.Glob;
 import java.util.List;
@@ -153,6 +154,9 @@ public final class PubSubCommands {
     }
 
     private void subscribe(Call call, Kind kind) {
+        if (!call.admitsEntries("subscriptions", Subscriptions.ENTRY_BYTES)) {
+            return;
+        }
         for (int i = 1; i < call.argc(); i++) {
             pubSub.subscribe(call.session(), kind, call.bytes(i));
         }

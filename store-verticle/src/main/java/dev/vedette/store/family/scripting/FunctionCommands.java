@@ -238,13 +238,31 @@ public final class FunctionCommands {
             }
             replace = true;
         }
+        if (!beginLoad(call, call.args().length(last))) {
+            return;
+        }
         try {
             String name = scripting.libraries().load(call.bytes(last), replace, call.fromMaster());
             call.addChanges(1);
             call.out().bulk(name);
         } catch (Library.BadLibraryException bad) {
             call.fail(bad.error());
+        } finally {
+            scripting.endLoad();
         }
+    }
+
+    /** Calls {@link Scripting#beginLoad} if this much more source code fits. Otherwise fails the call and returns false. */
+    private boolean beginLoad(Call call, long sourceBytes) {
+        // A dump's libraries are compiled first, because the limit must not drop any of them.
+        scripting.libraries().all();
+        String refusal = call.fromMaster() ? null : scripting.libraryRefusal(sourceBytes);
+        if (refusal != null) {
+            call.fail(refusal);
+            return false;
+        }
+        scripting.beginLoad(call);
+        return true;
     }
 
     private void delete(Call call) {
@@ -369,7 +387,10 @@ public final class FunctionCommands {
             return;
         }
         List<byte[]> sources = sources(call);
-        if (sources == null) {
+        if (sources == null
+                || !beginLoad(
+                        call,
+                        sources.stream().mapToLong(source -> source.length).sum())) {
             return;
         }
         try {
@@ -383,6 +404,8 @@ public final class FunctionCommands {
             call.out().ok();
         } catch (Library.BadLibraryException bad) {
             call.fail(bad.error());
+        } finally {
+            scripting.endLoad();
         }
     }
 

@@ -27,6 +27,9 @@ final class Libraries {
      */
     private static final long VALIDATION_MILLIS_MAX = 5000;
 
+    /** Estimated heap overhead of a library, and of a function. */
+    private static final long ENTRY_BYTES = 300;
+
     private final Scripting scripting;
     private final PersistenceState persistence;
     private final Sandboxes sandboxes;
@@ -35,6 +38,9 @@ final class Libraries {
     private Map<String, Library.Function> functions = new LinkedHashMap<>();
 
     private int version;
+    /** Whether a library has been released since the last {@link #collectReleased}. */
+    private boolean released;
+
     private @Nullable Library loading;
 
     Libraries(Scripting scripting, Sandboxes sandboxes, PersistenceState persistence) {
@@ -58,6 +64,11 @@ final class Libraries {
     int functionCount() {
         syncWithDump();
         return functions.size();
+    }
+
+    /** Returns the estimated heap size of the compiled libraries, without their sources. */
+    long indexBytes() {
+        return ENTRY_BYTES * (byName.size() + functions.size());
     }
 
     /** Returns the number of libraries without compiling them. */
@@ -95,7 +106,16 @@ final class Libraries {
         functions = new LinkedHashMap<>();
     }
 
-    private static void release(Sandbox sandbox, Library library) {
+    /** Frees the Lua memory of deleted and replaced libraries now. */
+    void collectReleased() {
+        if (released && scripting.functionMemoryBytes() > 0) {
+            sandbox().state().memory().shrink();
+        }
+        released = false;
+    }
+
+    private void release(Sandbox sandbox, Library library) {
+        released = true;
         library.functions
                 .values()
                 .forEach(function -> sandbox.release(function.script().key()));
@@ -143,6 +163,7 @@ final class Libraries {
         }
         String error = sandbox.compile(source, library.codeFrom(), "user_function");
         if (error != null) {
+            sandbox.afterCompilation();
             throw new BadLibraryException("Error compiling function: " + error);
         }
         loading = library;

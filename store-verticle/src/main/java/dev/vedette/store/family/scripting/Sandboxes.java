@@ -99,6 +99,15 @@ final class Sandboxes {
         return functions == null ? 0 : functions.state().usedBytes();
     }
 
+    /** Returns the last memory refusal of either sandbox since it was last taken, or null. */
+    @Nullable
+    String takeRefusal() {
+        String refusal = scripts == null ? null : scripts.state().memory().takeRefusal();
+        return refusal != null || functions == null
+                ? refusal
+                : functions.state().memory().takeRefusal();
+    }
+
     /** Discards the EVAL sandbox. It is freed once no script is running. */
     void dropScripts() {
         close(scripts);

@@ -9,13 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the hexadecimal SHA-1 of the script's source, or the function's name
  * @param flags the declared flags; null for a script without a shebang line
  * @param key the reference to the compiled function in the sandbox's Lua registry
- * @param source the text of an EVAL script, for SCRIPT SHOW; empty for a function
  */
-record Script(String name, @Nullable Set<ScriptFlag> flags, int key, String source) {
-
-    Script(String name, @Nullable Set<ScriptFlag> flags, int key) {
-        this(name, flags, key, "");
-    }
+record Script(String name, @Nullable Set<ScriptFlag> flags, int key) {
 
     /** Returns whether the script declares the flag. */
     boolean has(ScriptFlag flag) {

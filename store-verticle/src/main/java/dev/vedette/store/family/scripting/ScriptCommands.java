@@ -138,20 +138,20 @@ public final class ScriptCommands {
     // ------------------------------------------------------------------ flags
 
     private long flagsOfSource(Args args, long declared) {
-        Script script = scripting.script(scripting.nameOf(args, 1));
+        ScriptCache.Entry script = scripting.script(scripting.nameOf(args, 1));
         Set<ScriptFlag> flags = script == null
                 ? Shebang.of(args.array(1), args.offset(1), args.length(1)).flags()
-                : script.flags();
+                : script.flags;
         return flags == null ? declared : ScriptFlag.commandFlags(declared, flags);
     }
 
     private long flagsOfCached(Args args, long declared) {
-        Script script = cached(args, 1);
-        Set<ScriptFlag> flags = script == null ? null : script.flags();
+        ScriptCache.Entry script = cached(args, 1);
+        Set<ScriptFlag> flags = script == null ? null : script.flags;
         return flags == null ? declared : ScriptFlag.commandFlags(declared, flags);
     }
 
-    private @Nullable Script cached(Args args, int arg) {
+    private ScriptCache.@Nullable Entry cached(Args args, int arg) {
         return args.length(arg) == SHA1_DIGITS
                 ? scripting.script(args.latin(arg).toLowerCase(Locale.ROOT))
                 : null;
@@ -196,7 +196,7 @@ public final class ScriptCommands {
             return;
         }
         // Redis 6 and earlier can propagate EVALSHA for any script that they have propagated before.
-        Script script = scripting.define(call, 1, call.fromMaster());
+        ScriptCache.Entry script = scripting.define(call, 1, call.fromMaster());
         if (script != null) {
             scripting.eval(call, script, readOnly, keys);
         }
@@ -214,7 +214,7 @@ public final class ScriptCommands {
         if (call.failed()) {
             return;
         }
-        Script script = cached(call.args(), 1);
+        ScriptCache.Entry script = cached(call.args(), 1);
         if (script == null) {
             call.fail(NO_SCRIPT);
         } else {
@@ -235,18 +235,18 @@ public final class ScriptCommands {
     // ------------------------------------------------------------------ the cache
 
     private void load(Call call) {
-        Script script = scripting.define(call, 2, true);
+        ScriptCache.Entry script = scripting.define(call, 2, true);
         if (script != null) {
-            call.out().bulk(script.name());
+            call.out().bulk(script.name);
         }
     }
 
     private void show(Call call) {
-        Script script = cached(call.args(), 2);
+        ScriptCache.Entry script = cached(call.args(), 2);
         if (script == null) {
             call.fail("NOSCRIPT No matching script.");
         } else {
-            call.out().bulk(script.source().getBytes(StandardCharsets.ISO_8859_1));
+            call.out().bulk(script.source);
         }
     }
 

@@ -19,7 +19,7 @@ final class ScriptRun implements Invocation {
     /** A script that calls TIME more often than this is waiting for it to change. */
     private static final int FROZEN_TIME_CALLS = 100;
     /** A script may use this much even on a full server, so that it can still read and delete keys. */
-    private static final long GUARANTEED_BYTES = 16 << 20;
+    static final long GUARANTEED_BYTES = 16 << 20;
 
     /** Keys follow the command name, the script and the key count. */
     private static final int FIRST_KEY = 3;

@@ -6,7 +6,6 @@ import dev.vedette.commands.Errors;
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState.Outcome;
-import dev.vedette.lua.LuaUnavailableException;
 import dev.vedette.lua.sandbox.Sandbox;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -19,18 +18,13 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
-import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -46,11 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scripting implements Scripts {
 
-    /** Estimated overhead per cached script, for its digest and table entries. */
-    private static final int SCRIPT_BYTES = 128;
-
-    /** The number of scripts from EVAL that stay cached, as in Redis 7.4. */
-    private static final int EVICTABLE_SCRIPTS_MAX = 500;
+    /** The SHA-1 of a longer source is not remembered, because that would keep a second copy. */
+    private static final int REMEMBERED_SOURCE_BYTES_MAX = 1 << 20;
 
     private static final String BUSY = "BUSY Redis is busy running a script. You can only call ";
     private static final String BUSY_EVAL = BUSY + "SCRIPT KILL or SHUTDOWN NOSAVE.";
@@ -65,14 +56,12 @@ public final class Scripting implements Scripts {
     private @Nullable Libraries libraries;
     private @Nullable ScriptCalls calls;
     private @Nullable Sandboxes sandboxes;
-    /** The script cache, keyed by lower-case SHA-1. */
-    private Map<String, Script> scripts = new LinkedHashMap<>();
-
-    /** The names of the cached scripts that SCRIPT LOAD has not loaded, least recently run first. */
-    private final LinkedHashSet<String> evictable = new LinkedHashSet<>();
+    private ScriptCache scripts;
 
     private long maxSandboxBytes;
-    private long scriptBytes;
+    /** While a client's code is compiled or loaded, the memory that it may use beyond the free memory. Otherwise -1. */
+    private long loadCreditBytes = -1;
+
     private byte[] lastSource = {};
     private String lastName = "";
 
@@ -90,6 +79,7 @@ public final class Scripting implements Scripts {
         this.stats = stats;
         this.commands = commands;
         this.reportedVersion = instance.config.getString(RedisVersion.DIRECTIVE);
+        this.scripts = new ScriptCache(this, memory.tables, stats);
     }
 
     // ------------------------------------------------------------------ for the rest of the server
@@ -196,7 +186,7 @@ public final class Scripting implements Scripts {
 
     /** Returns the estimated size of the script cache. */
     public long scriptBytes() {
-        return scriptBytes;
+        return scripts.heapBytes();
     }
 
     /** Returns the number of cached scripts. */
@@ -204,13 +194,9 @@ public final class Scripting implements Scripts {
         return scripts.size();
     }
 
-    /** Returns the total size of the libraries' sources. */
+    /** Returns the estimated heap size of the function libraries. */
     public long functionBytes() {
-        long bytes = 0;
-        for (byte[] source : dataset.persistence.functionLibraries) {
-            bytes += source.length;
-        }
-        return bytes;
+        return dataset.persistence.functionLibraryBytes() + (libraries == null ? 0 : libraries.indexBytes());
     }
 
     /** Returns the number of function libraries. */
@@ -264,7 +250,7 @@ public final class Scripting implements Scripts {
         sandboxes().dropFunctions();
     }
 
-    private Sandboxes sandboxes() {
+    Sandboxes sandboxes() {
         Sandboxes present = sandboxes;
         if (present == null) {
             present = new Sandboxes(this);
@@ -279,14 +265,37 @@ public final class Scripting implements Scripts {
                 : Sandboxes.defaultMaxBytes(memory.usage.bounds().machineBytes());
     }
 
-    /** Returns the memory that the running script may still use. Loading a library and a master's scripts are exempt. */
+    /** Returns the memory that the running or loading code may still use. The code of a master or a dump is exempt. */
     long leftBytes() {
         ScriptRun run = current;
+        if (run == null && loadCreditBytes >= 0) {
+            return memory.headroom.temporaryLeftBytes() + loadCreditBytes;
+        }
         if (run == null || run.caller.kind() == Session.Kind.MASTER) {
             return Long.MAX_VALUE;
         }
         HeapGrowth.LARGE_ARRAYS.collectIfDue();
         return run.leftBytes(memory.headroom.temporaryLeftBytes()) - calls().replyBytes();
+    }
+
+    /** Returns the error if the function libraries cannot grow by this much source code, or null. */
+    @Nullable
+    String libraryRefusal(long sourceBytes) {
+        if (functionsHeldBytes() + sourceBytes > functionsBytesMax()) {
+            libraries().collectReleased();
+        }
+        return functionsHeldBytes() + sourceBytes > functionsBytesMax()
+                ? memory.tables.refuse("function libraries", functionsBytesMax(), "Delete some with FUNCTION DELETE")
+                : null;
+    }
+
+    private long functionsHeldBytes() {
+        return functionBytes() + functionMemoryBytes();
+    }
+
+    /** Half of the Lua state stays free for running the functions, and for validating a dump's libraries beside them. */
+    private long functionsBytesMax() {
+        return Math.min(memory.tables.bytesMax(functionsHeldBytes()), maxSandboxBytes() / 2);
     }
 
     /** Overrides the memory limit of sandboxes created from now on. For tests. */
@@ -347,8 +356,7 @@ public final class Scripting implements Scripts {
     // ------------------------------------------------------------------ the cache
 
     /** Returns the cached script with this lower-case SHA-1, or null. */
-    @Nullable
-    Script script(String sha1) {
+    ScriptCache.@Nullable Entry script(String sha1) {
         return scripts.get(sha1);
     }
 
@@ -357,6 +365,9 @@ public final class Scripting implements Scripts {
         byte[] array = args.array(arg);
         int offset = args.offset(arg);
         int length = args.length(arg);
+        if (length > REMEMBERED_SOURCE_BYTES_MAX) {
+            return Sha1.hex(array, offset, length);
+        }
         if (!Arrays.equals(array, offset, offset + length, lastSource, 0, lastSource.length) || lastName.isEmpty()) {
             lastSource = args.bytes(arg);
             lastName = Sha1.hex(lastSource, 0, lastSource.length);
@@ -364,79 +375,40 @@ public final class Scripting implements Scripts {
         return lastName;
     }
 
-    /**
-     * Returns the cached script for the source in an argument, compiling it if necessary. On error, fails the call and
-     * returns null.
-     *
-     * @param keep true to exempt the script from eviction
-     */
-    @Nullable
-    Script define(Call call, int arg, boolean keep) {
-        String name = nameOf(call.args(), arg);
-        Script present = scripts.get(name);
-        if (present != null) {
-            if (keep) {
-                evictable.remove(name);
-            }
-            return present;
-        }
-        byte[] source = call.bytes(arg);
-        Shebang shebang = Shebang.of(source);
-        String error = shebang.error();
-        if (error == null) {
-            error = compile(source, shebang.length());
-        }
-        if (error != null) {
-            call.fail(error);
-            return null;
-        }
-        Script script = new Script(
-                name,
-                shebang.flags(),
-                sandboxes().forScripts().ref(),
-                call.args().latin(arg));
-        scripts.put(name, script);
-        if (!keep && evictable.add(name) && evictable.size() > EVICTABLE_SCRIPTS_MAX) {
-            evictOldest();
-        }
-        sandboxes().forScripts().countUse();
-        scriptBytes += SCRIPT_BYTES + source.length;
-        return script;
-    }
-
-    private void evictOldest() {
-        Script oldest = Objects.requireNonNull(scripts.remove(evictable.removeFirst()));
-        sandboxes().forScripts().release(oldest.key());
-        scriptBytes -= SCRIPT_BYTES + oldest.source().length();
-        stats.increment(Counter.EVICTED_SCRIPTS);
-    }
-
-    /** Compiles an EVAL script for {@link Sandbox#ref}. Returns the error reply, or null on success. */
-    private @Nullable String compile(byte[] source, int offset) {
-        try {
-            String error = sandboxes().forScripts().compile(source, offset, "user_script");
-            return error == null ? null : "ERR Error compiling script (new function): " + error;
-        } catch (LuaUnavailableException e) {
-            return "ERR " + Sandboxes.UNAVAILABLE;
-        }
+    /** See {@link ScriptCache#define}. */
+    ScriptCache.@Nullable Entry define(Call call, int arg, boolean keep) {
+        return scripts.define(call, arg, nameOf(call.args(), arg), keep);
     }
 
     /** Implements SCRIPT FLUSH, which also discards the EVAL sandbox. */
     void flush() {
-        scripts = new LinkedHashMap<>();
-        evictable.clear();
-        scriptBytes = 0;
+        scripts = new ScriptCache(this, memory.tables, stats);
         sandboxes().dropScripts();
+    }
+
+    /** Limits Lua to the free memory until {@link #endLoad}, unless the command comes from the master. */
+    void beginLoad(Call call) {
+        if (!call.fromMaster()) {
+            loadCreditBytes = Math.max(0, ScriptRun.GUARANTEED_BYTES - memory.headroom.temporaryLeftBytes());
+        }
+    }
+
+    void endLoad() {
+        loadCreditBytes = -1;
+        String refusal = sandboxes().takeRefusal();
+        if (refusal != null) {
+            instance.log.log(Level.WARNING, "Could not load a script or library: " + refusal);
+        }
     }
 
     // ------------------------------------------------------------------ running
 
     /** Runs an EVAL script and writes its reply. */
-    void eval(Call call, Script script, boolean readOnly, int keys) {
-        if (evictable.contains(script.name())) {
-            evictable.addLast(script.name());
+    void eval(Call call, ScriptCache.Entry entry, boolean readOnly, int keys) {
+        Script script = scripts.toRun(call, entry);
+        if (script != null) {
+            run(call, script, sandboxes().forScripts(), true, readOnly, keys);
         }
-        run(call, script, sandboxes().forScripts(), true, readOnly, keys);
     }
 
     /** Runs a function and writes its reply. */

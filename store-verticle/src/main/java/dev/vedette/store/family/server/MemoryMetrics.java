@@ -16,7 +16,7 @@ import dev.vedette.store.state.memory.MemoryUse;
  * @param gaps free cells within allocated blocks; the heap has no lasting gaps because the GC compacts it
  * @param surplus resident heap not needed for data, clients or the runtime: garbage and free space
  * @param held the resident part of the Java heap plus the cell blocks
- * @param tables the overhead of the databases' hash tables
+ * @param tables the overhead of the databases' hash tables, and the server-wide tables
  * @param backlog the replication backlog
  * @param replicaBuffers output queued for replicas beyond the backlog
  * @param retained stream data already sent to replicas and kept in case they reconnect
@@ -64,7 +64,7 @@ record MemoryMetrics(
                 gaps,
                 Math.max(0, heap - onHeap - RUNTIME_HEAP_BYTES),
                 heap + blocks,
-                dataset.keyspace.tableBytes(),
+                dataset.keyspace.tableBytes() + memory.tableBytes(),
                 backlog,
                 replication - retained - backlog,
                 retained,

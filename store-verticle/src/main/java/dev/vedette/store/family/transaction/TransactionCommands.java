@@ -21,6 +21,7 @@ import dev.vedette.store.state.disk.AppendOnlyState;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
+import dev.vedette.store.state.session.WatchList;
 import java.util.List;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH. */
@@ -138,6 +139,11 @@ public final class TransactionCommands {
             return;
         }
         if (!session.isWatchBroken()) {
+            if (!call.admitsEntries("watched keys", WatchList.ENTRY_BYTES)) {
+                // A client that pipelines WATCH with its transaction must not commit without the protection.
+                session.beginWatching().fail();
+                return;
+            }
             for (int i = 1; i < call.argc(); i++) {
                 watches.watch(session, call.db(), call.bytes(i));
             }

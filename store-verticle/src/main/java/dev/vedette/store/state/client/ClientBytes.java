@@ -38,7 +38,7 @@ public final class ClientBytes {
     }
 
     /**
-     * Returns the client's memory usage: unsent replies, unexecuted requests, and state for MULTI, WATCH,
+     * Returns the client's memory usage: unsent replies, unexecuted requests, names, and state for MULTI, WATCH,
      * subscriptions, blocking and tracking.
      */
     public static long of(Session session) {
@@ -46,6 +46,7 @@ public final class ClientBytes {
                 + session.replies().output().overheadBytes()
                 + outputOf(session)
                 + session.connection().heldInputBytes()
+                + session.options.heldBytes()
                 + session.heldBytes();
     }
 
@@ -115,7 +116,9 @@ public final class ClientBytes {
                 of(session),
                 shared,
                 Math.max(0, copied - HEAP_OUTPUT_BYTES),
-                session.tracking() == null ? 0 : copied,
+                session.tracking() == null
+                        ? 0
+                        : copied + session.replies().output().overheadBytes(),
                 pagedInputOf(session));
         sum.add(session.counted, 1);
     }

@@ -5,7 +5,6 @@ import dev.vedette.store.state.session.WatchedKey;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,8 +48,7 @@ public final class KeyWaits {
     /** Registers the wait under each of its keys. */
     public void add(KeyWait wait) {
         for (ByteKey key : wait.keys()) {
-            waiting.computeIfAbsent(new WatchedKey(wait.database(), key), k -> new LinkedHashSet<>())
-                    .add(wait);
+            SetMaps.add(waiting, new WatchedKey(wait.database(), key), wait);
         }
 
         if (wait.failsOnLoss()) {
@@ -74,11 +72,7 @@ public final class KeyWaits {
 
     public void remove(KeyWait wait) {
         for (ByteKey key : wait.keys()) {
-            WatchedKey place = new WatchedKey(wait.database(), key);
-            Set<KeyWait> here = waiting.get(place);
-            if (here != null && here.remove(wait) && here.isEmpty()) {
-                waiting.remove(place);
-            }
+            SetMaps.remove(waiting, new WatchedKey(wait.database(), key), wait);
         }
 
         if (wait.failsOnLoss()) {

@@ -12,7 +12,6 @@ import dev.vedette.syntax.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -57,7 +56,7 @@ public final class PubSub {
     public void subscribe(Session session, Kind kind, byte[] channel) {
         ByteKey key = new ByteKey(channel);
         if (session.subscribe(kind, key)) {
-            all(kind).computeIfAbsent(key, k -> new LinkedHashSet<>()).add(session);
+            SetMaps.add(all(kind), key, session);
         }
         confirm(session, kind, kind.on, channel);
     }
@@ -106,10 +105,7 @@ public final class PubSub {
 
     private void forget(Session session, Kind kind, ByteKey key) {
         if (session.unsubscribe(kind, key)) {
-            Set<Session> sessions = all(kind).get(key);
-            if (sessions != null && sessions.remove(session) && sessions.isEmpty()) {
-                all(kind).remove(key);
-            }
+            SetMaps.remove(all(kind), key, session);
         }
     }
 

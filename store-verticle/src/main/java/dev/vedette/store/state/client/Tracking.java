@@ -7,6 +7,7 @@ import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.TrackingMode;
 import dev.vedette.syntax.ByteText;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,14 @@ public final class Tracking {
     private static final byte[] REDIRECT_BROKEN = ByteText.bytes("tracking-redir-broken");
     private static final byte[] MESSAGE = ByteText.bytes("message");
     private static final byte[] CHANNEL = ByteText.bytes("__redis__:invalidate");
-    /** The maximum number of keys evicted from the tracking table per call. */
+    /** The number of keys that one call evicts from the tracking table when the limit has fallen. */
     private static final int EVICTIONS_PER_CALL_MAX = 1000;
+    /** One command may always grow the table by this much. */
+    private static final long UNCHECKED_BYTES_MAX = 4 << 20;
+    /** Approximate overhead of a changed key that waits for its broadcast. */
+    private static final long CHANGED_KEY_BYTES = 112;
+
+    private static final long LOG_MILLIS = 60_000;
 
     /**
      * The BCAST clients of one prefix, and the changed keys not yet announced, each with the ID of the writing client
@@ -50,13 +58,18 @@ public final class Tracking {
     private final ClientRegistry registry;
     private final Instance instance;
     private final CommitRounds commits;
-    /** Maps each key to the IDs of its readers. IDs avoid retaining disconnected sessions. */
-    private LinkedHashMap<ByteKey, Set<Long>> readers = new LinkedHashMap<>();
+    private TrackedKeys readers;
+    private LongUnaryOperator bytesMax = _ -> Long.MAX_VALUE;
+    /** The size of the table after the last {@link #forgetKeysBeyondLimit}. */
+    private long checkedBytes;
+    /** The size of the changed keys that BCAST clients have yet to receive. */
+    private long changedBytes;
+
+    private long nextLogMillis;
 
     private final Map<ByteKey, Prefix> prefixes = new LinkedHashMap<>();
     private final Replies encoded = new Replies();
     private int clients;
-    private long items;
 
     private @Nullable Session running;
     /** Keys to invalidate for the current client after its reply. */
@@ -70,6 +83,16 @@ public final class Tracking {
         this.commits = commits;
         this.registry = registry;
         this.instance = instance;
+        readers = newTable(registry);
+    }
+
+    private static TrackedKeys newTable(ClientRegistry registry) {
+        return new TrackedKeys(id -> registry.get(id) != null);
+    }
+
+    /** Sets the function from the table's size to its limit, both in bytes. */
+    public void limitBy(LongUnaryOperator limit) {
+        bytesMax = limit;
     }
 
     // ------------------------------------------------------------------ statistics
@@ -86,7 +109,12 @@ public final class Tracking {
 
     /** Returns the number of tracked (key, client) pairs. */
     public long items() {
-        return items;
+        return readers.items();
+    }
+
+    /** Returns the memory of the table and of pending invalidations. Prefixes count as memory of their clients. */
+    public long heapBytes() {
+        return readers.heapBytes() + changedBytes;
     }
 
     /** Returns the number of registered BCAST prefixes. */
@@ -107,10 +135,10 @@ public final class Tracking {
         if (before == null) {
             clients++;
         } else {
-            mode.prefixes.addAll(before.prefixes);
+            before.prefixes().forEach(mode::addPrefix);
         }
         session.track(mode);
-        for (ByteKey prefix : mode.prefixes) {
+        for (ByteKey prefix : mode.prefixes()) {
             prefixes.computeIfAbsent(prefix, p -> new Prefix()).clients.add(session);
         }
     }
@@ -123,7 +151,7 @@ public final class Tracking {
         }
         session.track(null);
         clients--;
-        for (ByteKey name : mode.prefixes) {
+        for (ByteKey name : mode.prefixes()) {
             Prefix prefix = prefixes.get(name);
             if (prefix != null && prefix.clients.remove(session) && prefix.clients.isEmpty()) {
                 prefixes.remove(name);
@@ -135,8 +163,10 @@ public final class Tracking {
     }
 
     private void forgetReaders() {
-        readers = new LinkedHashMap<>();
-        items = 0;
+        if (readers.size() > 0) {
+            readers = newTable(registry);
+        }
+        checkedBytes = 0;
     }
 
     // ------------------------------------------------------------------ command lifecycle
@@ -154,9 +184,12 @@ public final class Tracking {
 
     /** Records the client as a reader of the key. */
     public void hasRead(Session session, byte[] key) {
-        if (readers.computeIfAbsent(new ByteKey(key), k -> new LinkedHashSet<>())
-                .add(session.id())) {
-            items++;
+        readers.add(key, session.id());
+        long growth = readers.heapBytes() - checkedBytes;
+        if (growth > UNCHECKED_BYTES_MAX && growth > bytesMax.applyAsLong(checkedBytes) / 2) {
+            // A client receives invalidations only after its reply, so evicting single keys now would free nothing.
+            logLimit("all keys");
+            emptied();
         }
     }
 
@@ -193,14 +226,34 @@ public final class Tracking {
     }
 
     /**
-     * Evicts keys beyond tracking-table-max-keys and sends invalidations to their readers. Called before each command,
-     * and also periodically in case no command follows the one that lowered the limit.
+     * Evicts keys beyond tracking-table-max-keys or the memory limit, and sends invalidations to their readers. Called before each
+     * command, and also periodically in case no command follows the one that lowered the limit.
      */
     public void forgetKeysBeyondLimit() {
         long keysMax = instance.settings().trackingTableMaxKeys;
-        for (int i = 0; i < EVICTIONS_PER_CALL_MAX && keysMax > 0 && readers.size() > keysMax; i++) {
-            Map.Entry<ByteKey, Set<Long>> entry = readers.pollFirstEntry();
-            invalidateReaders(entry.getKey().bytes(), entry.getValue());
+        long limit = bytesMax.applyAsLong(readers.heapBytes());
+        if (readers.heapBytes() > limit) {
+            logLimit("some keys");
+        }
+        // The last command's growth is evicted in any case, or long MGETs would outrun the eviction.
+        for (int i = 0; i < EVICTIONS_PER_CALL_MAX || readers.heapBytes() > checkedBytes; i++) {
+            if (readers.heapBytes() <= limit && (keysMax == 0 || readers.size() <= keysMax)) {
+                break;
+            }
+            invalidateReaders(readers.removeOldest());
+        }
+        checkedBytes = readers.heapBytes();
+    }
+
+    private void logLimit(String invalidated) {
+        if (instance.clock.nowMillis() >= nextLogMillis) {
+            nextLogMillis = instance.clock.nowMillis() + LOG_MILLIS;
+            instance.log.log(
+                    Level.WARNING,
+                    "The tracking table has reached its memory limit of "
+                            + (bytesMax.applyAsLong(readers.heapBytes()) >> 20) + " MB with " + readers.size()
+                            + " keys, so " + invalidated + " are invalidated. Lower tracking-table-max-keys, use BCAST,"
+                            + " or give the server more memory.");
         }
     }
 
@@ -215,13 +268,14 @@ public final class Tracking {
         for (Map.Entry<ByteKey, Prefix> prefix : prefixes.entrySet()) {
             if (startsWith(key, prefix.getKey().bytes())) {
                 Session by = byCommand ? running : null;
-                prefix.getValue().changed.put(new ByteKey(key), by == null ? 0 : by.id());
+                Long earlier = prefix.getValue().changed.put(new ByteKey(key), by == null ? 0 : by.id());
+                changedBytes += earlier == null ? CHANGED_KEY_BYTES + key.length : 0;
                 unsettled = true;
             }
         }
-        Set<Long> ids = readers.isEmpty() ? null : readers.remove(new ByteKey(key));
-        if (ids != null) {
-            invalidateReaders(key, ids);
+        TrackedKeys.Readers removed = readers.remove(key);
+        if (removed != null) {
+            invalidateReaders(removed);
         }
         schedulePendingIfNeeded();
     }
@@ -230,9 +284,9 @@ public final class Tracking {
         return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    private void invalidateReaders(byte[] key, Set<Long> ids) {
-        items -= ids.size();
-        for (long id : ids) {
+    private void invalidateReaders(TrackedKeys.Readers removed) {
+        byte[] key = removed.key();
+        for (long id : removed.ids()) {
             Session reader = registry.get(id);
             TrackingMode mode = reader == null ? null : reader.tracking();
             if (reader == null || mode == null || mode.broadcast || mode.noLoop && reader == running) {
@@ -247,7 +301,7 @@ public final class Tracking {
         }
     }
 
-    /** Invalidates all keys after a database was flushed. */
+    /** Invalidates all keys, for example after a database was flushed. */
     public void emptied() {
         emptied = true;
         unsettled = true;
@@ -293,6 +347,7 @@ public final class Tracking {
             }
         }
         prefixes.values().forEach(this::broadcast);
+        changedBytes = 0;
     }
 
     private void broadcast(Prefix prefix) {

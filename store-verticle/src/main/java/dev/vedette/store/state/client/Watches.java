@@ -8,7 +8,6 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.WatchList;
 import dev.vedette.store.state.session.WatchedKey;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -22,7 +21,7 @@ public final class Watches {
     public void watch(Session session, Database database, byte[] key) {
         WatchedKey watched = new WatchedKey(database.number(), new ByteKey(key));
         WatchList list = session.beginWatching();
-        if (watchers.computeIfAbsent(watched, k -> new LinkedHashSet<>()).add(list)) {
+        if (SetMaps.add(watchers, watched, list)) {
             list.add(watched, isExpired(database, key));
         }
     }
@@ -40,10 +39,7 @@ public final class Watches {
             return;
         }
         for (WatchedKey watched : list.keys) {
-            Set<WatchList> lists = watchers.get(watched);
-            if (lists != null && lists.remove(list) && lists.isEmpty()) {
-                watchers.remove(watched);
-            }
+            SetMaps.remove(watchers, watched, list);
         }
         session.endWatching();
     }

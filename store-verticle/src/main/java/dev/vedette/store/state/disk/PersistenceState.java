@@ -27,6 +27,7 @@ public final class PersistenceState {
     private long dirty;
     private long lastSaveMillis;
     private long lastLeftBytes;
+    private long functionLibraryBytes;
     private int functionLibrariesVersion;
     private boolean skipChecksumValidation;
     private SnapshotProgress lastSave = NO_SNAPSHOT;
@@ -87,12 +88,20 @@ public final class PersistenceState {
     public void setFunctionLibraries(List<byte[]> sources) {
         libraries.clear();
         libraries.addAll(sources);
+        functionLibraryBytes =
+                sources.stream().mapToLong(source -> source.length).sum();
         functionLibrariesVersion++;
     }
 
     public void addFunctionLibrary(byte[] source) {
         libraries.add(source);
+        functionLibraryBytes += source.length;
         functionLibrariesVersion++;
+    }
+
+    /** Returns the total length of the {@link #functionLibraries}. */
+    public long functionLibraryBytes() {
+        return functionLibraryBytes;
     }
 
     /** Returns whether a blocking or asynchronous load is in progress. */

@@ -304,6 +304,10 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         return sum(host -> host.state().memoryBytes());
     }
 
+    public long cursorBytes() {
+        return sum(host -> host.state().cursorBytes());
+    }
+
     public long heapBytes() {
         return sum(host -> host.state().heapBytes());
     }

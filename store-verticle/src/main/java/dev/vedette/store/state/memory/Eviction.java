@@ -18,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  * continues the work between commands. A cycle first evicts as much as the last command added, and defragments if
  * gaps pile up. Otherwise large writes would outrun the eviction of small keys.
  *
+ * <p>If the heap or the machine fills up before maxmemory is reached, keys are evicted to keep a reserve of it free ({@link
+ * MemoryUse#shortageBytes}).
+ *
  * <p>Each eviction is propagated as a DEL or UNLINK, separately from the command that triggered it. A replica evicts
  * only if replica-ignore-maxmemory is off. Nothing is evicted while data is loading or clients are paused. Thread: the
  * event loop.
@@ -27,6 +30,8 @@ public final class Eviction {
     private static final int KEYS_PER_CLOCK_CHECK = 16;
     /** Limits the bytes that one cycle evicts regardless of its time budget. */
     private static final long OWED_BYTES_MAX = 2 << 20;
+    /** A shortage is evicted in batches of at least this size, because measuring it costs more than an eviction. */
+    private static final long SHORTAGE_BATCH_BYTES = 16 << 10;
     /** Fragmentation is checked after this many bytes have been evicted. */
     private static final long DEFRAGMENT_INTERVAL_BYTES = 64 << 10;
     /** The time to close the gap that an evicted byte leaves, by moving about ten bytes. */
@@ -38,10 +43,14 @@ public final class Eviction {
     private final Dataset dataset;
     private final ClientState clients;
     private final MemoryUse memoryUse;
+    private final MemoryHeadroom headroom;
+    private final SizingLog sizing;
     private final ServerStats stats;
     private final LatencyMonitor latency;
     private final EvictionPool pool = new EvictionPool();
     private boolean continuationScheduled;
+    /** Whether the last cycle ran out of evictable keys. */
+    private boolean exhausted;
     /** The excess that the last cycle left, or that a lower limit caused. */
     private long backlogBytes;
 
@@ -51,21 +60,23 @@ public final class Eviction {
             Instance instance,
             Dataset dataset,
             ClientState clients,
-            MemoryUse memoryUse,
+            MemoryState memory,
             ServerStats stats,
             LatencyMonitor latency) {
         this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
-        this.memoryUse = memoryUse;
+        this.memoryUse = memory.usage;
+        this.headroom = memory.headroom;
+        this.sizing = memory.sizing;
         this.stats = stats;
         this.latency = latency;
     }
 
     /**
-     * Evicts keys if usage exceeds maxmemory. Call between commands, and only if maxmemory is set.
+     * Evicts keys if usage exceeds maxmemory, or if the process is short of memory. Call between commands, and only if maxmemory is set.
      *
-     * @return false if the limit is exceeded and nothing more can be evicted, so commands that need memory must be
+     * @return false if maxmemory is exceeded and nothing more can be evicted, so commands that need memory must be
      *     rejected
      */
     public boolean evictIfNeeded() {
@@ -75,17 +86,58 @@ public final class Eviction {
         long excess = memoryUse.excessBytes(instance.settings().maxMemoryBytes);
         backlogBytes = Math.min(backlogBytes, excess);
         boolean evicts = instance.settings().evictionPolicy.evicts() && !isImporting();
-        boolean room = excess == 0 || evicts && evict(excess);
+        boolean room = excess == 0 || evicts && evictExcess(excess);
+        if (evicts && headroom.shortageBytes() > 0) {
+            evictShortage();
+        }
         stats.noteEviction(excess > 0 && (!room || continuationScheduled), instance.clock.nowMillis());
         return room;
     }
 
+    private boolean evictExcess(long excess) {
+        long freed = evict(excess, Math.min(excess - backlogBytes, OWED_BYTES_MAX));
+        backlogBytes = Math.max(0, excess - freed);
+        return !exhausted;
+    }
+
+    /** If no key can be evicted, writes continue until the reserve is used up, as they do without a policy. */
+    private void evictShortage() {
+        long shortage = memoryUse.shortageBytes(0, 0);
+        if (shortage > 0) {
+            // Only a small shortage can wait for the next cycle: the next write may need the rest of the reserve.
+            long freed = evict(shortage + SHORTAGE_BATCH_BYTES, shortage - OWED_BYTES_MAX);
+            if (freed > 0 && backlogBytes == 0) {
+                sizing.evictsEarly();
+            }
+        }
+        headroom.measure();
+    }
+
+    /**
+     * Evicts keys for a long request that is arriving, without a time budget. Call between commands.
+     *
+     * @param onHeap heap bytes that the request needs in addition to its buffers
+     * @param offHeap the same for off-heap bytes
+     */
+    public void evictForRequest(long onHeap, long offHeap) {
+        evictIfNeeded();
+        long shortage = mayEvict() && !isImporting() ? memoryUse.shortageBytes(onHeap, offHeap) : 0;
+        if (shortage > 0) {
+            evict(shortage, shortage);
+            headroom.measure();
+        }
+    }
+
+    /** Returns whether the server is a cache, and these bytes would fit if it were empty. */
+    public boolean canEvictFor(long onHeap, long offHeap) {
+        return memoryUse.isCache()
+                && onHeap < memoryUse.heapCapacityBytes()
+                && offHeap < memoryUse.machineCapacityBytes();
+    }
+
     /** See {@link dev.vedette.store.extension.ExtensionHost#evict}. */
     public boolean evictForExtension() {
-        return instance.settings().maxMemoryBytes > 0
-                && instance.settings().evictionPolicy.evicts()
-                && !ignoresMaxMemory()
-                && evictIfNeeded();
+        return memoryUse.isCache() && !ignoresMaxMemory() && evictIfNeeded();
     }
 
     public FreeMemory freeMemory() {
@@ -115,20 +167,20 @@ public final class Eviction {
     }
 
     /**
-     * Evicts {@code excess} bytes, continuing later if time runs out. Returns false if there are too few evictable
-     * keys.
+     * Evicts {@code excess} bytes, continuing later if time runs out, and returns the bytes freed.
+     *
+     * @param owed the part that is evicted regardless of the time budget
      */
-    private boolean evict(long excess) {
+    private long evict(long excess, long owed) {
         long start = System.nanoTime();
         long nanosMax = nanosMax(instance.settings().evictionTenacity);
-        long owed = Math.min(excess - backlogBytes, OWED_BYTES_MAX);
         long freed = 0;
         int keys = 0;
-        boolean found = true;
-        while (freed < excess && found) {
+        exhausted = false;
+        while (freed < excess && !exhausted) {
             EvictionPool.Victim victim = pool.next(
                     dataset.keyspace, instance.settings().evictionPolicy, instance.settings().maxMemorySamples);
-            found = victim != null;
+            exhausted = victim == null;
             if (victim != null) {
                 freed += remove(victim);
                 if (++keys % KEYS_PER_CLOCK_CHECK == 0 && freed >= owed && System.nanoTime() - start > nanosMax) {
@@ -137,14 +189,13 @@ public final class Eviction {
                 }
             }
         }
-        backlogBytes = Math.max(0, excess - freed);
         defragmentAfter(freed);
         // Evictions are independent, so they are not wrapped in MULTI/EXEC.
         dataset.changes.endUnit(false);
         clients.tracking.sendPendingBetweenCommands();
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         latency.add("eviction-cycle", millis, instance.clock.nowMillis());
-        return found;
+        return freed;
     }
 
     private void defragmentAfter(long freedBytes) {
@@ -168,8 +219,9 @@ public final class Eviction {
             stats.add(Counter.LAZY_FREED_OBJECTS, dataset.keyspace.largeValuesRemoved() - largeBefore);
         }
         long freed = before - database.dataBytes();
+        long tracked = clients.tracking.heapBytes();
         dataset.keyChanges.evicted(database, key);
-        return freed + dataset.extensions.reportEviction();
+        return freed + Math.max(0, tracked - clients.tracking.heapBytes()) + dataset.extensions.reportEviction();
     }
 
     /**

@@ -6,7 +6,8 @@ import java.lang.System.Logger.Level;
 
 /**
  * Tracks how much data and clients can still grow before the process runs out of memory, independently of {@code
- * maxmemory}. When no headroom is left, commands that need memory are rejected. Thread: the event loop.
+ * maxmemory}. A cache evicts keys to keep some headroom. When none is left, commands that need memory are rejected.
+ * Thread: the event loop.
  */
 public final class MemoryHeadroom {
 
@@ -31,6 +32,7 @@ public final class MemoryHeadroom {
     private final ServerClock clock;
     private final System.Logger log;
     private long leftBytes = Long.MAX_VALUE;
+    private long shortageBytes;
     private int bytesUntilCheck;
     private long loggedMillis;
     private long nextRefusalLogMillis;
@@ -47,20 +49,30 @@ public final class MemoryHeadroom {
         measure();
     }
 
-    /**
-     * Returns whether commands that need memory must be rejected. Cheap while headroom is ample.
-     *
-     * @param commandBytes the length of the current command
-     */
-    public boolean isFull(int commandBytes) {
+    /** Remeasures the headroom if that is due before a command of this length. Cheap while headroom is ample. */
+    public void beforeCommand(int commandBytes) {
         bytesUntilCheck -= BYTES_OF_COMMAND + Math.min(commandBytes, CHECK_INTERVAL_BYTES_MAX);
         if (bytesUntilCheck <= 0) {
             measure();
-            if (leftBytes <= 0) {
-                logFull();
-            }
+        }
+    }
+
+    /** Returns whether commands that need memory must be rejected, as last measured. */
+    public boolean isFull() {
+        if (leftBytes <= 0) {
+            logFull();
         }
         return leftBytes <= 0;
+    }
+
+    /** Returns {@link MemoryUse#leftBytes} as last measured. */
+    long leftBytes() {
+        return leftBytes;
+    }
+
+    /** Returns {@link MemoryUse#shortageBytes} as last measured, or 0 if the server is not a cache. */
+    long shortageBytes() {
+        return shortageBytes;
     }
 
     /** Returns whether stored values can grow by this many off-heap bytes. */
@@ -103,6 +115,9 @@ public final class MemoryHeadroom {
     /** Remeasures the headroom. */
     public void measure() {
         leftBytes = memory.leftBytes();
+        boolean mayBeShort = memory.isCache()
+                && leftBytes < Math.max(memory.bounds.heapReserveBytes(), memory.bounds.machineReserveBytes());
+        shortageBytes = mayBeShort ? memory.shortageBytes(0, 0) : 0;
         bytesUntilCheck = leftBytes < memory.bounds.heapBytes() / 4
                 ? 0
                 : Math.clamp(leftBytes / CHECK_INTERVAL_DIVISOR, CHECK_INTERVAL_BYTES_MIN, CHECK_INTERVAL_BYTES_MAX);

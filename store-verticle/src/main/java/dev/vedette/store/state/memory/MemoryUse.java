@@ -4,6 +4,7 @@ import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.function.LongSupplier;
 /**
  * Computes this node's memory usage for INFO, MEMORY STATS and maxmemory, without scanning the data.
  *
- * <p>As in Redis, used memory consists of data, client buffers and replication buffers. JVM heap usage would be
+ * <p>As in Redis, used memory consists of data, tables, client buffers and replication buffers. JVM heap usage would be
  * unsuitable, because it includes garbage, which would cause needless eviction. {@link #heapUsedBytes} and {@link
  * #residentBytes} report the whole process.
  */
@@ -24,17 +25,27 @@ public final class MemoryUse {
     /** The nominal usage of an empty server: roughly its tables, counters and settings. */
     private static final long STARTUP_BYTES = 1 << 20;
 
+    /** The part of {@link #STARTUP_BYTES} that covers users and logs, so that an ordinary slow command evicts no key. */
+    private static final long STARTUP_ADMINISTRATION_BYTES = STARTUP_BYTES / 2;
+
+    /** Off-heap gaps are estimated at a fixed share, because new values reuse them and defragmentation releases any excess. */
+    private static final int GAP_SHARE = 8;
+
     private final Dataset dataset;
     private final ClientBytes clients;
+    private final Instance instance;
     private final ServerConfig config;
     private LongSupplier scriptBytes = () -> 0;
+    private LongSupplier tableBytes = () -> 0;
+    private LongSupplier administrationBytes = () -> 0;
     private long peakBytes;
     MemoryBounds bounds = MemoryBounds.ofProcess();
 
-    MemoryUse(Dataset dataset, ClientBytes clients, ServerConfig config) {
+    MemoryUse(Dataset dataset, ClientBytes clients, Instance instance) {
+        this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
-        this.config = config;
+        this.config = instance.config;
     }
 
     /** Sets the source of Lua's native memory. It counts against the machine's limit but, as in Redis, not maxmemory. */
@@ -42,11 +53,30 @@ public final class MemoryUse {
         scriptBytes = bytes;
     }
 
+    /**
+     * Sets the sources of the heap memory of the server-wide tables. They are called for most commands, so they must return running
+     * totals.
+     *
+     * @param tables the tracking table and the sources of scripts and functions
+     * @param administration ACL users, the ACL log and the command logs
+     */
+    public void countTables(LongSupplier tables, LongSupplier administration) {
+        tableBytes = tables;
+        administrationBytes = administration;
+    }
+
+    /** Returns the server-wide tables' share of used_memory. */
+    public long tableBytes() {
+        return tableBytes.getAsLong() + Math.max(0, administrationBytes.getAsLong() - STARTUP_ADMINISTRATION_BYTES);
+    }
+
     /** Returns used_memory, and updates the peak. */
     public long usedBytes() {
         long used = STARTUP_BYTES
                 + dataset.keyspace.dataBytes()
                 + dataset.extensions.memoryBytes()
+                + dataset.extensions.cursorBytes()
+                + tableBytes()
                 + clientBytes()
                 + replicationBytes();
         peakBytes = Math.max(peakBytes, used);
@@ -73,7 +103,8 @@ public final class MemoryUse {
 
     /** Returns mem_not_counted_for_evict: used memory that does not count towards maxmemory. */
     public long notCountedBytes() {
-        return Math.max(0, replicationBytes() - config.getLong("repl-backlog-size"));
+        // A cursor holds all its rows until they are read. In Redis it holds none, and evicts no keys.
+        return Math.max(0, replicationBytes() - config.getLong("repl-backlog-size")) + dataset.extensions.cursorBytes();
     }
 
     /** Returns the highest {@link #usedBytes} observed. */
@@ -115,11 +146,49 @@ public final class MemoryUse {
     public long limitBytes() {
         long used = usedBytes();
         // Assumes that further data has the same share on the heap.
-        long untilHeapIsFull =
-                (long) ((double) bounds.heapLeftBytes(onHeapBytes()) * used / Math.clamp(onHeapBytes(), 1, used));
-        long ofProcess = used + Math.max(0, Math.min(untilHeapIsFull, valueLeftBytes()));
+        long heapLeft = bounds.heapLeftBytes(onHeapBytes()) - (isCache() ? bounds.heapReserveBytes() : 0);
+        long untilHeapIsFull = (long) ((double) heapLeft * used / Math.clamp(onHeapBytes(), 1, used));
+        long untilMachineIsFull = valueLeftBytes() - (isCache() ? bounds.machineReserveBytes() : 0);
+        long ofProcess = used + Math.max(0, Math.min(untilHeapIsFull, untilMachineIsFull));
         long configured = config.getLong("maxmemory");
         return configured == 0 ? ofProcess : Math.min(configured, ofProcess);
+    }
+
+    /** Returns whether the configuration asks for eviction. As in Redis, a policy has no effect without maxmemory. */
+    boolean isCache() {
+        return instance.settings().maxMemoryBytes > 0
+                && instance.settings().evictionPolicy.evicts();
+    }
+
+    /**
+     * Returns the bytes that a cache must evict to restore the reserves of the heap and the machine, or 0.
+     *
+     * <p>Memory that grows with each eviction is excluded, or one shortage would empty the cache: the old values of snapshots and
+     * key views, and the output that {@link #excessBytes} excludes.
+     *
+     * @param moreOnHeap heap bytes that are about to be allocated
+     * @param moreOffHeap off-heap bytes that are about to be allocated
+     */
+    long shortageBytes(long moreOnHeap, long moreOffHeap) {
+        long onHeap = heapDataBytes() + clients.sum().onHeap() + moreOnHeap;
+        long offHeap = offHeapBytes(dataset.keyspace.offHeapBytes())
+                - notCountedBytes()
+                - clients.sum().trackedOutput()
+                + moreOffHeap;
+        long ofHeap = bounds.heapReserveBytes() - bounds.heapLeftBytes(onHeap);
+        long ofMachine = bounds.machineReserveBytes() - bounds.machineLeftBytes(onHeap, Math.max(0, offHeap));
+        return Math.max(0, Math.max(ofHeap, ofMachine));
+    }
+
+    /** Returns the most off-heap data that the machine can hold. */
+    long machineCapacityBytes() {
+        long free = bounds.machineLeftBytes(0, 0) - (isCache() ? bounds.machineReserveBytes() : 0);
+        return Math.max(0, free - free / (GAP_SHARE + 1));
+    }
+
+    /** Returns the most data that the heap can hold. */
+    long heapCapacityBytes() {
+        return bounds.heapLeftBytes(0) - (isCache() ? bounds.heapReserveBytes() : 0);
     }
 
     /** Returns how many more bytes fit into the heap and the machine, or a negative number if a limit is exceeded. */
@@ -139,7 +208,7 @@ public final class MemoryUse {
     long leftWithoutMaxmemory() {
         long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
         long inTransit = clients.total() - clients.sum().offHeapOutput(); // direct buffers have their own limit
-        return bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + inTransit);
+        return bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + tableBytes() + inTransit);
     }
 
     /** Returns the heap bytes used by data, snapshots, key views and clients. */
@@ -150,19 +219,22 @@ public final class MemoryUse {
                 + clients.sum().onHeap();
     }
 
-    /** Returns the heap bytes used by data, including the extensions' state. */
+    /** Returns the heap bytes used by data, including the extensions' state and the server-wide tables. */
     long heapDataBytes() {
-        return dataset.keyspace.dataBytes() - dataset.keyspace.offHeapBytes() + dataset.extensions.heapBytes();
+        return dataset.keyspace.dataBytes()
+                - dataset.keyspace.offHeapBytes()
+                + dataset.extensions.heapBytes()
+                + tableBytes();
     }
 
-    /**
-     * Returns the off-heap usage. Gaps are estimated at a fixed 1/8, because new values reuse them and
-     * defragmentation releases any excess.
-     */
+    /** Returns the off-heap usage. */
     long offHeapBytes() {
-        long occupied = dataset.keyspace.occupiedOffHeapBytes();
-        return occupied
-                + occupied / 8
+        return offHeapBytes(dataset.keyspace.occupiedOffHeapBytes());
+    }
+
+    private long offHeapBytes(long valueBytes) {
+        return valueBytes
+                + valueBytes / GAP_SHARE
                 + dataset.extensions.offHeapBytes()
                 + replicationBytes()
                 + scriptBytes.getAsLong() * 5 / 4 // with the overhead of malloc

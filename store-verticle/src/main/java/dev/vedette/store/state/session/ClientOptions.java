@@ -75,6 +75,11 @@ public final class ClientOptions {
         return askingCommands > 0;
     }
 
+    /** Returns the heap bytes of the names. */
+    public long heldBytes() {
+        return (long) name.length() + libraryName.length() + libraryVersion.length();
+    }
+
     public String name() {
         return name;
     }

@@ -51,7 +51,7 @@ public final class CountedBytes {
         return own() - offHeapOutput - pagedInput;
     }
 
-    /** The part of {@link #own} that is output for a client with CLIENT TRACKING on. */
+    /** The part of {@link #own} that is output, and its buffer, for a client with CLIENT TRACKING on. */
     public long trackedOutput() {
         return trackedOutput;
     }

@@ -22,7 +22,7 @@ public final class Subscriptions {
     }
 
     /** Approximate bookkeeping overhead per subscription, excluding the channel name. */
-    private static final int SUBSCRIPTION_BYTES = 250;
+    public static final long ENTRY_BYTES = 210;
 
     private final Set<ByteKey> channels = new LinkedHashSet<>();
     private final Set<ByteKey> patterns = new LinkedHashSet<>();
@@ -39,13 +39,13 @@ public final class Subscriptions {
 
     boolean add(Kind kind, ByteKey name) {
         boolean added = of(kind).add(name);
-        heldBytes += added ? SUBSCRIPTION_BYTES + name.heldBytes() : 0;
+        heldBytes += added ? ENTRY_BYTES + name.bytes().length : 0;
         return added;
     }
 
     boolean remove(Kind kind, ByteKey name) {
         boolean removed = of(kind).remove(name);
-        heldBytes -= removed ? SUBSCRIPTION_BYTES + name.heldBytes() : 0;
+        heldBytes -= removed ? ENTRY_BYTES + name.bytes().length : 0;
         return removed;
     }
 

@@ -1,11 +1,16 @@
 package dev.vedette.store.state.session;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** A client's CLIENT TRACKING settings. Owned by the event loop. */
 public final class TrackingMode {
+
+    /** Approximate bookkeeping overhead per prefix, excluding its text. */
+    public static final long PREFIX_BYTES = 400;
+
     /** BCAST: send invalidations for all keys that match a prefix, whether or not the client has read them. */
     public final boolean broadcast;
     /** OPTIN: track keys only after CLIENT CACHING YES. */
@@ -19,8 +24,8 @@ public final class TrackingMode {
 
     private boolean caching;
     private boolean redirectBroken;
-    /** The BCAST key prefixes, in byte order. */
-    public final Set<ByteKey> prefixes = new TreeSet<>((a, b) -> Arrays.compareUnsigned(a.bytes(), b.bytes()));
+    private long heldBytes;
+    private final Set<ByteKey> prefixes = new TreeSet<>((a, b) -> Arrays.compareUnsigned(a.bytes(), b.bytes()));
 
     /** @param options the names of the options without a value, in lower case */
     public TrackingMode(Set<String> options, long redirect) {
@@ -43,13 +48,18 @@ public final class TrackingMode {
         redirectBroken = true;
     }
 
+    /** Returns the BCAST key prefixes, in byte order. */
+    public Set<ByteKey> prefixes() {
+        return Collections.unmodifiableSet(prefixes);
+    }
+
+    public void addPrefix(ByteKey prefix) {
+        heldBytes += prefixes.add(prefix) ? PREFIX_BYTES + prefix.bytes().length : 0;
+    }
+
     /** Returns the heap bytes used by the prefixes. */
     public long heldBytes() {
-        long bytes = 0;
-        for (ByteKey prefix : prefixes) {
-            bytes += prefix.heldBytes();
-        }
-        return bytes;
+        return heldBytes;
     }
 
     /** Whether CLIENT CACHING applies to the next command or transaction. */

@@ -10,7 +10,7 @@ import java.util.Set;
 public final class WatchList {
 
     /** Approximate bookkeeping overhead per watched key, excluding its name. */
-    private static final int WATCHED_BYTES = 200;
+    public static final long ENTRY_BYTES = 200;
 
     public final List<WatchedKey> keys = new ArrayList<>();
     /** Keys that had already expired at the time of WATCH and have not been removed since. */
@@ -21,7 +21,7 @@ public final class WatchList {
 
     public void add(WatchedKey watched, boolean isExpired) {
         keys.add(watched);
-        heldBytes += WATCHED_BYTES + watched.key().heldBytes();
+        heldBytes += ENTRY_BYTES + watched.key().bytes().length;
         if (isExpired) {
             expired.add(watched);
         }
@@ -50,6 +50,11 @@ public final class WatchList {
         } else {
             broken = true;
         }
+    }
+
+    /** Makes the next EXEC fail, as if a key had changed. */
+    public void fail() {
+        broken = true;
     }
 
     public boolean wasExpired(WatchedKey watched) {

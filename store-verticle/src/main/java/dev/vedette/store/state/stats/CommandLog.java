@@ -8,11 +8,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 
 /** A bounded list of the commands that exceeded a threshold, newest first. The slow log is one. */
 public final class CommandLog {
 
     private static final byte[] REDACTED = "(redacted)".getBytes(StandardCharsets.US_ASCII);
+    private static final long ENTRY_BYTES = 200;
+    private static final long ARGUMENT_BYTES = 24;
 
     /**
      * One logged command.
@@ -26,16 +29,27 @@ public final class CommandLog {
         public Entry {
             arguments = List.copyOf(arguments);
         }
+
+        private long heapBytes() {
+            long bytes = ENTRY_BYTES + clientName.length();
+            for (byte[] argument : arguments) {
+                bytes += ARGUMENT_BYTES + argument.length;
+            }
+            return bytes;
+        }
     }
 
     private final ServerConfig config;
     private final String thresholdDirective;
     private final String lengthDirective;
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private final LongSupplier bytesMax;
+    private long heapBytes;
     private long threshold;
     private long nextId;
 
-    CommandLog(ServerConfig config, String thresholdDirective, String lengthDirective) {
+    CommandLog(ServerConfig config, String thresholdDirective, String lengthDirective, LongSupplier bytesMax) {
+        this.bytesMax = bytesMax;
         this.config = config;
         this.thresholdDirective = thresholdDirective;
         this.lengthDirective = lengthDirective;
@@ -53,7 +67,7 @@ public final class CommandLog {
         return value >= threshold;
     }
 
-    /** Adds an entry, then trims the log to its configured length. */
+    /** Adds an entry, then trims the log to its configured length and its memory limit. */
     public void add(Session session, Args args, IntPredicate isSecret, long value, long nowMillis) {
         entries.addFirst(new Entry(
                 nextId++,
@@ -63,14 +77,15 @@ public final class CommandLog {
                 session.connection().remoteAddress(),
                 session.options.name()));
         long lengthMax = config.getLong(lengthDirective);
-        while (entries.size() > lengthMax) {
-            entries.removeLast();
+        heapBytes += entries.getFirst().heapBytes();
+        while (entries.size() > lengthMax || heapBytes > bytesMax.getAsLong()) {
+            heapBytes -= entries.removeLast().heapBytes();
         }
     }
 
     private List<byte[]> shortened(Args args, IntPredicate isSecret) {
         int countMax = config.getInt("slowlog-entry-max-argc");
-        long bytesMax = config.getLong("slowlog-entry-max-string-len");
+        long lengthMax = config.getLong("slowlog-entry-max-string-len");
         int shown = Math.min(args.count(), countMax);
         List<byte[]> arguments = new ArrayList<>(shown);
         for (int i = 0; i < shown; i++) {
@@ -79,7 +94,7 @@ public final class CommandLog {
             } else if (isSecret.test(i)) {
                 arguments.add(REDACTED);
             } else {
-                arguments.add(args.length(i) <= bytesMax ? args.bytes(i) : truncated(args, i, (int) bytesMax));
+                arguments.add(args.length(i) <= lengthMax ? args.bytes(i) : truncated(args, i, (int) lengthMax));
             }
         }
         return arguments;
@@ -102,6 +117,10 @@ public final class CommandLog {
         return entries.stream().limit(count).toList();
     }
 
+    long heapBytes() {
+        return heapBytes;
+    }
+
     public int size() {
         return entries.size();
     }
@@ -109,5 +128,6 @@ public final class CommandLog {
     /** Removes all entries. Entry IDs keep increasing. */
     public void clear() {
         entries.clear();
+        heapBytes = 0;
     }
 }

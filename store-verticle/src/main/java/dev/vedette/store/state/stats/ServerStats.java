@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The counters of INFO stats, which CONFIG RESETSTAT resets. Thread: the event loop. */
 public final class ServerStats {
+
+    /** As in Redis, an error with a longer first word counts as ERR. */
+    private static final int ERROR_CODE_LENGTH_MAX = 30;
+
     private final long[] counts = new long[Counter.values().length];
     private boolean ioThreadsActive;
     private @Nullable HotKeys hotKeys;
@@ -87,7 +91,9 @@ public final class ServerStats {
     public void countError(String text) {
         increment(Counter.TOTAL_ERROR_REPLIES);
         int end = text.indexOf(' ');
-        String code = end > 0 ? text.substring(0, end) : text;
+        int length = end > 0 ? end : text.length();
+        // Scripts choose the text, and this table would keep it.
+        String code = length > ERROR_CODE_LENGTH_MAX ? "ERR" : text.substring(0, length);
         if (errors.size() < 128 || errors.containsKey(code)) {
             errors.merge(code, 1L, Long::sum);
         }

@@ -15,20 +15,29 @@ public final class TopKeys {
 
     static final int CAPACITY = 2048;
 
+    /** Very long keys lower the capacity. */
+    private static final long KEY_BYTES_MAX = 2 << 20;
+
     /** A key and its total weight. */
     public record Total(ByteKey key, long weight) {}
 
     private final Map<ByteKey, long[]> weights = new HashMap<>();
+    private long keyBytes;
 
     void add(ByteKey key, long weight) {
+        int sizeBefore = weights.size();
         weights.computeIfAbsent(key, added -> new long[1])[0] += weight;
-        if (weights.size() > CAPACITY) {
+        keyBytes += weights.size() > sizeBefore ? key.bytes().length : 0;
+        while (weights.size() > CAPACITY || keyBytes > KEY_BYTES_MAX) {
             long median = weights.values().stream()
                     .mapToLong(total -> total[0])
                     .sorted()
-                    .toArray()[CAPACITY / 2];
+                    .toArray()[weights.size() / 2];
             weights.values().forEach(total -> total[0] -= median);
             weights.values().removeIf(total -> total[0] <= 0);
+            keyBytes = weights.keySet().stream()
+                    .mapToLong(kept -> kept.bytes().length)
+                    .sum();
         }
     }
 

@@ -197,7 +197,9 @@ final class StreamReads {
                 (again, key) -> retry(again),
                 session -> session.replies().nilArray(),
                 options.grouped);
-        scheduleClaim(call);
+        if (!call.failed()) {
+            scheduleClaim(call);
+        }
     }
 
     /** Repeats the read for a blocked client. Returns false if the client must stay blocked. */
