@@ -272,7 +272,9 @@ class ComparisonIT {
         for (Scope scope : List.of(Scope.EVERYTHING, Scope.MERGED)) {
             List<String> unequal = new ArrayList<>();
             Differences found = new Differences(
-                    new PrintWriter(new StringWriter()), (key, database) -> unequal.add(database + " " + key));
+                    new PrintWriter(new StringWriter()),
+                    (key, database) -> unequal.add(database + " " + key),
+                    (_, _) -> {});
             try (FileKeys source = keysOf(first);
                     FileKeys target = keysOf(redis.file("dump.rdb"))) {
                 new Comparison(source, target, scope, Traffic.NONE, found).everything();

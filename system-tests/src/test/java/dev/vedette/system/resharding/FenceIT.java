@@ -197,7 +197,8 @@ class FenceIT {
             @Override
             public void println(String line) {
                 super.println(line);
-                if (line.contains("] Verify")) {
+                // A difference fails the transfer only if it returns after each repair.
+                if (line.contains("] Verify") || line.startsWith("Repaired")) {
                     beforeVerify.run();
                 }
             }

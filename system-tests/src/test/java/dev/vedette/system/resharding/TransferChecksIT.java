@@ -218,7 +218,8 @@ class TransferChecksIT {
         assertContains(
                 run(0, new ClusterCommand(), Arrays.copyOf(export, export.length - 1)),
                 "Counted 2 keys",
-                "NOT COMPARED");
+                "Its values were NOT COMPARED",
+                "Its data was NOT COMPARED");
     }
 
     @Test

@@ -68,6 +68,7 @@ class BusyTargetIT {
                     .expect(0, restore, "--no-backup")
                     .output();
             assertTrue(output.contains("in 50 keys") && output.contains("NOT COMPARED"), output);
+            assertTrue(output.contains(" meanwhile, so it differs from the backup in 50 keys."), output);
             // One write to a single key cannot explain two differences.
             sending("[5/5]", port, "INCR n", "DEBUG POPULATE 1 stray").expect(1, restore, "--no-backup");
         }

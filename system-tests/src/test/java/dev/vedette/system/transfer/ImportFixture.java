@@ -3,11 +3,13 @@ package dev.vedette.system.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,6 +78,22 @@ abstract class ImportFixture {
     static void send(Node node, String commands) throws IOException {
         List<String> all = List.of(commands.split(";", -1));
         assertEquals(all.size(), Side.of(node).write(all), commands);
+    }
+
+    /** Returns how often the node has run the command. */
+    static long calls(Node node, String command) {
+        String statistics = TestClient.info(node.port(), "commandstats").getOrDefault("cmdstat_" + command, "");
+        return InfoFields.whole(InfoFields.parts(statistics).getOrDefault("calls", ""), 0);
+    }
+
+    static String query(Node node, String command) {
+        return TestClient.text(node.port(), command.split(" ", -1));
+    }
+
+    /** Runs a Lua statement for each {@code i} from 1 to the count. */
+    static void repeat(Node node, int count, String statement) {
+        String script = "for i = 1, " + count + " do " + statement + " end return 'OK'";
+        assertEquals("OK", TestClient.text(node.port(), "EVAL", script, "0"));
     }
 
     static void assertCopied(Node source, Node target) throws IOException {

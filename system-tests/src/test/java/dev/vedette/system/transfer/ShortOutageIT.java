@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +35,7 @@ class ShortOutageIT {
 
     private static final int KEYS = 2000;
     private static final String FENCE = "[4/5]";
+    private static final String REPAIRED = "Repaired";
     private static final String FULL_PASS = "Comparing all keys while";
 
     private static Path directory;
@@ -99,23 +101,39 @@ class ShortOutageIT {
         "false, SWAPDB 0 1, is missing",
         "false, XREADGROUP GROUP g c STREAMS queue >, has another value"
     })
-    void aWriteToTheTargetAfterItsKeyWasComparedIsFound(boolean importing, String write, String finding) {
+    void aWriteToTheTargetAfterItsKeyWasComparedIsRepaired(boolean importing, String write, String finding)
+            throws IOException {
         select(importing);
-        String output = cutOver(1, FENCE, () -> send(target, write)).output();
+        String output = cutOver(0, FENCE, () -> send(target, write)).output();
         assertTrue(output.contains(finding), output);
+        for (String read : List.of("GET key:7", "PTTL key:7", "DBSIZE", "XPENDING queue g")) {
+            assertEquals(TransferFixture.send(source, read), TransferFixture.send(target, read), read);
+        }
     }
 
     @Test
-    void anEarlierDifferenceCausesNoOutage() {
-        ToolRun run = cutOver(1, ToolRun.IN_SYNC, () -> send(target, "CLIENT KILL TYPE normal", "SET key:7 other"));
+    void anEarlierDifferenceIsRepairedBeforeTheFence() {
+        String output = cutOver(0, ToolRun.IN_SYNC, () -> send(target, "CLIENT KILL TYPE normal", "SET key:7 other"))
+                .output();
+        assertTrue(output.substring(0, output.indexOf(FENCE)).contains("Copied again: key \"key:7\""), output);
+        assertEquals("value:7", TestClient.text(target.port(), "GET", "key:7"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDifferenceThatPersistsCausesNoOutage(boolean tracking) {
+        send(target, "ACL SETUSER default " + (tracking ? "+" : "-") + "client|tracking");
+        ToolRun run = cutOver(1, ToolRun.IN_SYNC + "|" + REPAIRED, () -> send(target, "SET key:7 other"));
         assertFalse(run.printed(FENCE), run.output());
+        assertTrue(run.output().contains("pass --exclude for \"key:7\""), run.output());
     }
 
     @Test
     void keysThatTheStreamOmitsAreFound() {
-        String output = cutOver(1, FENCE, () -> send(source, "DEBUG POPULATE 3 unreplicated"))
+        String output = cutOver(0, FENCE, () -> send(source, "DEBUG POPULATE 3 unreplicated"))
                 .output();
-        assertTrue(output.contains("3 missing"), output);
+        assertTrue(output.contains("Repaired 3 keys"), output);
+        assertEquals("value:2", TestClient.text(target.port(), "GET", "unreplicated:2"));
     }
 
     @ParameterizedTest
@@ -131,7 +149,8 @@ class ShortOutageIT {
     void aTargetWithoutTrackingIsComparedAfterTheFence() {
         select(false);
         send(target, "ACL SETUSER default -client|tracking");
-        String output = cutOver(1, FENCE, () -> send(target, "SET key:7 other")).output();
+        String output = cutOver(1, FENCE + "|" + REPAIRED, () -> send(target, "SET key:7 other"))
+                .output();
         assertTrue(output.contains("outage grows with the data") && output.contains("1 different"), output);
     }
 
@@ -187,8 +206,8 @@ class ShortOutageIT {
                 "XGROUP CREATE queue g 0");
     }
 
-    /** Runs the action at the given line. {@link #calls} counts from the fence on. */
-    private ToolRun cutOver(int status, String lineStart, Runnable action) {
+    /** Runs the action at each line with one of the starts, which "|" separates. {@link #calls} counts from the fence on. */
+    private ToolRun cutOver(int status, String lineStarts, Runnable action) {
         List<String> route = source.equals(redis)
                 ? List.of("import", target.address(), "--from", source.address())
                 : List.of("export", source.address(), "--to", target.address());
@@ -196,7 +215,7 @@ class ShortOutageIT {
             if (line.startsWith(FENCE)) {
                 List.of(source, target).forEach(node -> atFence.put(node, statistics(node)));
             }
-            if (line.startsWith(lineStart)) {
+            if (Stream.of(lineStarts.split("\\|")).anyMatch(line::startsWith)) {
                 action.run();
             }
             ToolRun.FINISH.printed(run, line);

@@ -3,7 +3,6 @@ package dev.vedette.tools.backup;
 import dev.vedette.syntax.Quoting;
 import java.io.PrintWriter;
 import java.util.function.ObjIntConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Counts the findings of a comparison, and prints the first ones. Function libraries count like keys. */
 public final class Differences {
@@ -12,7 +11,8 @@ public final class Differences {
     private static final int UNCOMPARED_NAMED_MAX = 10;
 
     private final PrintWriter out;
-    private final @Nullable ObjIntConsumer<String> unequalKeys;
+    private final ObjIntConsumer<String> unequalKeys;
+    private final ObjIntConsumer<String> uncomparedKeys;
     private long keys;
     private long missing;
     private long extra;
@@ -21,11 +21,12 @@ public final class Differences {
     private boolean lacksLibrary;
 
     public Differences(PrintWriter out) {
-        this(out, null);
+        this(out, (_, _) -> {}, (_, _) -> {});
     }
 
-    /** Also passes each key that differs or was not compared, with its database, to {@code unequalKeys}. */
-    public Differences(PrintWriter out, @Nullable ObjIntConsumer<String> unequalKeys) {
+    /** Also passes each key that differs, and each that was not compared, with its database. */
+    public Differences(PrintWriter out, ObjIntConsumer<String> unequalKeys, ObjIntConsumer<String> uncomparedKeys) {
+        this.uncomparedKeys = uncomparedKeys;
         this.unequalKeys = unequalKeys;
         this.out = out;
     }
@@ -53,11 +54,6 @@ public final class Differences {
         return uncompared;
     }
 
-    /** Returns true if further differences would only be counted. Thread-safe. */
-    public synchronized boolean isSaturated() {
-        return total() > NAMED_MAX && unequalKeys == null;
-    }
-
     /** Returns 0 only if every key was compared and is equal. */
     int exitStatus() {
         if (total() > 0) {
@@ -71,7 +67,7 @@ public final class Differences {
     }
 
     void addKey(String key, int database, KeyState original, KeyState copy, String target) {
-        notifyListener(key, database);
+        unequalKeys.accept(key, database);
         add(describe(key, database), original.exists(), copy.exists(), original.describeDifference(copy), target);
     }
 
@@ -88,15 +84,9 @@ public final class Differences {
     }
 
     void addUncompared(String key, int database) {
-        notifyListener(key, database);
+        uncomparedKeys.accept(key, database);
         if (++uncompared <= UNCOMPARED_NAMED_MAX) {
             StatusLine.println(out, describe(key, database) + " changes too often to be compared");
-        }
-    }
-
-    private void notifyListener(String key, int database) {
-        if (unequalKeys != null) {
-            unequalKeys.accept(key, database);
         }
     }
 
@@ -104,8 +94,7 @@ public final class Differences {
         return "key " + Quoting.quote(key) + " in database " + database;
     }
 
-    private synchronized void add(
-            String subject, boolean onSource, boolean onTarget, String difference, String target) {
+    private void add(String subject, boolean onSource, boolean onTarget, String difference, String target) {
         String finding = difference;
         if (!onTarget) {
             missing++;

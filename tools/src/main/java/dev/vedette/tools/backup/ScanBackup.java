@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Writes a server's data to one RDB file with SCAN and DUMP, for a server that forbids replication. The file is not of one
@@ -59,6 +61,11 @@ public final class ScanBackup {
 
     /** Writes all keys, function libraries and search indexes. */
     public void writeAll() throws IOException, ToolException {
+        writeAllExcept(_ -> false);
+    }
+
+    /** Like {@link #writeAll}, but does not read the keys that match. Their names have one byte per char. */
+    public void writeAllExcept(Predicate<String> excluded) throws IOException, ToolException {
         String info = text(server.call("INFO"));
         if (info.contains("master_link_status:down") || info.contains("\nloading:1")) {
             throw ToolException.failed(server.address() + " is loading its data, or is a disconnected replica");
@@ -76,7 +83,7 @@ public final class ScanBackup {
                 inDatabase(
                         rdb,
                         database.getKey(),
-                        _ -> scan(rdb, database.getKey(), database.getValue().keys()));
+                        _ -> scan(rdb, database.getKey(), database.getValue().keys(), excluded));
             }
         });
     }
@@ -110,6 +117,17 @@ public final class ScanBackup {
         List<byte[]> missing = new ArrayList<>();
         write(rdb -> inDatabase(rdb, database, _ -> missing.addAll(dump(rdb, keys))));
         return missing;
+    }
+
+    /** Returns those of the keys that do not exist, without reading any value. */
+    public List<String> lacking(int database, List<String> keys) throws ToolException {
+        server.requireSelected(database);
+        long[] exists = server.numbers(keys, "EXISTS");
+        server.requireSelected(0);
+        return IntStream.range(0, keys.size())
+                .filter(i -> exists[i] == 0)
+                .mapToObj(keys::get)
+                .toList();
     }
 
     /** Returns the source of each function library. */
@@ -161,14 +179,15 @@ public final class ScanBackup {
     }
 
     /** Skips the keys that SCAN repeats, which would make the file unloadable. Two independent hashes identify a key. */
-    private void scan(RdbWriter rdb, int database, long expectedKeys) throws IOException, ToolException {
+    private void scan(RdbWriter rdb, int database, long expectedKeys, Predicate<String> excluded)
+            throws IOException, ToolException {
         AtomicLong capacity = new AtomicLong(expectedKeys * 3 / 2 + NEW_KEYS_MIN);
         try (KeyIndex seen = new KeyIndex(capacity.get())) {
             server.<IOException>scan(database, page -> {
                 List<String> keys = new ArrayList<>();
                 for (String key : page) {
                     long secondHash = Integer.toUnsignedLong(key.hashCode()) + 1;
-                    if (seen.get(0, key) != secondHash) {
+                    if (!excluded.test(key) && seen.get(0, key) != secondHash) {
                         seen.put(0, key, secondHash);
                         keys.add(key);
                     }

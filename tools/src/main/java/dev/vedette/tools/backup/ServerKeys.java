@@ -176,6 +176,20 @@ public final class ServerKeys implements KeySource {
         return lacking;
     }
 
+    /** Returns the replies to PTTL for these keys, in any order. */
+    public List<Long> timesToLive(int database, List<String> keys) throws ToolException {
+        List<Long> times = new ArrayList<>();
+        for (List<String> batch : Suspects.batches(keys)) {
+            for (Map.Entry<ServerReader, List<String>> shard : byOwner(batch)) {
+                if (shard.getKey().select(database)) {
+                    LongStream.of(shard.getKey().numbers(shard.getValue(), "PTTL"))
+                            .forEach(times::add);
+                }
+            }
+        }
+        return times;
+    }
+
     @Override
     public List<Libraries> libraries() throws ToolException {
         List<Libraries> all = new ArrayList<>();

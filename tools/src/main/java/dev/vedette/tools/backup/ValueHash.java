@@ -10,7 +10,6 @@ import dev.vedette.wire.rdb.RdbStream;
 import dev.vedette.wire.rdb.RdbString;
 import dev.vedette.wire.rdb.StreamEntries;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,9 +19,6 @@ import java.util.stream.Stream;
  */
 class ValueHash extends RdbScan implements PagedValue.Receiver {
 
-    private static final byte[] HYPERLOGLOG = ByteText.bytes("HYLL");
-    private static final int CACHED_COUNT_FROM = 8;
-    private static final int CACHED_COUNT_TO = 16;
     private static final int PIECE_BYTES = 64 * 1024;
 
     private final ServerEngine.ModuleHasher modules = ServerEngine.get().newModuleHasher();
@@ -47,23 +43,16 @@ class ValueHash extends RdbScan implements PagedValue.Receiver {
         return state.exists() ? state : KeyState.MISSING;
     }
 
-    /** Adds the next bytes of a string, and may overwrite them. */
+    /** Adds the next bytes of a string. A HyperLogLog is smaller than a piece. */
     @Override
     public final void stringPiece(byte[] piece) {
-        boolean isFirst = !type.equals("string");
-        if (isFirst && isHyperLogLog(piece)) {
-            // PFCOUNT on a Redis replica stores its result in the value.
-            Arrays.fill(piece, CACHED_COUNT_FROM, CACHED_COUNT_TO, (byte) 0);
-        }
+        byte[] registers = type.equals("string") ? null : SketchRegisters.of(piece);
         type = "string";
-        ordered.putBytes(piece);
-    }
-
-    /** The signature is followed by the encoding, which is 0 or 1. */
-    private static boolean isHyperLogLog(byte[] start) {
-        return start.length >= CACHED_COUNT_TO
-                && Arrays.mismatch(start, HYPERLOGLOG) == HYPERLOGLOG.length
-                && Byte.toUnsignedInt(start[HYPERLOGLOG.length]) <= 1;
+        if (registers == null) {
+            ordered.putBytes(piece);
+        } else {
+            unordered += one.reset().putBytes(registers).getAsLong();
+        }
     }
 
     @Override

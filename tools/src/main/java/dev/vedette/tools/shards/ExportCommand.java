@@ -8,6 +8,7 @@ import dev.vedette.tools.transfer.LiveOptions;
 import dev.vedette.tools.transfer.Pipeline;
 import dev.vedette.tools.transfer.TransferOptions;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.report.Summary;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class ExportCommand extends SeededTool {
         CredentialOptions otherAccess = access.with(toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
         try (NodeConnections others = new NodeConnections(otherAccess, out)) {
             Side other = new Side(others, NodeAddress.parse(to), otherAccess);
-            new Pipeline(this, options, out).requiringClusterMode(cluster).move(cluster, other, live, "Exported");
+            new Pipeline(this, options, out).requiringClusterMode(cluster).move(cluster, other, live, Summary.EXPORT);
             return 0;
         }
     }

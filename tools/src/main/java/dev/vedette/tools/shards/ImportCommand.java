@@ -11,6 +11,7 @@ import dev.vedette.tools.transfer.LiveOptions;
 import dev.vedette.tools.transfer.Pipeline;
 import dev.vedette.tools.transfer.TransferOptions;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.report.Summary;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,11 @@ public final class ImportCommand extends Tool {
             Side source = new Side(others, NodeAddress.parse(from), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
             NodeAddress master = seed != null ? NodeAddress.parse(seed) : pipeline.lookUp(connector);
-            pipeline.move(source, new Side(nodes, master, access), live, "Imported");
+            pipeline.move(
+                    source,
+                    new Side(nodes, master, access),
+                    live,
+                    parent instanceof ClusterCommand ? Summary.CLUSTER_IMPORT : Summary.IMPORT);
             return 0;
         }
     }

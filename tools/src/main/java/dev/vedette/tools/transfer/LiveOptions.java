@@ -4,6 +4,8 @@ import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -35,6 +37,12 @@ public final class LiveOptions {
 
     @Option(names = "--scan", description = "Copy with SCAN and DUMP. Default: only if the source forbids replication")
     boolean scan;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            description = "Neither copy nor compare the keys that match this glob pattern, as in KEYS. Repeatable.")
+    List<String> excluded = new ArrayList<>();
 
     @Option(names = "--merge", description = "Allow a target that has keys. Keys of the same name are replaced.")
     private boolean merge;

@@ -5,18 +5,19 @@ import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.ConnectedReplicas;
 import dev.vedette.tools.nodes.Patience;
-import dev.vedette.tools.nodes.Table;
 import dev.vedette.tools.transfer.check.SourceSurvey;
 import dev.vedette.tools.transfer.copy.IndexCopy;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.destination.Exclusions;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.fence.Fence;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.tools.transfer.report.Summary;
 import dev.vedette.tools.transfer.verify.LiveVerification;
 import dev.vedette.tools.transfer.verify.ScanVerification;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -35,7 +36,7 @@ final class LiveTransfer implements Transfer {
     private final LiveOptions options;
     private final boolean dryRun;
     private final StopSignals signals;
-    private final String verb;
+    private final Summary summary;
     private final PrintWriter out;
     private final LiveCopy copy;
     private final IndexCopy indexes;
@@ -51,7 +52,7 @@ final class LiveTransfer implements Transfer {
             LiveOptions options,
             boolean dryRun,
             StopSignals signals,
-            String verb,
+            Summary summary,
             PrintWriter out)
             throws ToolException {
         this.source = source;
@@ -60,15 +61,16 @@ final class LiveTransfer implements Transfer {
         this.options = options;
         this.dryRun = dryRun;
         this.signals = signals;
-        this.verb = verb;
+        this.summary = summary;
         this.out = out;
         lateFindings = new Findings(out);
         boolean merge = options.mode() == WriteMode.MERGE;
+        target.exclude(new Exclusions(options.excluded));
         copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
         indexes = new IndexCopy(target);
         fence = new Fence(source, copy, out);
         verification = new LiveVerification(source, copy, target, destination.continuity(), merge, out);
-        scanVerification = new ScanVerification(source, copy, verification, merge, out);
+        scanVerification = new ScanVerification(source, copy, verification, target.exclusions(), merge, out);
     }
 
     @Override
@@ -146,7 +148,11 @@ final class LiveTransfer implements Transfer {
         }
         if (options.fences()) {
             awaitTargetReplicas();
-            verification.prepare();
+            if (copy.scans()) {
+                scanVerification.prepare();
+            } else {
+                verification.prepareFence(snapshots);
+            }
         }
         copy.catchUp();
     }
@@ -230,39 +236,39 @@ final class LiveTransfer implements Transfer {
     public void verify() throws ToolException {
         destination.endWrites();
         copyIndexes();
-        long reloads = copy.reloads();
         if (copy.scans()) {
-            scanVerification.run();
+            scanVerification.run(options.fences());
         } else {
             verification.run(options.fences(), Objects.requireNonNull(spool));
         }
-        if (options.fences()) {
-            // The fence is confirmed last, which needs the source's streams.
+        if (options.fences() || copy.scans()) {
+            // The absence of writes is confirmed last, which needs the running copy.
             copy.whilePolling(() -> {
                 destination.makeDurable();
                 return true;
             });
-            fence.confirm();
-            finishCopy(reloads);
+            if (copy.scans()) {
+                scanVerification.requireNoWrites(options.fences());
+            }
+            if (options.fences()) {
+                fence.confirm();
+            }
+            finishCopy();
         } else {
-            finishCopy(reloads);
+            finishCopy();
             destination.makeDurable();
-        }
-        if (copy.scans()) {
-            scanVerification.requireNoWrites();
         }
         target.importMode().requireOff();
         long keys = destination.keys();
         destination.continuity().require();
         requireUsable();
         signals.commit();
-        out.println(verb + " from " + Table.count(copy.shards().size(), "master") + ". The target has "
-                + Table.count(keys, "key") + ".");
+        summary.lines(copy.shards().size(), keys, target.watch().isClustered()).forEach(out::println);
     }
 
-    private void finishCopy(long reloadsBeforeComparison) throws ToolException {
+    private void finishCopy() throws ToolException {
         copy.finish();
-        if (copy.reloads() != reloadsBeforeComparison) {
+        if (!verification.isCurrent()) {
             throw ToolException.failed(
                     "the data had to be copied again during the verification, so it is not verified");
         }
@@ -281,7 +287,10 @@ final class LiveTransfer implements Transfer {
             report.source("unchanged. It still accepts writes, and later ones are not copied.");
         }
         report.sourceEvictions(source.nodes().connector().evictions());
-        destination.finish(succeeded, verification.caveat() + indexes.caveat() + copy.caveat(), report);
+        destination.finish(
+                succeeded,
+                target.exclusions().caveat() + verification.caveat() + indexes.caveat() + copy.caveat(),
+                report);
         if (spool != null) {
             spool.close();
         }

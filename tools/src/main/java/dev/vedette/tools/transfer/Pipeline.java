@@ -11,6 +11,7 @@ import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
+import dev.vedette.tools.transfer.report.Summary;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +62,11 @@ public final class Pipeline {
         run(new DirectoryTransfer(restore, invocation, signals, out), WriteMode.REPLACE_ALL);
     }
 
-    /** Copies one running deployment into another. The line that reports success starts with the verb. */
-    public void move(Side source, Side target, LiveOptions live, String verb) throws ToolException {
+    /** Copies one running deployment into another. */
+    public void move(Side source, Side target, LiveOptions live, Summary summary) throws ToolException {
         live.validate();
         Destination destination = new Destination(target, live.mode(), options, invocation, out);
-        run(new LiveTransfer(source, destination, live, options.dryRun, signals, verb, out), live.mode());
+        run(new LiveTransfer(source, destination, live, options.dryRun, signals, summary, out), live.mode());
     }
 
     private void run(Transfer transfer, WriteMode mode) throws ToolException {

@@ -67,9 +67,10 @@ public final class ScanCommands {
         }
     }
 
-    private static boolean isExpired(Object entry, long nowMillis) {
+    /** An import source can still read and change an expired key, so it must also be able to find and delete it. */
+    private static boolean isExpired(Object entry, Call call) {
         long at = Entries.expireAt(entry);
-        return at >= 0 && at <= nowMillis;
+        return at >= 0 && at <= call.nowMillis() && call.keyspace().expiryMode() != ExpiryMode.IGNORE;
     }
 
     private static void writeKey(Replies out, Object entry) {
@@ -95,7 +96,7 @@ public final class ScanCommands {
             if (!options.matches(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry))) {
                 return;
             }
-            if (isExpired(entry, call.nowMillis())) {
+            if (isExpired(entry, call)) {
                 expired.add(Entries.key(entry));
                 return;
             }
@@ -111,14 +112,13 @@ public final class ScanCommands {
         byte[] glob = call.bytes(1);
         boolean all = glob.length == 1 && glob[0] == '*';
         Replies out = call.out();
-        long now = call.nowMillis();
         int mark = out.open();
         int[] written = {0};
         call.db().forEachVisible(entry -> {
             boolean matches = all
                     || Glob.matches(
                             glob, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry), false);
-            if (matches && (!isExpired(entry, now) || call.settings().accessesExpired)) {
+            if (matches && !isExpired(entry, call)) {
                 writeKey(out, entry);
                 written[0]++;
             }
@@ -139,7 +139,7 @@ public final class ScanCommands {
         Database database = call.db();
         for (int tries = 1; ; tries++) {
             Object entry = database.random();
-            if (entry == null || !isExpired(entry, call.nowMillis())) {
+            if (entry == null || !isExpired(entry, call)) {
                 return entry;
             }
             // Where expired keys are not deleted, as on a replica or during a pause, the search might never end.

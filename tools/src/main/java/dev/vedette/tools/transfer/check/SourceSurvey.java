@@ -121,10 +121,12 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
         try {
             if (scans) {
                 try (BlockingConnection server = source.nodes().open(master)) {
-                    new ScanBackup(source.nodes().connector(), server, file).writeAll();
+                    new ScanBackup(source.nodes().connector(), server, file)
+                            .writeAllExcept(target.exclusions()::matches);
                 }
             } else {
                 source.nodes().download(master, file);
+                target.exclusions().removeFrom(file);
             }
         } catch (IOException failure) {
             throw ToolException.failed("cannot spool the snapshot of " + master + " (--spool-dir)", failure);

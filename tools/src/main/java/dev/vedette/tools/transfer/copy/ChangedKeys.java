@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +21,14 @@ public final class ChangedKeys {
     private static final Set<String> ANY_KEY = Set.of("flushall", "flushdb", "swapdb", "eval", "evalsha");
 
     private final long bytesMax;
+    private final Predicate<String> excluded;
     private final Set<String> commands = new HashSet<>();
     private Set<String> keys = new HashSet<>();
     private long bytes;
     private @Nullable String gap = "no earlier comparison is available";
 
-    ChangedKeys(long bytesMax) {
+    ChangedKeys(long bytesMax, Predicate<String> excluded) {
+        this.excluded = excluded;
         this.bytesMax = bytesMax;
     }
 
@@ -48,7 +51,7 @@ public final class ChangedKeys {
     }
 
     public synchronized void add(String key) {
-        if (gap == null && keys.add(key)) {
+        if (gap == null && !excluded.test(key) && keys.add(key)) {
             bytes += key.length() + OVERHEAD_BYTES_PER_KEY;
         }
         if (bytes > bytesMax) {

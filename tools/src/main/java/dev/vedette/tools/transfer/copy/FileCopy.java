@@ -43,7 +43,7 @@ public final class FileCopy {
             Background.Task<Boolean> load = () -> {
                 prepare(writer, preparation);
                 for (BackupManifest.Part part : files.parts()) {
-                    new SnapshotLoad(writer, part.slots(), databases, librarySink, keysSent::incrementAndGet)
+                    new SnapshotLoad(writer, part.slots(), databases, librarySink, _ -> keysSent.incrementAndGet())
                             .copy(part.file());
                 }
                 target.locate();
@@ -72,7 +72,7 @@ public final class FileCopy {
             if (ByteText.of(command[0]).equalsIgnoreCase("SELECT")) {
                 writer.select(Integer.parseInt(ByteText.of(command[1])));
             } else if (ByteText.of(command[0]).equals("SCAN")) {
-                writer.clear(SlotSet.of(0, SlotSet.SLOTS - 1));
+                writer.clear(SlotSet.of(0, SlotSet.SLOTS - 1), keys -> keys);
             } else {
                 writer.sendToAll(command, IndexCopy.ALREADY_REMOVED.asPredicate());
             }

@@ -1,11 +1,12 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.List;
 
 /** A key of the source. Its name has one byte per char. */
-record Key(int database, String name) {
+public record Key(int database, String name) {
 
     static List<Key> of(long database, List<byte[]> names) {
         return names.stream()
@@ -15,6 +16,12 @@ record Key(int database, String name) {
 
     byte[] bytes() {
         return ByteText.bytes(name);
+    }
+
+    /** Returns the quoted name for a message, with the database unless it is 0. */
+    @Override
+    public String toString() {
+        return Quoting.quote(name) + (database == 0 ? "" : " in database " + database);
     }
 
     int slot() {

@@ -8,7 +8,8 @@ import dev.vedette.tools.nodes.NodeAddress;
 import dev.vedette.tools.nodes.NodeConnections;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,11 +18,13 @@ final class KeyspaceEvents implements AutoCloseable {
 
     private static final Pattern CHANNEL = Pattern.compile("(?s)__key(space|event)@(\\d{1,9})__:(.*)");
 
+    private static final Set<String> AUTOMATIC = Set.of("expired", "hexpired", "evicted");
+
     private final RawConnection connection;
     private volatile boolean lost;
 
-    /** If the node refuses the subscription, the receiver gets no keys. */
-    KeyspaceEvents(NodeConnections nodes, NodeAddress node, Consumer<Key> receiver) throws ToolException {
+    /** The receiver gets each key, with true if a client has changed it. If the node refuses the subscription, it gets none. */
+    KeyspaceEvents(NodeConnections nodes, NodeAddress node, BiConsumer<Key, Boolean> receiver) throws ToolException {
         List<String> subscribe = List.of("PSUBSCRIBE", "__key*@*__:*");
         boolean allowed;
         try (Probe probe = nodes.probe(node)) {
@@ -40,7 +43,8 @@ final class KeyspaceEvents implements AutoCloseable {
         }
     }
 
-    private void receive(Consumer<Key> receiver) {
+    private void receive(BiConsumer<Key, Boolean> receiver) {
+        Key expiring = null;
         try {
             while (true) {
                 Frame message = connection.reply();
@@ -51,7 +55,12 @@ final class KeyspaceEvents implements AutoCloseable {
                     String event = byKey ? message.textAt(3) : channel.group(3);
                     // The copy's own read of a deleted key is a miss.
                     if (!event.equals("keymiss")) {
-                        receiver.accept(new Key(Integer.parseInt(channel.group(2)), key));
+                        Key changed = new Key(Integer.parseInt(channel.group(2)), key);
+                        // The expiry of a hash's last field is followed by "del".
+                        boolean automatic =
+                                AUTOMATIC.contains(event) || (event.equals("del") && changed.equals(expiring));
+                        expiring = automatic ? changed : null;
+                        receiver.accept(changed, !automatic);
                     }
                 }
             }

@@ -13,7 +13,6 @@ import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;
-import dev.vedette.tools.transfer.deployment.WriteCount;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import java.io.PrintWriter;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +50,10 @@ public final class LiveCopy implements AutoCloseable {
     private final Findings.Check keepCopy;
     private final PrintWriter out;
     private final MasterWatch watch;
-    private final ChangedKeys changes =
-            new ChangedKeys(Math.min(CHANGED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 8));
+    private final ChangedKeys changes;
     private final Upstream upstream;
     private final AtomicLong reloads = new AtomicLong();
+    private final AtomicInteger waiters = new AtomicInteger();
     private final Map<SourceFeed, Background<Boolean>> feeds = new ConcurrentHashMap<>();
     private final Set<String> omissions = new CopyOnWriteArraySet<>();
 
@@ -84,6 +84,8 @@ public final class LiveCopy implements AutoCloseable {
         this.out = out;
         watch = new MasterWatch(source, "the source");
         upstream = new Upstream(source, watch);
+        changes = new ChangedKeys(
+                Math.min(CHANGED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 8), target.exclusions()::matches);
     }
 
     /** Discovers the source's shards and selects the method, after the target is located. Refuses an unstable cluster. */
@@ -132,13 +134,13 @@ public final class LiveCopy implements AutoCloseable {
         }
     }
 
-    /** Returns the current count of each shard. Prefers a replica's master, because a replica also counts expired keys. */
-    public List<WriteCount> writeCounts() throws ToolException {
-        List<WriteCount> counts = new ArrayList<>();
+    /** Returns the node that counts each shard's writes, as of now. Prefers a replica's master, because a replica also counts expired keys. */
+    public List<MasterWatch.Master> countingNodes() throws ToolException {
+        List<MasterWatch.Master> nodes = new ArrayList<>();
         for (MasterWatch.Master node : watch.refresh().masters()) {
-            counts.add(WriteCount.of(awaitsUpstream ? upstream.of(node).info() : node.info()));
+            nodes.add(awaitsUpstream ? upstream.of(node) : node);
         }
-        return counts;
+        return nodes;
     }
 
     /** Returns the nodes that take the source's writes. */
@@ -207,11 +209,13 @@ public final class LiveCopy implements AutoCloseable {
                 source,
                 watch,
                 target,
+                merge,
                 targetHadKeys,
                 new CopiedLibraries(),
                 this::awaitBackup,
                 this::awaitTarget,
                 reloads,
+                waiters,
                 changes,
                 omissions,
                 out);
@@ -239,6 +243,15 @@ public final class LiveCopy implements AutoCloseable {
 
     /** Waits until the target has every write that the source has accepted so far. */
     public void catchUp() throws ToolException {
+        waiters.incrementAndGet();
+        try {
+            superviseUntilCaughtUp();
+        } finally {
+            waiters.decrementAndGet();
+        }
+    }
+
+    private void superviseUntilCaughtUp() throws ToolException {
         if (awaitsUpstream) {
             upstream.awaitReplica();
         }
@@ -273,17 +286,32 @@ public final class LiveCopy implements AutoCloseable {
         showProgress();
         for (MasterWatch.Master master : goal.masters()) {
             if (!target.takesAllDatabases()) {
-                SourceChecks.requireOneDatabase(master);
+                SourceChecks.requireOneDatabase(source.nodes(), master, target.exclusions());
             }
         }
     }
 
     /** Like {@link #catchUp}, for another thread while the command's thread polls. It has no timeout. */
     public void awaitWrites() throws ToolException {
-        for (MasterWatch.View goal = watch.refresh(); bytesBehind(goal) != 0; ) {
-            source.nodes().pause(POLL_MILLIS);
-            goal = goal.generation() == watch.view().generation() ? goal : watch.view();
+        waiters.incrementAndGet();
+        try {
+            for (MasterWatch.View goal = watch.refresh(); bytesBehind(goal) != 0; ) {
+                source.nodes().pause(POLL_MILLIS);
+                goal = goal.generation() == watch.view().generation() ? goal : watch.view();
+            }
+        } finally {
+            waiters.decrementAndGet();
         }
+    }
+
+    /** Copies the key again. {@link #catchUp} waits for that. Thread-safe, and blocks while too many keys are pending. */
+    public void repair(Key key) {
+        feeds.keySet().forEach(feed -> feed.repair(key));
+    }
+
+    /** Returns true if a repair is postponed or in progress. Waiting for the copy would hasten it. */
+    public boolean hasStaleKeys() {
+        return feeds(ReplicationFeed.class).stream().anyMatch(ReplicationFeed::hasStaleKeys);
     }
 
     /** Returns false during a full sync, a failover or resharding. */

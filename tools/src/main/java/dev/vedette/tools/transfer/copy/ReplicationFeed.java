@@ -14,6 +14,9 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Copies one shard as a replica does: a snapshot, then the stream. */
@@ -29,6 +32,13 @@ public final class ReplicationFeed extends SourceFeed {
 
     private volatile long lastOffset = Long.MAX_VALUE;
     private volatile @Nullable Download download;
+
+    /** The snapshot at whose offset the copy is held. */
+    private volatile @Nullable Path heldSnapshot;
+
+    private final AtomicLong repairsRequested = new AtomicLong();
+    private volatile long repairsDone;
+    private volatile boolean hasStaleKeys;
 
     ReplicationFeed(CopyContext context, MasterWatch.Master master, boolean replaces, Path file) {
         super(context, master, replaces, file);
@@ -103,11 +113,16 @@ public final class ReplicationFeed extends SourceFeed {
             } finally {
                 copied = new Copied(session.master(), session.start().at(router.lastWriteOffset()));
             }
-            if (stale.repair(router.offset(), stopping)) {
+            long requested = repairsRequested.get();
+            boolean allTaken = takeRepairs(stale, router.offset());
+            boolean isHeld = lastOffset != Long.MAX_VALUE;
+            hasStaleKeys = !stale.repair(router.offset(), isHeld || context.isAwaited(), stopping) || !allTaken;
+            if (!hasStaleKeys) {
                 applied = new Applied(
                         session.start().replicationId(),
                         router.offset(),
                         writer.flush().generation());
+                repairsDone = requested;
                 if (stopping) {
                     return null;
                 }
@@ -118,8 +133,47 @@ public final class ReplicationFeed extends SourceFeed {
         }
     }
 
+    /** Starts the repair of the pending keys. Returns false if some must wait for spare capacity. */
+    private boolean takeRepairs(StaleKeys stale, long offset) throws ToolException, IOException {
+        Path snapshot = offset == lastOffset ? heldSnapshot : null;
+        int limit = snapshot == null ? stale.spareCapacity() : Integer.MAX_VALUE;
+        List<Key> keys =
+                pending.isEmpty() ? List.of() : pending.stream().limit(limit).toList();
+        keys.forEach(pending::remove);
+        if (snapshot == null) {
+            stale.add(keys);
+        } else if (!keys.isEmpty()) {
+            // A value from the source would be ahead of the snapshot, and so differ again.
+            stale.repairFrom(snapshot, Set.copyOf(keys));
+        }
+        return keys.size() < limit || pending.isEmpty();
+    }
+
+    @Override
+    void repair(Key key) {
+        if (copies(key)) {
+            super.repair(key);
+            repairsRequested.incrementAndGet();
+        }
+    }
+
+    /** Returns true until the target has every key that was passed to {@link #repair}. */
+    public boolean hasRequestedRepairs() {
+        return repairsDone != repairsRequested.get();
+    }
+
+    boolean hasStaleKeys() {
+        return hasStaleKeys;
+    }
+
+    @Override
+    long bytesBehind(MasterWatch.View goal) {
+        return hasRequestedRepairs() ? -1 : super.bytesBehind(goal);
+    }
+
     /** Stops the copy for a comparison, or resumes it. The source's writes queue in the spool meanwhile. */
     public void setHeld(boolean held) {
+        heldSnapshot = null;
         lastOffset = held ? 0 : Long.MAX_VALUE;
     }
 
@@ -127,8 +181,8 @@ public final class ReplicationFeed extends SourceFeed {
         return slots.contains(slot);
     }
 
-    /** Returns once the target has the writes up to exactly this offset, and holds the copy there. */
-    public void advanceTo(long offset) throws ToolException {
+    /** Returns once the target has the writes up to exactly the snapshot's offset. Holds the copy there, and repairs from that file. */
+    public void advanceTo(long offset, Path snapshot) throws ToolException {
         lastOffset = offset;
         Patience patience = context.source().nodes().patience();
         for (long reached = appliedOffset(); reached != offset; reached = appliedOffset()) {
@@ -139,6 +193,7 @@ public final class ReplicationFeed extends SourceFeed {
             }
             context.source().nodes().pause(1);
         }
+        heldSnapshot = snapshot;
     }
 
     /** Returns the source's offset up to which the target has all writes, or -1 during a full sync. */

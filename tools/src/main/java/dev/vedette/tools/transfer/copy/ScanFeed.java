@@ -2,6 +2,8 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
@@ -11,7 +13,10 @@ import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.WriteCount;
 import dev.vedette.tools.transfer.destination.Write;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,20 +34,26 @@ public final class ScanFeed extends SourceFeed {
     private static final long ROUND_MILLIS = 50;
     private static final int KEYS_PER_FILE = 500;
 
-    /** Bounds the memory. Further notifications are dropped. */
-    private static final int PENDING_KEYS_MAX = 200_000;
+    /** Deleted keys are searched for whenever the keys copied since the last search exceed this fraction of the source's. */
+    private static final int PURGE_DIVISOR = 8;
+
+    private static final int WRITTEN_KEYS_MAX = 10;
 
     /** Notifications count as off if none has arrived this many rounds after a write. */
     private static final int SILENT_ROUNDS = 20;
 
     private record Link(NodeAddress master, BlockingConnection server, KeyspaceEvents events) {}
 
-    private final Set<Key> pending = ConcurrentHashMap.newKeySet();
+    private final Set<Key> written = ConcurrentHashMap.newKeySet();
+    private final RepairPacing pacing = new RepairPacing(System::nanoTime);
     private final AtomicBoolean librariesPending = new AtomicBoolean();
     private final WriteCount writesAtStart;
     private @Nullable Link link;
     private int silentRounds;
+    private long sourceKeys;
+    private long copiedSincePurge;
     private volatile boolean notified;
+    private volatile boolean purging;
 
     /** The start of the last complete round. */
     private volatile long roundNanos = System.nanoTime();
@@ -52,11 +63,21 @@ public final class ScanFeed extends SourceFeed {
         writesAtStart = WriteCount.of(master.info());
     }
 
-    /** Copies the key again if it belongs to this shard. Blocks while too many are pending. */
-    public void repair(String name, int database) {
-        while (!stopping && !offer(new Key(database, name))) {
-            context.source().nodes().pause(ROUND_MILLIS);
-        }
+    /** Deletes the copied keys that the source lacks, before any further key is copied. */
+    public void purge() {
+        purging = true;
+    }
+
+    /** Returns true until the {@link #purge} has finished. */
+    public boolean isPurging() {
+        return purging;
+    }
+
+    /** Returns some of the keys that clients have changed since the previous call, according to the notifications. */
+    public List<Key> takeWrittenKeys() {
+        List<Key> keys = List.copyOf(written);
+        keys.forEach(written::remove);
+        return keys;
     }
 
     /** Copies the function libraries again. Their changes cause no notifications. */
@@ -64,12 +85,13 @@ public final class ScanFeed extends SourceFeed {
         librariesPending.set(true);
     }
 
-    private boolean offer(Key key) {
-        boolean fits = pending.size() < PENDING_KEYS_MAX;
-        if (fits && slots.contains(key.slot()) && context.target().takes(key.database())) {
-            pending.add(key);
+    /** A notification is dropped if too many keys are pending. */
+    private void onNotification(Key key, boolean byClient) {
+        // With --merge, a key that is not in the first scan could not be purged later. The comparison copies it.
+        notified |= context.merge() || offer(key);
+        if (byClient && written.size() < WRITTEN_KEYS_MAX && copies(key)) {
+            written.add(key);
         }
-        return fits;
     }
 
     @Override
@@ -77,6 +99,9 @@ public final class ScanFeed extends SourceFeed {
     String sync() throws ToolException, IOException {
         try {
             fromMaster(this::scan).forEach(omission -> context.omissions().add(" Warning: " + omission));
+            if (context.merge() && !context.target().exclusions().isEmpty()) {
+                Files.copy(file, scannedKeys(), StandardCopyOption.REPLACE_EXISTING);
+            }
             replaceCopy(copied.master(), copied.history());
             while (!stopping) {
                 long startNanos = System.nanoTime();
@@ -98,7 +123,7 @@ public final class ScanFeed extends SourceFeed {
     private List<String> scan(NodeAddress master) throws ToolException, IOException {
         disconnect();
         ScanBackup scan = reader(master);
-        scan.writeAll();
+        scan.writeAllExcept(context.target().exclusions()::matches);
         return scan.omissions();
     }
 
@@ -112,15 +137,82 @@ public final class ScanFeed extends SourceFeed {
                 context.libraries().load(slots, code, writer);
             }
         }
-        for (List<Key> ofDatabase :
-                pending.stream().collect(Collectors.groupingBy(Key::database)).values()) {
+        purgeIfDue();
+        boolean urgent = context.isAwaited();
+        for (List<Key> ofDatabase : pending.stream()
+                .filter(key -> urgent || pacing.isDue(key))
+                .collect(Collectors.groupingBy(Key::database))
+                .values()) {
             for (List<Key> keys : ofDatabase.stream()
                     .gather(Gatherers.windowFixed(KEYS_PER_FILE))
                     .toList()) {
                 // A notification during the read makes its key pending again.
                 keys.forEach(pending::remove);
                 copy(keys.getFirst().database(), keys.stream().map(Key::name).toList());
+                copiedSincePurge += keys.size();
+                purgeIfDue();
             }
+        }
+    }
+
+    /** Not every deletion causes a notification. Without this, the keys that replace the deleted ones would overfill the target. */
+    private void purgeIfDue() throws ToolException, IOException {
+        boolean requested = purging;
+        if (!requested && copiedSincePurge <= Math.max(KEYS_PER_FILE, sourceKeys / PURGE_DIVISOR)) {
+            return;
+        }
+        copiedSincePurge = 0;
+        if (!context.merge()) {
+            for (int database : context.copiedDatabases()) {
+                writer.select(database);
+                writer.clear(slots, keys -> lacking(database, keys));
+            }
+        } else if (Files.exists(scannedKeys())) {
+            purgeScannedKeys();
+        }
+        writer.flush();
+        if (requested) {
+            purging = false;
+        }
+    }
+
+    /** Names the copy of the first scan, which distinguishes the copied keys from the target's own. */
+    private Path scannedKeys() {
+        return file.resolveSibling(file.getFileName() + ".scanned");
+    }
+
+    private void purgeScannedKeys() throws ToolException {
+        List<Key> batch = new ArrayList<>();
+        RdbKeys.read(scannedKeys(), (database, value, _) -> {
+            if (!batch.isEmpty()
+                    && (batch.size() == KEYS_PER_FILE || batch.getFirst().database() != database)) {
+                deleteLacking(batch);
+            }
+            Key key = new Key(database, ByteText.of(value.key()));
+            if (copies(key)) {
+                batch.add(key);
+            }
+        });
+        deleteLacking(batch);
+    }
+
+    /** Empties the list, whose keys are of one database. */
+    private void deleteLacking(List<Key> keys) throws ToolException {
+        if (!keys.isEmpty()) {
+            int database = keys.getFirst().database();
+            writer.select(database);
+            for (String name : lacking(database, keys.stream().map(Key::name).toList())) {
+                writer.send(Write.of("UNLINK", ByteText.bytes(name)));
+            }
+            keys.clear();
+        }
+    }
+
+    private List<String> lacking(int database, List<String> names) throws ToolException {
+        try {
+            return read(master -> reader(master).lacking(database, names));
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot search for the keys that the source has deleted", failure);
         }
     }
 
@@ -131,7 +223,7 @@ public final class ScanFeed extends SourceFeed {
             writer.send(Write.of("UNLINK", deleted));
         }
         verify(copied.master());
-        load(() -> {});
+        load(value -> pacing.copied(new Key(database, ByteText.of(value.key())), value.bytes()));
     }
 
     /** Retries on new connections, because a failure may leave replies unread. */
@@ -158,7 +250,7 @@ public final class ScanFeed extends SourceFeed {
         if (link == null) {
             BlockingConnection server = nodes.open(master);
             try {
-                link = new Link(master, server, new KeyspaceEvents(nodes, master, key -> notified |= offer(key)));
+                link = new Link(master, server, new KeyspaceEvents(nodes, master, this::onNotification));
             } catch (ToolException failure) {
                 server.close();
                 throw failure;
@@ -177,6 +269,9 @@ public final class ScanFeed extends SourceFeed {
         }
         requireHistory(info);
         copied = new Copied(master, History.of(info));
+        sourceKeys = NodeConnections.keysByDatabase(info).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
         if (!notified && WriteCount.of(info).exceeds(writesAtStart) && ++silentRounds == SILENT_ROUNDS) {
             context.report("Warning: " + master
                     + " takes writes but sends no keyspace notifications, so its changes are copied"

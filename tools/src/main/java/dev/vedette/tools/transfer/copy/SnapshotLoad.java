@@ -9,11 +9,16 @@ import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /** Copies the keys of some slots from RDB files to the target. */
 record SnapshotLoad(
-        ClusterWriter writer, SlotSet slots, IntUnaryOperator databases, LibrarySink libraries, Runnable onKey)
+        ClusterWriter writer,
+        SlotSet slots,
+        IntUnaryOperator databases,
+        LibrarySink libraries,
+        Consumer<StoredValue> onKey)
         implements RdbKeys.Receiver {
 
     /** Receives the source of each function library. */
@@ -39,7 +44,7 @@ record SnapshotLoad(
                         : Write.restore(value.key(), content.read(), value.expireAtMillis());
                 writer.send(whole);
             }
-            onKey.run();
+            onKey.accept(value);
         }
     }
 

@@ -2,21 +2,26 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ServerKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.nodes.NodeConnections;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.destination.Exclusions;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Checks that a master of the source can be copied. Changes nothing. */
 record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTarget target, Findings findings) {
 
     void run(boolean scans) {
         if (!target.takesAllDatabases()) {
-            findings.attempt(() -> requireOneDatabase(master));
+            findings.attempt(() -> requireOneDatabase(nodes, master, target.exclusions()));
         }
         if (!scans) {
             checkMinReplicas();
@@ -24,14 +29,33 @@ record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTa
         findings.attempt(this::checkCommands);
     }
 
-    static void requireOneDatabase(MasterWatch.Master master) throws ToolException {
-        List<String> others = NodeConnections.keysByDatabase(master.info()).keySet().stream()
-                .filter(name -> !name.equals("db0"))
-                .toList();
+    static void requireOneDatabase(NodeConnections nodes, MasterWatch.Master master, Exclusions exclusions)
+            throws ToolException {
+        List<String> others = new ArrayList<>();
+        for (String name : NodeConnections.keysByDatabase(master.info()).keySet()) {
+            if (!name.equals("db0") && (exclusions.isEmpty() || hasIncludedKey(nodes, master, name, exclusions))) {
+                others.add(name);
+            }
+        }
         if (!others.isEmpty()) {
             throw ToolException.refused(master.address() + " has keys in " + String.join(", ", others)
                     + ", but a cluster has only database 0");
         }
+    }
+
+    private static boolean hasIncludedKey(
+            NodeConnections nodes, MasterWatch.Master master, String database, Exclusions exclusions)
+            throws ToolException {
+        AtomicBoolean found = new AtomicBoolean();
+        try (ServerKeys keys =
+                new ServerKeys(nodes.connector(), Map.of(master.address().endpoint(), master.slots()))) {
+            keys.scan(number -> database.equals("db" + number), batch -> {
+                if (!batch.keys().stream().allMatch(exclusions::matches)) {
+                    found.set(true);
+                }
+            });
+        }
+        return found.get();
     }
 
     private void checkMinReplicas() {

@@ -3,6 +3,7 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.ReplicatedIndexes;
 import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.StoredValue;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.BackupManifest;
 import dev.vedette.tools.nodes.NodeAddress;
@@ -21,7 +22,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,9 @@ abstract class SourceFeed {
     /** The time that a master that has lost its history gets to hand over to a replica. */
     private static final Duration FAILOVER_GRACE = Duration.ofSeconds(5);
 
+    /** Bounds the memory of {@link #pending}. */
+    private static final int PENDING_KEYS_MAX = 200_000;
+
     /** The source's position up to which the target's masters of this generation have all writes. */
     record Applied(String replicationId, long offset, int targetGeneration) {}
 
@@ -55,6 +62,9 @@ abstract class SourceFeed {
     final Path file;
     final ClusterWriter writer;
     final ReplicatedIndexes indexes = new ReplicatedIndexes();
+
+    /** The keys that must be copied again. */
+    final Set<Key> pending = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong keysCopied = new AtomicLong();
     private volatile long keysTotal = -1;
@@ -105,6 +115,26 @@ abstract class SourceFeed {
         } finally {
             Files.deleteIfExists(file);
         }
+    }
+
+    /** Copies the key again if it belongs to this shard. Blocks while too many are pending. */
+    void repair(Key key) {
+        while (!stopping && !offer(key)) {
+            context.source().nodes().pause(Retries.PAUSE_MILLIS);
+        }
+    }
+
+    /** Returns false if too many keys are pending. */
+    boolean offer(Key key) {
+        boolean fits = pending.size() < PENDING_KEYS_MAX;
+        if (fits && copies(key)) {
+            pending.add(key);
+        }
+        return fits;
+    }
+
+    boolean copies(Key key) {
+        return slots.contains(key.slot()) && context.target().takes(key.database()) && !context.excludes(key);
     }
 
     /** Copies a snapshot and follows the changes. Returns the reason why that cannot continue, or null after {@link #stop}. */
@@ -181,8 +211,9 @@ abstract class SourceFeed {
         }
     }
 
-    /** Converts the file for the target, and returns its number of keys. */
+    /** Reduces the file to the keys that are copied, converts it for the target, and returns its number of keys. */
     long verify(NodeAddress master) throws ToolException {
+        context.target().exclusions().removeFrom(file);
         context.target().convert(file);
         Demands demands = Demands.of(List.of(new BackupManifest.Part(file, slots, -1)));
         for (int database : demands.databases()) {
@@ -214,10 +245,10 @@ abstract class SourceFeed {
         }
         hasCopy = true;
         copied = new Copied(master, start);
-        load(keysCopied::incrementAndGet);
+        load(_ -> keysCopied.incrementAndGet());
     }
 
-    void load(Runnable onKey) throws ToolException, IOException {
+    void load(Consumer<StoredValue> onKey) throws ToolException, IOException {
         new SnapshotLoad(
                         writer,
                         slots,

@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.RdbExcerpt;
 import dev.vedette.tools.backup.ReadBudget;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.nodes.NodeAddress;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -56,6 +59,7 @@ final class StaleKeys implements AutoCloseable {
     private final Path scratchFile;
     private final NodeConnections nodes;
     private final Retries retries;
+    private final RepairPacing pacing = new RepairPacing(System::nanoTime);
     private final Set<Key> stale = new LinkedHashSet<>();
 
     /** The offset at which each repaired key was read. */
@@ -92,7 +96,14 @@ final class StaleKeys implements AutoCloseable {
     }
 
     void add(List<Key> keys) {
-        keys.stream().filter(key -> slots.contains(key.slot())).forEach(stale::add);
+        keys.stream()
+                .filter(key -> slots.contains(key.slot()) && !context.excludes(key))
+                .forEach(stale::add);
+    }
+
+    /** Returns how many more keys can be added without the risk of a full sync. */
+    int spareCapacity() {
+        return Math.max(0, KEYS_MAX / 2 - stale.size() - ahead.size());
     }
 
     /** Returns whether another stale key, such as this one, can be repaired without a full sync. */
@@ -107,7 +118,7 @@ final class StaleKeys implements AutoCloseable {
                 sourceIsReadable = false;
             }
         }
-        return sourceIsReadable && stale.size() + ahead.size() < KEYS_MAX / 2;
+        return sourceIsReadable && spareCapacity() > 0;
     }
 
     boolean containsAny(List<Key> keys) {
@@ -134,14 +145,15 @@ final class StaleKeys implements AutoCloseable {
      * Repairs the stale keys if that is due. Returns whether none is left.
      *
      * @param offset the position up to which the stream has been applied
+     * @param urgent true to include the large keys that were read recently
      */
-    boolean repair(long offset, boolean immediately) throws ToolException, IOException, FullSyncNeeded {
+    boolean repair(long offset, boolean urgent, boolean immediately) throws ToolException, IOException, FullSyncNeeded {
         if (stale.size() + ahead.size() > KEYS_MAX) {
             throw new FullSyncNeeded("more than " + KEYS_MAX + " keys would have to be read from the source");
         }
         if (immediately || System.nanoTime() - dueNanos >= 0) {
             ahead.values().removeIf(readAt -> readAt <= offset);
-            for (List<Key> keys : groups()) {
+            for (List<Key> keys : groups(urgent || immediately)) {
                 String failure = copyWithinBudget(keys);
                 if (failure != null) {
                     awaitSource(failure);
@@ -162,9 +174,10 @@ final class StaleKeys implements AutoCloseable {
     }
 
     /** Divides the stale keys into transactions, which span neither databases nor, in cluster mode, slots. */
-    private List<List<Key>> groups() {
+    private List<List<Key>> groups(boolean urgent) {
         boolean clustered = context.sourceMasters().isClustered();
         return stale.stream()
+                .filter(key -> urgent || pacing.isDue(key))
                 .collect(Collectors.groupingBy(key -> clustered ? key.slot() : key.database()))
                 .values()
                 .stream()
@@ -275,7 +288,10 @@ final class StaleKeys implements AutoCloseable {
             long expireAtMillis = values.get(2 * i) instanceof Reply.Int(long time) ? time : -1;
             if (!(values.get(2 * i + 1) instanceof Reply.Bulk(byte[] payload))) {
                 writer.send(Write.of("UNLINK", key));
-            } else if (Conversion.reads(target, DumpPayload.version(payload)) && payload.length <= bytesMax) {
+                continue;
+            }
+            pacing.copied(keys.get(i), payload.length);
+            if (Conversion.reads(target, DumpPayload.version(payload)) && payload.length <= bytesMax) {
                 writer.send(Write.restore(key, payload, expireAtMillis));
             } else {
                 storeAsSnapshot(keys.get(i), payload, expireAtMillis);
@@ -289,8 +305,27 @@ final class StaleKeys implements AutoCloseable {
         try (OutputStream file = Files.newOutputStream(scratchFile)) {
             DumpPayload.writeAsFile(key.bytes(), payload, expireAtMillis, file::write);
         }
+        loadScratchFile(_ -> key.database());
+    }
+
+    /** Repairs keys from a snapshot of the stream's current position, which needs no read of the source. */
+    void repairFrom(Path snapshot, Set<Key> keys) throws ToolException, IOException {
+        for (Key key : keys) {
+            writer.select(key.database());
+            writer.send(Write.of("UNLINK", key.bytes()));
+            stale.remove(key);
+            ahead.remove(key);
+        }
+        if (!RdbExcerpt.ofKeys((database, name) -> keys.contains(new Key(database, name)))
+                .write(snapshot, scratchFile)) {
+            Files.copy(snapshot, scratchFile, StandardCopyOption.REPLACE_EXISTING);
+        }
+        loadScratchFile(IntUnaryOperator.identity());
+    }
+
+    private void loadScratchFile(IntUnaryOperator databases) throws ToolException, IOException {
         context.target().convert(scratchFile);
-        new SnapshotLoad(writer, slots, _ -> key.database(), _ -> {}, () -> {}).copy(scratchFile);
+        new SnapshotLoad(writer, slots, databases, _ -> {}, _ -> {}).copy(scratchFile);
         Files.delete(scratchFile);
     }
 

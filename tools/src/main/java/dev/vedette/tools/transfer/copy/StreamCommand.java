@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command from a replication stream, and the positions of its keys. COMMAND GETKEYS cannot replace the table here: it
@@ -76,6 +77,25 @@ final class StreamCommand {
         return keys;
     }
 
+    /** Returns the keys that the command may change. Any others are only read. */
+    List<byte[]> writtenKeys() {
+        return switch (name) {
+            case "rename", "renamenx", "lmove", "blmove", "rpoplpush", "brpoplpush", "eval", "evalsha" -> keys();
+            default -> keys().stream().limit(1).toList();
+        };
+    }
+
+    /** Returns the command with the same effect on the key that this one moves data out of, or null if it moves none. */
+    @Nullable
+    StreamCommand removal() {
+        return switch (name) {
+            case "rename", "renamenx" -> of("UNLINK", arguments[1]);
+            case "rpoplpush", "brpoplpush" -> of("RPOP", arguments[1]);
+            case "lmove", "blmove" -> of(option(3).equals("left") ? "LPOP" : "RPOP", arguments[1]);
+            default -> null;
+        };
+    }
+
     /** Returns whether this is a SORT that reads keys that it does not name. */
     boolean readsPatterns() {
         return name.equals("sort") && valueOf(2, Set.of("by", "get")) > 0;
@@ -108,8 +128,8 @@ final class StreamCommand {
     }
 
     /**
-     * Returns one command per key if the arguments determine the effect on each, or else this command. Conditions are
-     * dropped, because a master propagates only the commands that met them.
+     * Returns commands that a client may send for the same effect: one per key if the arguments determine the effect on each.
+     * Conditions are dropped, because a master propagates only the commands that met them.
      */
     List<StreamCommand> split() {
         return switch (name) {
@@ -119,6 +139,7 @@ final class StreamCommand {
             case "msetex" -> sets(2, Math.clamp(2 + 2 * number(1), 0, arguments.length));
             case "smove" -> List.of(of("SREM", arguments[1], arguments[3]), of("SADD", arguments[2], arguments[3]));
             case "json.mset" -> documents();
+            case "xadd", "xtrim" -> arguments.length > 2 ? StreamEntryCommands.forClient(this) : List.of(this);
             default -> List.of(this);
         };
     }

@@ -3,6 +3,7 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.RedisIndexCommands;
 import dev.vedette.commands.ReplicatedIndexes;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.nodes.Table;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies one shard's replication stream to the target. Each command is sent at most once. If that fails, or its outcome is
@@ -185,6 +187,9 @@ final class StreamRouter {
             write(StreamCommand.of("UNLINK", command.arguments[1]));
         }
         if (!context.target().takes(destination)) {
+            if (Key.of(destination, command.writtenKeys()).stream().allMatch(context::excludes)) {
+                return;
+            }
             reportOnce(
                     "db" + destination,
                     "Warning: the source ran " + command + " for database " + destination
@@ -208,7 +213,9 @@ final class StreamRouter {
         if (!slots.contains(slot)) {
             return;
         }
-        if (command.isIrreproducible() && stale.canRepair(keys.getFirst())) {
+        if (keys.stream().anyMatch(context::excludes)) {
+            writeWithoutExcluded(command, keys);
+        } else if (command.isIrreproducible() && stale.canRepair(keys.getFirst())) {
             stale.add(keys.subList(0, 1));
         } else if (keys.size() > 1
                 && context.target().watch().isClustered()
@@ -220,6 +227,21 @@ final class StreamRouter {
             if (batch.size() >= ClusterWriter.BATCH_COMMANDS) {
                 sendBatch();
             }
+        }
+    }
+
+    /** Reproduces the command's effect on the keys that are not excluded. */
+    private void writeWithoutExcluded(StreamCommand command, List<Key> keys) throws ToolException {
+        StreamCommand removal = command.removal();
+        if (removal != null && context.excludes(keys.getFirst())) {
+            write(removal);
+        } else {
+            // The target lacks an input, so only the source has the result.
+            stale.add(Key.of(database, command.writtenKeys()));
+        }
+        if (!ServerEngine.get().hasCommand(command.name)) {
+            // Any argument of an unknown command may be another key, which the comparison must then check.
+            Stream.of(command.arguments).skip(2).map(ByteText::of).forEach(context.changes()::add);
         }
     }
 

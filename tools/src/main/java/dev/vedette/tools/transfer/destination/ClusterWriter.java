@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterWriter implements AutoCloseable {
 
+    /** Selects the keys to delete from one page of a scan. Names have one byte per char. */
+    @FunctionalInterface
+    public interface Selection {
+        List<String> among(List<String> keys) throws ToolException;
+    }
+
     public static final int BATCH_COMMANDS = 2000;
     private static final int BATCH_BYTES = 512 * 1024;
 
@@ -154,16 +160,16 @@ public final class ClusterWriter implements AutoCloseable {
         return reply instanceof Reply.Error(String error) && CommandProbe.isUnavailable(error);
     }
 
-    /** Deletes the keys of these slots. */
-    public void clear(SlotSet slots) throws ToolException {
+    /** Deletes the selected keys of these slots. Excluded keys are never copied, so they are the target's own and stay. */
+    public void clear(SlotSet slots, Selection selection) throws ToolException {
         Retries retries = target.newRetries();
-        for (String failure = tryToClear(slots); failure != null; failure = tryToClear(slots)) {
+        for (String failure = tryToClear(slots, selection); failure != null; failure = tryToClear(slots, selection)) {
             retries.failed(failure);
         }
     }
 
     /** Returns why the scan may have missed keys, or null. A cursor is valid for one process, and misses keys that move. */
-    private @Nullable String tryToClear(SlotSet slots) throws ToolException {
+    private @Nullable String tryToClear(SlotSet slots, Selection selection) throws ToolException {
         MasterWatch.View before = flush();
         for (MasterWatch.Master master : before.masters()) {
             SlotSet shared = master.slots().intersection(slots);
@@ -178,10 +184,13 @@ public final class ClusterWriter implements AutoCloseable {
                 }
                 List<Reply> page = replies.getFirst().elements();
                 cursor = String.valueOf(page.getFirst().text());
-                for (Reply found : page.getLast().elements()) {
-                    if (found instanceof Reply.Bulk(byte[] key) && slots.contains(HashSlot.of(key))) {
-                        send(Write.of("UNLINK", key));
-                    }
+                List<String> keys = page.getLast().elements().stream()
+                        .map(key -> String.valueOf(key.byteText()))
+                        .filter(key -> slots.contains(HashSlot.of(ByteText.bytes(key))))
+                        .filter(key -> !target.exclusions().matches(key))
+                        .toList();
+                for (String key : selection.among(keys)) {
+                    send(Write.of("UNLINK", ByteText.bytes(key)));
                 }
             }
         }

@@ -26,6 +26,7 @@ public final class TransferTarget {
     private final ServerEngine.UnusableData unusable = ServerEngine.get().newUnusableData();
     private volatile ServerVersion version = ServerVersion.VEDETTE;
     private volatile boolean allDatabases;
+    private volatile Exclusions exclusions = new Exclusions(List.of());
 
     public TransferTarget(Side side, PrintWriter out) {
         this.side = side;
@@ -75,6 +76,15 @@ public final class TransferTarget {
     /** Returns whether a live copy covers this database. */
     public boolean takes(long database) {
         return allDatabases || database == 0;
+    }
+
+    /** Omits keys from a live copy. */
+    public void exclude(Exclusions keys) {
+        exclusions = keys;
+    }
+
+    public Exclusions exclusions() {
+        return exclusions;
     }
 
     public Side side() {

@@ -34,6 +34,12 @@ public record Invocation(String name, List<String> parameters, Map<String, Strin
         return switch (name) {
             case "--password" -> "";
             case "--sentinel-password" -> name + " \"${SENTINEL_PASSWORD:?}\"";
+            // A pattern may contain commas, so the values cannot be joined.
+            case "--exclude" ->
+                option.originalStringValues().stream()
+                        .map(pattern -> name + "=" + ShellWords.quote(pattern))
+                        .distinct()
+                        .collect(Collectors.joining(" "));
             default -> name + " " + value(option);
         };
     }

@@ -75,15 +75,17 @@ public final class FileVerification {
             out.println(access.describeSuccess(found));
             return;
         }
-        if (staged
-                || !continuity.isUnbroken()
-                || flushesSince(beforeCopy) > ownFlushes
-                || !clientsMayHaveCaused(found)) {
+        boolean unexplained = staged || !continuity.isUnbroken() || flushesSince(beforeCopy) > ownFlushes;
+        long writes = unexplained ? 0 : writesThatExplain(found);
+        if (writes == 0) {
             throw ToolException.damaged("the target differs from the backup as listed above: " + found);
         }
         caveat = " It differs from the backup in " + Table.count(found.total(), "key")
                 + ". Clients have written meanwhile, so the restored state of those keys was NOT COMPARED.";
         out.println("Warning: the target is in use." + caveat);
+        // Scripts match either of the two released wordings.
+        out.println("Warning: the target is in use. Clients have sent " + Table.count(writes, "write")
+                + " meanwhile, so it differs from the backup in " + Table.count(found.total(), "key") + ".");
     }
 
     /** Throws if the target was flushed after {@link #run} had started, which removes keys that were already compared. */
@@ -98,8 +100,11 @@ public final class FileVerification {
         return caveat + access.caveat();
     }
 
-    /** A write command changes one key, or any number if it takes several. */
-    private boolean clientsMayHaveCaused(Differences found) throws ToolException {
+    /**
+     * Returns the number of writes by clients, or 0 if they cannot have caused the differences. A write command changes one key, or
+     * any number if it takes several.
+     */
+    private long writesThatExplain(Differences found) throws ToolException {
         Map<String, Long> ownLeft = new HashMap<>(target.keyedWrites());
         long writes = 0;
         long removable = 0;
@@ -129,10 +134,12 @@ public final class FileVerification {
                 }
             }
         }
-        return writes >= (anyNumber ? 1 : found.total()) && removable >= found.missing() && !found.lacksLibrary();
+        boolean enough = writes >= (anyNumber ? 1 : found.total()) && removable >= found.missing();
+        return enough && !found.lacksLibrary() ? writes : 0;
     }
 
-    private static boolean hasFlag(List<Reply> fields, String name) {
+    /** {@code fields} describe one command, as COMMAND INFO returns them. */
+    static boolean hasFlag(List<Reply> fields, String name) {
         return !fields.isEmpty() && fields.get(2).elements().stream().anyMatch(flag -> name.equals(flag.text()));
     }
 

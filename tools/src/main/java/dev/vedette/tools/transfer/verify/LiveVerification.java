@@ -19,6 +19,7 @@ import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ public final class LiveVerification implements AutoCloseable {
     private static final Duration SHORT_ROUND = Duration.ofMillis(200);
 
     private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
+
+    /** A round reads each changed key whole. A pause in proportion to its duration limits the load of large keys. */
+    private static final int PAUSE_FACTOR = 9;
+
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final int ROUNDS_MAX = 8;
     private static final int FAILED_ROUNDS_MAX = 3;
 
@@ -53,6 +59,7 @@ public final class LiveVerification implements AutoCloseable {
     private boolean incremental;
     private @Nullable RunningComparison running;
     private int failedRounds;
+    private long reloadsWhenCompared;
     private long dueNanos = System.nanoTime();
 
     public LiveVerification(
@@ -109,7 +116,39 @@ public final class LiveVerification implements AutoCloseable {
         return targetAccess.caveat();
     }
 
-    /** Compares until few keys are left for {@link #run}, or until that proves impossible. Throws for a difference. */
+    /** Without a running comparison, compares and repairs all keys once more before the fence. Throws if a difference persists. */
+    public void prepareFence(Staging spool) throws ToolException {
+        if (incremental) {
+            prepare();
+        } else if (targetAccess.comparesValues()) {
+            compareEarly(() -> {
+                if (bothReadable) {
+                    settleServers(false, null);
+                } else {
+                    settleSnapshots(spool);
+                }
+            });
+        }
+    }
+
+    /** Runs a comparison before the fence. An outage of either side only causes a warning, because the Verify step compares again. */
+    void compareEarly(Findings.Check comparison) throws ToolException {
+        out.println("Comparing all keys while the source accepts writes.");
+        copy.catchUp();
+        try {
+            comparison.run();
+        } catch (ToolException failure) {
+            if (failure.status() == ToolException.DAMAGED) {
+                throw failure;
+            }
+            // Throws if the copy itself has failed.
+            copy.poll();
+            continuity.watchEviction();
+            out.println("Warning: all keys must be compared again: " + failure.getMessage() + ".");
+        }
+    }
+
+    /** Compares and repairs until few keys are left for {@link #run}, or until that proves impossible. Throws if a difference persists. */
     public void prepare() throws ToolException {
         failedRounds = 0;
         for (int i = 0; incremental && i < ROUNDS_MAX && failedRounds < FAILED_ROUNDS_MAX; i++) {
@@ -121,16 +160,20 @@ public final class LiveVerification implements AutoCloseable {
         }
     }
 
-    /** Compares the changed keys if that is due. Only warns of a difference, because the operator may still remove it. */
+    /** Compares the changed keys if that is due. Only warns of a persistent difference, because the operator may still remove it. */
     public void keepUp() throws ToolException {
-        boolean due = System.nanoTime() - dueNanos >= 0 || copy.changes().isFillingUp();
+        // A round would force the postponed repair of a large key.
+        boolean due = (System.nanoTime() - dueNanos >= 0 && !copy.hasStaleKeys())
+                || copy.changes().isFillingUp();
         if (incremental && due && copy.isStreaming()) {
             round(false);
         }
     }
 
-    /** Returns false if the next round must start over. Each such failure doubles the pause before it. */
+    /** Returns false if keys were repaired, or if the next round must start over. Each such failure doubles the pause before it. */
     private boolean round(boolean failOnDifference) throws ToolException {
+        long startNanos = System.nanoTime();
+        boolean comparesAll = running == null;
         if (running == null) {
             out.println("Comparing all keys while the source accepts writes.");
             running = new RunningComparison(copy, target, scope, out);
@@ -145,7 +188,9 @@ public final class LiveVerification implements AutoCloseable {
         String gap = current.gap();
         failure = gap == null ? failure : ToolException.failed(gap);
         failedRounds = failure == null ? 0 : Math.min(failedRounds + 1, ROUNDS_MAX);
-        dueNanos = System.nanoTime() + (ROUND_INTERVAL.toNanos() << failedRounds);
+        long pauseNanos =
+                comparesAll ? 0 : Math.min(PAUSE_FACTOR * (System.nanoTime() - startNanos), PAUSE_MAX.toNanos());
+        dueNanos = System.nanoTime() + Math.max(pauseNanos, ROUND_INTERVAL.toNanos() << failedRounds);
         if (failure != null) {
             close();
             if (failOnDifference && failure.status() == ToolException.DAMAGED) {
@@ -153,7 +198,7 @@ public final class LiveVerification implements AutoCloseable {
             }
             out.println("Warning: all keys must be compared again: " + failure.getMessage() + ".");
         }
-        return failure == null;
+        return failure == null && current.foundEqual();
     }
 
     /** Runs a comparison on another thread until it ends or is pointless, and returns its failure. Throws if the copy fails. */
@@ -179,27 +224,42 @@ public final class LiveVerification implements AutoCloseable {
         }
     }
 
-    /** The Verify step. Throws unless the comparison is complete and has found no difference. */
+    /** The Verify step. Copies the keys that differ again, and throws unless a comparison then finds no difference. */
     public void run(boolean fenced, Staging spool) throws ToolException {
-        Differences found = bothReadable ? compareServers(fenced, new Differences(out)) : null;
-        if (found == null || (found.total() == 0 && found.uncompared() > 0)) {
+        Differences found = bothReadable ? settleServers(fenced, takeLastChanges()) : null;
+        if (found == null || found.uncompared() > 0) {
             out.println("Comparing the target with a second snapshot of the source.");
-            List<ReplicationFeed> feeds = copy.feeds(ReplicationFeed.class);
-            found = copy.whilePolling(() -> compareSnapshots(feeds, spool));
-            copy.catchUp();
+            found = settleSnapshots(spool);
         }
-        requireEqual(found);
         out.println(targetAccess.describeSuccess(found));
     }
 
-    static void requireEqual(Differences found) throws ToolException {
-        if (found.total() > 0) {
-            throw ToolException.damaged("the target differs from the source as listed above: " + found);
+    /** Returns false if a full sync has started since the last comparison did. */
+    public boolean isCurrent() {
+        return reloadsWhenCompared == copy.reloads();
+    }
+
+    /** Compares these keys, or all for null, and then the repaired ones, until none differs. */
+    private Differences settleServers(boolean writersStopped, @Nullable List<String> first) throws ToolException {
+        Repairs repairs = new Repairs(copy::repair, out);
+        List<String> names = first;
+        for (int round = 1; ; round++) {
+            Differences found = compareServers(writersStopped, names, repairs.next(_ -> {}));
+            if (repairs.conclude(found, copy::catchUp)) {
+                repairs.printListing();
+                return found;
+            } else if (round == ROUNDS_MAX) {
+                throw repairs.failure(found);
+            }
+            // A source that refuses a repair's commands causes a full sync instead.
+            names = isCurrent() ? repairs.allNames() : null;
         }
     }
 
-    /** Compares the keys that earlier rounds have not covered, or all without such rounds. Records the result in {@code found}. */
-    public Differences compareServers(boolean writersStopped, Differences found) throws ToolException {
+    /** Compares these keys, or all for null, and the libraries. Records the result in {@code found}. */
+    Differences compareServers(boolean writersStopped, @Nullable List<String> names, Differences found)
+            throws ToolException {
+        reloadsWhenCompared = copy.reloads();
         Traffic traffic = () -> {
             copy.awaitWrites();
             source.nodes().pause(EXPIRY_LAG_MILLIS);
@@ -207,16 +267,18 @@ public final class LiveVerification implements AutoCloseable {
         };
         try (ServerKeys originals = ReadAccess.keysOf(source, copy.shards());
                 ServerKeys copies = ReadAccess.keysOf(target)) {
-            Comparison comparison = new Comparison(originals, copies, scope, traffic, found);
-            List<String> changed = takeLastChanges();
+            Comparison comparison = new Comparison(
+                    new IncludedKeys(originals, target.exclusions()),
+                    new IncludedKeys(copies, target.exclusions()),
+                    scope,
+                    traffic,
+                    found);
             Findings.Check task = () -> {
-                if (changed != null) {
-                    comparison.keys(changed);
+                if (names != null) {
+                    comparison.keys(names);
                 }
-                if (changed == null || (writersStopped && found.total() == 0 && !countsAgree(originals, copies))) {
+                if (names == null || !countKeys(originals, copies, writersStopped && found.total() == 0, found)) {
                     comparison.allKeys();
-                } else {
-                    found.countKeys(originals.keyCount(_ -> true));
                 }
                 if (originals.hidesLibraries()) {
                     out.println("NOT COMPARED: function libraries, because the source refuses FUNCTION LIST.");
@@ -224,13 +286,29 @@ public final class LiveVerification implements AutoCloseable {
                     comparison.libraries();
                 }
             };
-            // The stopped writers wait for the result.
-            ToolException failure = supervise(task, () -> writersStopped && found.isSaturated());
+            ToolException failure = supervise(task, () -> false);
             if (failure != null) {
                 throw failure;
             }
             return found;
         }
+    }
+
+    /** Records the number of keys that the comparisons have covered. Returns false instead if the sides' counts prove a difference. */
+    private boolean countKeys(ServerKeys originals, ServerKeys copies, boolean mustAgree, Differences found)
+            throws ToolException {
+        List<String> excluded = target.exclusions().matchedNames();
+        if (excluded == null) {
+            // Only a scan could count that many excluded keys, and it would prolong the outage.
+            found.countKeys(copies.keyCount(target::takes));
+            return true;
+        }
+        KeyTally tally = KeyTally.of(originals, excluded);
+        if (mustAgree && scope != Scope.MERGED && !tally.isMatchedBy(KeyTally.of(copies, excluded))) {
+            return false;
+        }
+        found.countKeys(tally.keys());
+        return true;
     }
 
     /** Ends the running comparison. Returns the keys that it has left, or null for all. */
@@ -248,12 +326,12 @@ public final class LiveVerification implements AutoCloseable {
         return gap == null ? changed : null;
     }
 
-    /** Detects keys that the source has gained or lost outside its replication stream, by the number of those without a TTL. */
-    private boolean countsAgree(ServerKeys originals, ServerKeys copies) throws ToolException {
-        return scope == Scope.MERGED
-                || copies.persistentKeys()
-                        .entrySet()
-                        .containsAll(originals.persistentKeys().entrySet());
+    private Differences settleSnapshots(Staging spool) throws ToolException {
+        reloadsWhenCompared = copy.reloads();
+        List<ReplicationFeed> feeds = copy.feeds(ReplicationFeed.class);
+        Differences found = copy.whilePolling(() -> compareSnapshots(feeds, spool));
+        copy.catchUp();
+        return found;
     }
 
     /** Stops the copy at each snapshot point, so the result is exact whatever clients write. */
@@ -263,17 +341,37 @@ public final class LiveVerification implements AutoCloseable {
             List<FileKeys.Part> files = new ArrayList<>();
             for (Member shard : copy.shards()) {
                 Path file = spool.file("compared-" + files.size() + ".rdb");
+                Files.deleteIfExists(file);
                 long offset = source.nodes().download(shard.address(), file).offset();
+                target.exclusions().removeFrom(file);
                 feeds.stream()
                         .filter(feed -> feed.copies(shard.slots().first()))
                         .findAny()
                         .orElseThrow()
-                        .advanceTo(offset);
+                        .advanceTo(offset, file);
                 files.add(new FileKeys.Part(file, shard.slots(), shard.address().toString()));
             }
-            return targetAccess.compare(new FileKeys(files, IntUnaryOperator.identity()), scope);
+            Repairs repairs = new Repairs(copy::repair, out);
+            for (int round = 1; ; round++) {
+                Differences found = targetAccess.compare(
+                        new FileKeys(files, IntUnaryOperator.identity()), scope, repairs.next(_ -> {}));
+                if (repairs.conclude(found, () -> awaitRepairs(feeds))) {
+                    return found;
+                } else if (round == ROUNDS_MAX) {
+                    throw repairs.failure(found);
+                }
+            }
         } finally {
             feeds.forEach(feed -> feed.setHeld(false));
+        }
+    }
+
+    private void awaitRepairs(List<ReplicationFeed> feeds) throws ToolException {
+        while (feeds.stream().anyMatch(ReplicationFeed::hasRequestedRepairs)) {
+            if (!isCurrent() || !copy.feeds(ReplicationFeed.class).containsAll(feeds)) {
+                throw ToolException.failed("the data had to be copied again during the comparison; try again");
+            }
+            source.nodes().pause(EXPIRY_LAG_MILLIS);
         }
     }
 

@@ -122,10 +122,15 @@ final class ReadAccess {
 
     /** Compares the target with the files, and closes them. */
     Differences compare(FileKeys files, Scope scope) throws ToolException {
+        return compare(files, scope, new Differences(out));
+    }
+
+    Differences compare(FileKeys files, Scope scope, Differences found) throws ToolException {
         try (files;
                 Staging staging = method == Method.SNAPSHOT ? Staging.temporary("compare") : null;
                 KeySource copies = staging == null ? keysOf(target) : snapshots(staging)) {
-            Comparison comparison = new Comparison(files, copies, scope, Traffic.NONE, new Differences(out));
+            Comparison comparison =
+                    new Comparison(files, new IncludedKeys(copies, target.exclusions()), scope, Traffic.NONE, found);
             return method == Method.COUNTS ? comparison.counts() : comparison.everything();
         } catch (IOException failure) {
             throw ToolException.failed("cannot store a snapshot of the target in TMPDIR", failure);
@@ -153,11 +158,19 @@ final class ReadAccess {
                         .collect(Collectors.toMap(shard -> shard.address().endpoint(), Member::slots)));
     }
 
+    /** Returns false if keys can only be counted. */
+    boolean comparesValues() {
+        return method != Method.COUNTS;
+    }
+
     /** Describes a comparison that has found no difference. */
     String describeSuccess(Differences found) {
         String keys = Table.count(found.keys(), "key");
+        String counted = "Counted " + keys + ", and the target has acknowledged every write.";
+        // Scripts match either of the two released wordings.
         return method == Method.COUNTS
-                ? "Counted " + keys + ", and the target has acknowledged every write." + caveat()
+                ? counted + caveat() + "\n" + counted
+                        + " Its values were NOT COMPARED, because its user may not read them."
                 : "Compared " + keys + " and found no difference.";
     }
 

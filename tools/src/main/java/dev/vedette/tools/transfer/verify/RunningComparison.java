@@ -30,10 +30,12 @@ final class RunningComparison implements Traffic, AutoCloseable {
     private final Scope scope;
     private final ChangedKeys changes;
     private final List<Number> epoch;
-    private final Differences found;
+    private final Repairs repairs;
     private final List<TargetTracking> trackers = new ArrayList<>();
     private @Nullable ServerKeys originals;
     private @Nullable ServerKeys copies;
+    private Differences found;
+    private boolean equal;
     private long scanUntilNanos = System.nanoTime();
 
     RunningComparison(LiveCopy copy, TransferTarget target, Scope scope, PrintWriter out) {
@@ -42,12 +44,20 @@ final class RunningComparison implements Traffic, AutoCloseable {
         this.scope = scope;
         changes = copy.changes();
         epoch = copy.epoch();
-        found = new Differences(out, (key, _) -> changes.add(key));
+        found = new Differences(out);
+        repairs = new Repairs(
+                key -> {
+                    copy.repair(key);
+                    changes.add(key.name());
+                },
+                out);
         changes.restart();
     }
 
-    /** Compares all keys in the first round, and the changed ones afterwards. Throws for a difference. */
+    /** Compares all keys in the first round, and the changed ones afterwards. Repairs those that differ, and throws if that persists. */
     void round(Side source) throws ToolException {
+        equal = false;
+        found = repairs.next(key -> changes.add(key.name()));
         if (originals == null) {
             for (Member master : target.masters()) {
                 trackers.add(new TargetTracking(target.side().nodes(), master.address(), changes));
@@ -59,11 +69,21 @@ final class RunningComparison implements Traffic, AutoCloseable {
             comparison().allKeys();
         }
         comparison().keys(takeChanges());
-        LiveVerification.requireEqual(found);
+        equal = repairs.conclude(found, copy::awaitWrites);
+    }
+
+    /** Returns whether the last round has found no difference. */
+    boolean foundEqual() {
+        return equal;
     }
 
     private Comparison comparison() {
-        return new Comparison(Objects.requireNonNull(originals), Objects.requireNonNull(copies), scope, this, found);
+        return new Comparison(
+                new IncludedKeys(Objects.requireNonNull(originals), target.exclusions()),
+                new IncludedKeys(Objects.requireNonNull(copies), target.exclusions()),
+                scope,
+                this,
+                found);
     }
 
     /** Returns the keys that the caller must compare. Call {@link #gap} afterwards. */
@@ -100,7 +120,6 @@ final class RunningComparison implements Traffic, AutoCloseable {
             // The scan keeps a share of the time, so that it ends under any load.
             scanUntilNanos = System.nanoTime() + (System.nanoTime() - startNanos) / 4;
         }
-        LiveVerification.requireEqual(found);
     }
 
     @Override

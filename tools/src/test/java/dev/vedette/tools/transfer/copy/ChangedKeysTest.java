@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ChangedKeysTest {
 
-    private final ChangedKeys changes = new ChangedKeys(10_000);
+    private final ChangedKeys changes = new ChangedKeys(10_000, _ -> false);
 
     private void record(String command) {
         changes.record(new StreamCommand(ByteText.bytes(List.of(command.split(" ", -1)))));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.nodes.NodeConnections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,37 @@ class StreamCommandTest {
     void splittingKeepsExpiriesAndDropsConditions() {
         assertEquals(List.of("SET a nx PXAT 9", "SET a 2 PXAT 9"), split("MSETEX 2 a nx a 2 NX PXAT 9"));
         assertEquals(List.of("json.mset a $ {} a $.x 2", "json.mset b $ 1"), split("JSON.MSET a $ {} b $ 1 a $.x 2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "xadd s MAXLEN = 5 LIMIT 9 1-1 limit 2, xadd s MAXLEN = 5 1-1 limit 2",
+        "xadd s LIMIT 9 NOMKSTREAM MINID = 1-0 ACKED 1-1 f v, xadd s NOMKSTREAM MINID = 1-0 ACKED 1-1 f v",
+        "xtrim limit MINID = 1-0 LIMIT 9, xtrim limit MINID = 1-0",
+        "xadd s IDMPAUTO limit 1-1 f v, xadd s 1-1 f v",
+        "xadd s IDMPAUTO p * f v, ''",
+        "xadd s MAXLEN ~ 0 IDMP p i * f v, ''",
+        "xadd s KEEPREF IDMP p * 1-1 f v, XADD s 1-1 f v;XIDMPRECORD s p * 1-1",
+        "xadd s MAXLEN = 0 LIMIT 9 IDMP p i 1-1 f v, XADD s 1-1 f v;XIDMPRECORD s p i 1-1;XTRIM s MAXLEN = 0"
+    })
+    void streamCommandsTakeTheFormsThatAClientMaySend(String replicated, String expected) {
+        assertEquals(expected, String.join(";", split(replicated)));
+    }
+
+    @Test
+    void anySequenceOfStreamOptionsKeepsItsKeyAndEntry() {
+        List<String> tokens = List.of("MAXLEN", "MINID", "=", "~", "LIMIT", "IDMP", "IDMPAUTO", "ACKED", "7");
+        for (int seed = 0; seed < 2000; seed++) {
+            String options = new Random(seed)
+                    .ints(seed % 8, 0, tokens.size())
+                    .mapToObj(i -> " " + tokens.get(i))
+                    .collect(Collectors.joining());
+            for (StreamCommand part : parse("XADD key" + options).split()) {
+                assertEquals("key", text(part.keys()), "seed " + seed);
+            }
+            assertTrue(
+                    split("XADD key" + options + " 1-1 f v LIMIT 1").getFirst().endsWith(" v LIMIT 1"), "seed " + seed);
+        }
     }
 
     @ParameterizedTest
