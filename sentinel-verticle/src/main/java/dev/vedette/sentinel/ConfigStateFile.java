@@ -68,10 +68,14 @@ final class ConfigStateFile {
                         users.get().stream()
                                 .map(line -> List.of(line.split(" ", -1)))
                                 .toList());
-        return disk.<Void>executeBlocking(() -> {
-                    file.rewrite(next);
-                    return null;
-                })
+        // An ordered call would wait in the context's queue, behind any other blocking call. The single thread keeps
+        // the order.
+        return disk.<Void>executeBlocking(
+                        () -> {
+                            file.rewrite(next);
+                            return null;
+                        },
+                        false)
                 // Unlike onComplete, andThen keeps the returned future pending until the handler has run.
                 .andThen(result -> {
                     if (result.succeeded()) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -27,11 +28,14 @@ class ConfigStateFileTest {
     private final Vertx vertx = Vertx.vertx();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
+    private final CountDownLatch finished = new CountDownLatch(1);
+
     @TempDir
     Path directory;
 
     @AfterEach
     void end() throws Exception {
+        finished.countDown();
         vertx.close().toCompletionStage().toCompletableFuture().get(SOON_S, TimeUnit.SECONDS);
     }
 
@@ -59,6 +63,8 @@ class ConfigStateFileTest {
         Decider decider = new Decider(runtime, log);
         ConfigStateFile file = new ConfigStateFile(vertx, path, runtime, () -> List.of(), decider, log);
         vertx.runOnContext(v -> {
+            // A stalled Hazelcast call occupies the context's queue like this.
+            vertx.executeBlocking(() -> finished.await(2 * SOON_S, TimeUnit.SECONDS));
             decider.begin(new EffectQueue(file::save, this::perform));
             decider.submit(Event.Started::new);
             decider.submit(at -> new Event.FlushConfig(at, 1));

@@ -173,9 +173,7 @@ final class PortProbe {
     }
 
     private static Answer failed(Exception failure) {
-        return failure instanceof ConnectException
-                        && String.valueOf(failure.getMessage()).contains("refused")
-                ? Answer.REFUSED
-                : Answer.NO_RESPONSE;
+        // The probe's own timeout ends an attempt before the kernel's, so only a refusal has this type.
+        return failure instanceof ConnectException ? Answer.REFUSED : Answer.NO_RESPONSE;
     }
 }

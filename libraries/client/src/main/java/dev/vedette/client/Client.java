@@ -58,8 +58,18 @@ public final class Client {
                 .andThen(done -> opening.onSuccess(Connection::close));
     }
 
-    /** Opens a socket for a stream that does not consist of replies, such as PSYNC's. An ArchUnit rule lists the callers. */
+    /**
+     * Opens a socket for a stream that does not consist of replies, such as PSYNC's. An ArchUnit rule lists the callers. Like every
+     * connection attempt of this class, it fails with a {@link java.net.ConnectException} only if the port is closed.
+     */
     public Future<NetSocket> openSocket(Endpoint endpoint) {
+        long startNanos = System.nanoTime();
+        return open(endpoint)
+                .recover(failure ->
+                        Future.failedFuture(ConnectFailures.narrow(failure, System.nanoTime() - startNanos)));
+    }
+
+    private Future<NetSocket> open(Endpoint endpoint) {
         // Inside compose, an invalid port or a closed client fails the future instead of throwing.
         return Future.succeededFuture(endpoint).compose(target -> switch (target) {
             case Endpoint.Unix unix -> sockets.connect(SocketAddress.domainSocketAddress(unix.toString()));

@@ -185,10 +185,15 @@ final class MasterLink implements FullSync.Link {
         @Override
         public void notConnected(String reason) {
             node.log().log(WARNING, "Error condition on socket for SYNC: " + reason);
-            if (owner.promotion() == Promotion.SENT && reason.contains("Connection refused")) {
+            end(new Ending.NoLink());
+        }
+
+        @Override
+        public void refused(String reason) {
+            if (owner.promotion() == Promotion.SENT) {
                 owner.promotionEntered(Promotion.WANTED); // the target has exited, so the failover is aborted
             }
-            end(new Ending.NoLink());
+            notConnected(reason);
         }
 
         @Override

@@ -14,6 +14,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.net.ConnectException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ final class MasterSocket {
         void connected();
 
         void notConnected(String reason);
+
+        /** Like {@link #notConnected}, if the port is closed. */
+        default void refused(String reason) {
+            notConnected(reason);
+        }
 
         void read(Buffer bytes);
 
@@ -64,6 +70,8 @@ final class MasterSocket {
                     connected.result().close();
                 }
                 connecting.close();
+            } else if (connected.cause() instanceof ConnectException refusal) {
+                listener.refused(reason(refusal));
             } else if (connected.failed()) {
                 listener.notConnected(reason(connected.cause()));
             } else {

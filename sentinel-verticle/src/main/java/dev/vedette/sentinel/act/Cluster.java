@@ -5,13 +5,13 @@ import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryMergedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Moment;
@@ -28,6 +28,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -60,6 +61,9 @@ public final class Cluster {
     private final ClusterBus bus;
     private final Context sentinelContext;
     private final Context busContext;
+    /** Runs the Hazelcast calls, which can block on other members for minutes. No other work shares this thread or its queue. */
+    private final WorkerExecutor calls;
+
     private final Logger log;
     private final HazelcastInstance hazelcast;
     private final HostResolver hosts;
@@ -87,27 +91,47 @@ public final class Cluster {
             Logger log) {
         Promise<Context> busContext = Promise.promise();
         clustered.runOnContext(v -> busContext.complete(Vertx.currentContext()));
-        // Hazelcast calls block on other members, so they must not run on an event loop.
+        WorkerExecutor calls = sentinelContext
+                .owner()
+                .createSharedWorkerExecutor("vedette-sentinel-hazelcast-" + UUID.randomUUID(), 1);
         return busContext
                 .future()
-                .compose(context -> sentinelContext.executeBlocking(() -> {
-                    Cluster cluster = new Cluster(
-                            sentinelContext, context, ClusterBus.of(clustered), hazelcast, hosts, events, log);
-                    cluster.register();
-                    return cluster;
-                }))
+                .compose(context -> {
+                    // The result must arrive on the sentinel's context, and this code may run on that of the bus.
+                    Promise<Cluster> joined = VertxInternals.promise(sentinelContext);
+                    calls.executeBlocking(
+                                    () -> {
+                                        Cluster cluster = new Cluster(
+                                                sentinelContext,
+                                                context,
+                                                calls,
+                                                ClusterBus.of(clustered),
+                                                hazelcast,
+                                                hosts,
+                                                events,
+                                                log);
+                                        cluster.register();
+                                        return cluster;
+                                    },
+                                    false)
+                            .onComplete(joined);
+                    return joined.future();
+                })
+                .onFailure(_ -> calls.close())
                 .onSuccess(Cluster::listen);
     }
 
     private Cluster(
             Context sentinelContext,
             Context busContext,
+            WorkerExecutor calls,
             ClusterBus bus,
             HazelcastInstance hazelcast,
             HostResolver hosts,
             Consumer<Function<Moment, Event>> events,
             Logger log) {
         this.bus = bus;
+        this.calls = calls;
         this.sentinelContext = sentinelContext;
         this.busContext = busContext;
         this.hazelcast = hazelcast;
@@ -211,8 +235,7 @@ public final class Cluster {
     }
 
     private void replay() {
-        sentinelContext
-                .<Map<String, String>>executeBlocking(() -> Map.copyOf(ballots))
+        calls.<Map<String, String>>executeBlocking(() -> Map.copyOf(ballots), false)
                 .onSuccess(all -> all.forEach((key, value) -> read(key, value, false)))
                 .onFailure(failure -> log.log(Level.WARNING, NOT_READ, failure));
     }
@@ -246,17 +269,11 @@ public final class Cluster {
     public void cast(BallotCast ballot) {
         // The bus message contains the whole ballot, so receivers need not wait for the map.
         publishOnBus(BallotCast.ADDRESS, ballot);
-        try {
-            ballots.setAsync(
-                            ballot.key(), bus.encodeStored(ballot.key(), ballot.leader()), BALLOT_HOURS, TimeUnit.HOURS)
-                    .whenComplete((done, failure) -> {
-                        if (failure != null) {
-                            log.log(Level.WARNING, NOT_STORED, failure);
-                        }
-                    });
-        } catch (HazelcastInstanceNotActiveException left) {
-            log.log(Level.WARNING, NOT_STORED, left);
-        }
+        String stored = bus.encodeStored(ballot.key(), ballot.leader());
+        // Even the asynchronous call blocks while the partition table is unknown.
+        calls.executeBlocking(() -> ballots.setAsync(ballot.key(), stored, BALLOT_HOURS, TimeUnit.HOURS), false)
+                .compose(Future::fromCompletionStage)
+                .onFailure(failure -> log.log(Level.WARNING, NOT_STORED, failure));
     }
 
     /** Announces a new master to all sentinels. */
@@ -297,11 +314,14 @@ public final class Cluster {
     /** Removes all subscriptions and listeners. The Hazelcast instance keeps running. */
     public Future<Void> close() {
         busContext.runOnContext(v -> subscriptions.forEach(ClusterBus.Subscription::end));
-        return sentinelContext.executeBlocking(() -> {
-            if (hazelcast.getLifecycleService().isRunning()) {
-                registrations.forEach(Runnable::run);
-            }
-            return null;
-        });
+        return calls.<Void>executeBlocking(
+                        () -> {
+                            if (hazelcast.getLifecycleService().isRunning()) {
+                                registrations.forEach(Runnable::run);
+                            }
+                            return null;
+                        },
+                        false)
+                .andThen(_ -> calls.close());
     }
 }

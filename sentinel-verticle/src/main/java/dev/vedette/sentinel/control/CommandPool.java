@@ -89,7 +89,7 @@ final class CommandPool {
             if (attempt.succeeded()) {
                 connected(attempt.result());
             } else if (!waiting.isEmpty()) {
-                abandon(waiting.getFirst(), String.valueOf(attempt.cause().getMessage()));
+                waiting.remove().reply.fail(attempt.cause());
             }
             if (waiting.size() > opening) {
                 open();

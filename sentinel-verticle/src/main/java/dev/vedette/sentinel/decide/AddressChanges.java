@@ -40,7 +40,10 @@ final class AddressChanges {
 
     private static Master move(StepContext t, Master master, DataNode node, Address to) {
         if (master.nodeAt(to) != null) {
-            return master;
+            // Two nodes that have swapped IPs would wait for each other, so this one gives up its outdated IP first.
+            Address unresolved = Address.of(node.address().host(), to.port());
+            boolean outdated = !to.equals(node.address()) && master.nodeAt(unresolved) == null;
+            return outdated ? move(t, master, node, unresolved) : master;
         }
         Link closed = Probing.closeBoth(t, node.link(), master.linkTo(node.address()));
         DataNode there = node.with(closed).at(to);

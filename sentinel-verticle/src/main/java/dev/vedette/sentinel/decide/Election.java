@@ -16,8 +16,8 @@ import java.util.Locale;
  * <p>Differences from Redis:
  *
  * <ul>
- *   <li>A candidate that can no longer win aborts immediately and retries after a short random delay, instead of
- *       twice the failover-timeout.
+ *   <li>A candidate that can no longer win aborts immediately. If nobody has won, it retries after a short delay, instead
+ *       of twice the failover-timeout.
  *   <li>A voter's back-off is shortened if the candidate that it voted for goes down.
  *   <li>A sentinel that knows of a recent candidate votes for it instead of starting another election.
  *   <li>Sentinels start elections in run ID order, so split votes are rare.
@@ -141,6 +141,9 @@ final class Election {
         if (t.now() < failover.notBeforeMs() && !leaderGone) {
             return logDelay(t, master);
         }
+        if (awaitsRival(t, master)) {
+            return master; // A second leader would promote a second replica.
+        }
         for (KnownSentinel sentinel : master.sentinels()) {
             if (sentinel.runId().equals(sentinel.votedLeader())
                     && t.at.since(sentinel.votedMs()) < Rules.MAX_DESYNC_MS
@@ -168,17 +171,55 @@ final class Election {
     }
 
     /**
+     * Returns whether a rival has won this sentinel's last election, or can still win it with the outstanding votes, and needs
+     * more time. The loser then waits as long as the rival's voters do.
+     */
+    private static boolean awaitsRival(StepContext t, Master master) {
+        long epoch = master.failover().epoch();
+        if (master.vote().epoch() != epoch || master.configEpoch() >= epoch) {
+            return false;
+        }
+        long elapsedMs = t.at.since(master.failover().startedMs());
+        for (KnownSentinel rival : master.sentinels()) {
+            int votes = 0;
+            int outstanding = 0;
+            for (KnownSentinel voter : master.sentinels()) {
+                votes += voter.votedEpoch() == epoch && rival.runId().equals(voter.votedLeader()) ? 1 : 0;
+                outstanding += voter.votedEpoch() < epoch && !voter.health().down() ? 1 : 0;
+            }
+            long allowedMs = (rival.health().down() ? 1 : 2) * electionMs(t, master);
+            if (votes > 0 && votes + outstanding >= neededVotes(master) && elapsedMs < allowedMs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the delay before the next attempt after a split vote. The candidates retry in run ID order, two voting times apart,
+     * so that the first one's request arrives before the second one starts, however slow the disks are.
+     */
+    static long splitVoteDelayMs(StepContext t, Master master) {
+        return rank(t, master) * 2 * t.at.since(master.failover().startedMs());
+    }
+
+    /**
      * Returns this sentinel's stagger delay, based on its run ID rank. All sentinels detect a failure at almost the
      * same time; without the delay, they would all start an election and split the vote.
      */
     static long staggerMs(StepContext t, Master master) {
+        return rank(t, master) * STAGGER_MS;
+    }
+
+    /** Returns the number of live sentinels with a smaller run ID. */
+    private static long rank(StepContext t, Master master) {
         int before = 0;
         for (KnownSentinel sentinel : master.sentinels()) {
             if (!sentinel.health().down() && sentinel.runId().compareTo(t.state.myId()) < 0) {
                 before++;
             }
         }
-        return before * STAGGER_MS;
+        return before;
     }
 
     /** Starts a failover: increments the epoch and votes for this sentinel. */
@@ -217,6 +258,10 @@ final class Election {
         LOST
     }
 
+    private static int neededVotes(Master master) {
+        return Math.max(master.majority(), master.settings().quorum());
+    }
+
     static Tally tally(StepContext t, Master master) {
         long epoch = master.failover().epoch();
         String me = t.state.myId();
@@ -232,7 +277,7 @@ final class Election {
                 undecided++;
             }
         }
-        int needed = Math.max(master.majority(), master.settings().quorum());
+        int needed = neededVotes(master);
         if (mine >= needed) {
             return Tally.WON;
         }

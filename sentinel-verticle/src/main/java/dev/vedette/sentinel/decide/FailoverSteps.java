@@ -54,7 +54,9 @@ final class FailoverSteps {
             if (late || tally == Election.Tally.LOST) {
                 t.warn("-failover-abort-not-elected", master);
                 int lost = Math.min(failover.attempts() + 1, 4);
-                return abort(t, master, lost, t.at.random(lost * Rules.MAX_DESYNC_MS));
+                // A timeout does not show how long a vote takes.
+                long orderMs = late ? 0 : Election.splitVoteDelayMs(t, master);
+                return abort(t, master, lost, orderMs + t.at.random(lost * Rules.MAX_DESYNC_MS));
             }
             return master;
         }

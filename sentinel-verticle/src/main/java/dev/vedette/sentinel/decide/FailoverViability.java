@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A replica whose own last snapshot failed does not replace a master that replies MISCONF.
- *   <li>If the new master goes down with the same error as the old one, the next failover waits ten minutes. For
- *       MISCONF, a successful snapshot on the master or the replica ends the wait.
+ *   <li>If the new master replies MISCONF too, the next failover waits ten minutes, or until the master or the replica has
+ *       saved a snapshot.
  * </ul>
  *
  * <p>These rules do not apply to a master that does not reply at all, or to SENTINEL FAILOVER. In quorum mode, the controller judges the disks.
  */
 final class FailoverViability {
 
-    /** How long a failover blocks another failover for the same PING error. */
+    /** How long a failover blocks another failover for MISCONF. */
     static final long ATTEMPT_MS = 600_000;
 
     private FailoverViability() {}
@@ -53,33 +53,32 @@ final class FailoverViability {
             return history;
         }
         Pong pingError = master.node().health().down() ? master.node().link().pingError() : null;
-        if (pingError == null || master.failover().forced()) {
+        // Any other error shows in the replica's own reply to PING, which was checked above.
+        if (pingError != Pong.MISCONF || master.failover().forced()) {
             return null;
         }
-        if (pingError == Pong.MISCONF && view != null && view.fitnessKnown()) {
+        if (view != null && view.fitnessKnown()) {
             return view.fault() == null ? "is not known to do better" : null;
         }
-        if (pingError == Pong.MISCONF && node.persistence().failing()) {
+        if (node.persistence().failing()) {
             return "cannot save either";
         }
         boolean disconnected =
                 node.role() == Info.Role.REPLICA && !replica.reported().linkUp();
-        if (pingError == Pong.MISCONF && view == null && disconnected) {
+        if (view == null && disconnected) {
             return "is disconnected from the master"; // It must not win over a current replica that cannot save.
         }
-        return failedBefore(t, master, pingError, node)
-                ? "may have the same problem (the last failover did not fix it)"
-                : null;
+        return failedBefore(t, master, node) ? "may have the same problem (the last failover did not fix it)" : null;
     }
 
     /** Returns true if a recent failover had the same cause, and no snapshot since then shows that it is fixed. */
-    private static boolean failedBefore(StepContext t, Master master, Pong pingError, DataNode node) {
+    private static boolean failedBefore(StepContext t, Master master, DataNode node) {
         PreviousFailover last = master.previousFailover();
-        if (last == null || last.pingError() != pingError || t.at.since(last.atMs()) >= ATTEMPT_MS) {
+        if (last == null || t.at.since(last.atMs()) >= ATTEMPT_MS) {
             return false;
         }
         boolean savedSince = master.node().savedMs() >= last.atMs() || node.savedMs() >= last.atMs();
-        return pingError != Pong.MISCONF || !savedSince;
+        return !savedSince;
     }
 
     /** Returns the reasons against every replica as one message, or null if some replica may be promoted. */
@@ -129,9 +128,10 @@ final class FailoverViability {
         };
     }
 
-    /** Records the master's PING error, if any, as the cause of the failover that is about to replace it. */
+    /** Records the failover that is about to replace the master, if its cause is MISCONF. */
     static Master noteReason(StepContext t, Master master) {
-        Pong pingError = master.node().link().pingError();
-        return pingError == null ? master : master.withPreviousFailover(new PreviousFailover(pingError, t.now()));
+        return master.node().link().pingError() == Pong.MISCONF
+                ? master.withPreviousFailover(new PreviousFailover(t.now()))
+                : master;
     }
 }

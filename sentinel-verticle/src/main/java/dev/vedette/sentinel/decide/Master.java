@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param failover this sentinel's failover, or {@link Failover#NONE}
  * @param deposed the previous master until it reports role:slave, otherwise null
  * @param restart the last restart while its data-loss check is running, otherwise null
- * @param previousFailover the last failover caused by an error reply to PING, or null
+ * @param previousFailover the last failover caused by MISCONF, or null
  * @param quorum the state of quorum mode, or null if the mode is off
  */
 public record Master(
@@ -69,6 +69,24 @@ public record Master(
         return promoted != null && failover.state().compareTo(Failover.State.RECONF_SLAVES) >= 0
                 ? promoted
                 : node.address();
+    }
+
+    /**
+     * Returns this master as clients must see it. From the promotion on, the promoted replica is the master and the former master a
+     * replica, although the leader switches only after it has reconfigured the other replicas.
+     */
+    public Master asAnnounced() {
+        Replica promoted = replicas.get(currentAddress());
+        if (promoted == null) {
+            return this;
+        }
+        return with(d -> {
+            d.node = promoted.node();
+            d.down = DownState.UP;
+            d.replicas = replicas.without(promoted.address())
+                    .with(Replica.created(node.address(), failover.stateSinceMs())
+                            .with(node));
+        });
     }
 
     /** Returns the number of votes in a majority of all known sentinels, including this one. */

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.net.IpAddresses;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.Info;
@@ -48,7 +49,11 @@ public final class HostResolver {
      * @param allowed supplies the current value of resolve-hostnames
      */
     public HostResolver(Vertx vertx, BooleanSupplier allowed, Logger log) {
-        this(vertx, allowed, log, host -> InetAddress.getByName(host).getHostAddress());
+        this(
+                vertx,
+                allowed,
+                log,
+                host -> IpAddresses.canonical(InetAddress.getByName(host).getHostAddress()));
     }
 
     HostResolver(Vertx vertx, BooleanSupplier allowed, Logger log, Lookup lookup) {

@@ -1,6 +1,7 @@
 package dev.vedette.sentinel.observe;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.IpAddresses;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DatasetSummary;
 import dev.vedette.sentinel.decide.Info;
@@ -152,7 +153,8 @@ final class InfoReader implements InfoFields.Visitor {
         String host = legacy ? positional[0] : named.getOrDefault("ip", "");
         long port = number(named.getOrDefault("port", legacy ? positional[1] : ""));
         if (!host.isEmpty() && port > 0 && port <= 65535) {
-            replicas.add(Address.of(host, (int) port));
+            // Earlier releases list an IPv6 replica in brackets, which no client can use.
+            replicas.add(Address.of(host.startsWith("[") ? IpAddresses.canonical(host) : host, (int) port));
         }
     }
 

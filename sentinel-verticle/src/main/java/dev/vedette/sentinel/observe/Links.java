@@ -120,12 +120,6 @@ public final class Links {
         return client.connect(new Endpoint.Tcp(address.ip(), address.port(), address.host()));
     }
 
-    /** Returns true for "connection refused", and false for a timeout or an unreachable host. */
-    private static boolean isRefusal(Throwable failure) {
-        return failure instanceof ConnectException
-                && String.valueOf(failure.getMessage()).contains("Connection refused");
-    }
-
     /** Ignores the replies to the login: the reply to PING shows whether the instance accepts this sentinel. */
     private void handshake(LinkId link, Channel channel, Connection connection) {
         credentials
@@ -148,7 +142,7 @@ public final class Links {
         String reason = failure instanceof EOFException
                 ? "Server closed the connection"
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        events.accept(at -> new Event.LinkDown(at, link, channel, reason, isRefusal(failure)));
+        events.accept(at -> new Event.LinkDown(at, link, channel, reason, failure instanceof ConnectException));
     }
 
     private void forget(LinkId link, Channel channel, Attempt attempt) {

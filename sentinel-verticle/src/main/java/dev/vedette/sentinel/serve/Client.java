@@ -2,6 +2,7 @@ package dev.vedette.sentinel.serve;
 
 import dev.vedette.acl.AclClient;
 import dev.vedette.acl.User;
+import dev.vedette.net.IpAddresses;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.buffer.Buffer;
@@ -278,13 +279,6 @@ final class Client implements AclClient {
     }
 
     static String text(@Nullable SocketAddress address) {
-        if (address == null) {
-            return "?:0";
-        }
-        String host = address.hostAddress();
-        if (host == null) {
-            host = address.host();
-        }
-        return host != null && host.contains(":") ? "[" + host + "]:" + address.port() : host + ":" + address.port();
+        return address == null ? "?:0" : IpAddresses.withPort(address);
     }
 }

@@ -29,7 +29,8 @@ final class InstanceReplies {
         this.nowMs = access.nowMs();
     }
 
-    Reply master(Master master) {
+    Reply master(Master monitored) {
+        Master master = monitored.asAnnounced();
         DataNode node = master.node();
         List<String> flags = new ArrayList<>();
         addIf(flags, node.health().down(), "s_down");
@@ -65,7 +66,7 @@ final class InstanceReplies {
             fields.put("down-after-hint-milliseconds", master.settings().hintMs());
         }
         putIf(fields, "failover-emptied-master", master.settings().failoverEmptied() ? null : "no");
-        QuorumStatus quorum = access.quorum().status(master);
+        QuorumStatus quorum = access.quorum().status(monitored);
         if (!quorum.isOff()) {
             QuorumCommands.group(fields, "quorum-", quorum);
         }

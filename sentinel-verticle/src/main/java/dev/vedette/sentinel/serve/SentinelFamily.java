@@ -145,7 +145,7 @@ final class SentinelFamily {
     private void replicas(SentinelCall call, Master master) {
         List<Reply> all = new ArrayList<>();
         InstanceReplies replies = new InstanceReplies(access);
-        for (Replica replica : master.replicas()) {
+        for (Replica replica : master.asAnnounced().replicas()) {
             if (replica.reported().announced()) {
                 all.add(replies.replica(master, replica));
             }

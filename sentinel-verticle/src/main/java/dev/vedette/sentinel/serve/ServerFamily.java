@@ -265,7 +265,8 @@ final class ServerFamily {
             line(text, "sentinel_last_save_error", unsaved + " (this sentinel monitors but cannot vote)");
         }
         int number = 0;
-        for (Master master : state.masters()) {
+        for (Master monitored : state.masters()) {
+            Master master = monitored.asAnnounced();
             String status =
                     master.down().down() ? "odown" : master.node().health().down() ? "sdown" : "ok";
             line(
@@ -296,7 +297,8 @@ final class ServerFamily {
         State state = access.state();
         text.append("# Masters\r\n");
         int number = 0;
-        for (Master master : state.masters()) {
+        for (Master monitored : state.masters()) {
+            Master master = monitored.asAnnounced();
             Quorum quorum = Quorum.of(state, master);
             long replicasUp = 0;
             for (Replica replica : master.replicas()) {

@@ -125,6 +125,15 @@ class FailoverViabilityTest {
     // ------------------------------------------------------------------ other complaints
 
     @Test
+    void aSecondMasterThatIsStuckInAScriptIsReplacedToo() {
+        Cluster cluster = started();
+        cluster.node(6379).answer = Event.Pong.BUSY;
+        cluster.run(20_000).assertMaster(cluster.node(6380));
+        cluster.node(6380).answer = Event.Pong.BUSY;
+        cluster.run(30_000).assertMaster(cluster.node(6381));
+    }
+
+    @Test
     void replicasThatLoadArePromotedAsSoonAsTheyHaveLoaded() {
         Cluster cluster = started();
         cluster.node(6380).loading = true;

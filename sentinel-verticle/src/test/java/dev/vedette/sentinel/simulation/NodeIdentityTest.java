@@ -14,10 +14,13 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.LinkId.Channel;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Moment;
+import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.Sentinel;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +53,32 @@ class NodeIdentityTest {
         assertEquals(NEW_IP.host(), master.node().address().host());
         assertTrue(master.replicas().has(Address.of(former.host(), former.port())));
         assertEquals(2, master.replicas().size());
+    }
+
+    @Test
+    void twoNodesMaySwapTheirIps() {
+        SimSentinel sentinel = cluster.sentinel(1);
+        sentinel.feed(at -> new Event.HostMoved(at, linkTo(6379), new Address("a", "10.9.9.1", 7000)));
+        sentinel.feed(at -> new Event.HostMoved(at, linkTo(6380), new Address("b", "10.9.9.2", 7000)));
+        Address a = new Address("a", "10.9.9.2", 7000);
+        Address b = new Address("b", "10.9.9.1", 7000);
+
+        // Each connection attempt reports the IP that the name has now.
+        for (Address resolved : List.of(a, b, a)) {
+            Address known = Stream.concat(
+                            Stream.of(cluster.master(1).node().address()),
+                            StreamSupport.stream(cluster.master(1).replicas().spliterator(), false)
+                                    .map(Replica::address))
+                    .filter(address -> address.host().equals(resolved.host()))
+                    .findFirst()
+                    .orElseThrow();
+            sentinel.feed(at -> new Event.HostMoved(at, new LinkId.ToNode(GROUP, known), resolved));
+        }
+
+        assertEquals(a, cluster.master(1).node().address());
+        assertEquals(
+                "b",
+                Objects.requireNonNull(cluster.master(1).nodeAt(b)).address().host());
     }
 
     @Test

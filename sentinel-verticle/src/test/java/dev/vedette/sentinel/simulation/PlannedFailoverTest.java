@@ -2,9 +2,11 @@ package dev.vedette.sentinel.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Failover;
+import dev.vedette.sentinel.decide.Master;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +147,17 @@ class PlannedFailoverTest {
         quick.run(1000).assertMaster(quick.node(6380));
         quick.world.writes.checkKeptBy(quick.node(6380));
         assertEquals(1, quick.world.invariants.promotions);
+    }
+
+    @Test
+    void repliesNameTheNewMasterWhileADeadReplicaDelaysTheEnd() {
+        cluster.node(6381).crash();
+        request(1).run(2000);
+        assertEquals(Failover.State.RECONF_SLAVES, cluster.master(1).failover().state());
+        Master announced = cluster.master(1).asAnnounced();
+        assertEquals(replica.address, announced.node().address());
+        assertTrue(announced.replicas().has(master.address));
+        assertFalse(announced.replicas().has(replica.address));
     }
 
     @Test

@@ -66,6 +66,10 @@ final class SimSentinel {
     /** Whether its file cannot be written. */
     boolean diskFull;
 
+    /** How long a save takes. Like the real queue, it delays all later effects except reports. */
+    long saveMs;
+
+    private long savingUntilMs;
     /** The effects of the last step. */
     List<Effect> lastEffects = List.of();
 
@@ -206,8 +210,16 @@ final class SimSentinel {
             }
             if (effects.get(i) instanceof Effect.Persist persist) {
                 unsaved = !save(persist.persisted());
+                savingUntilMs = Math.max(savingUntilMs, world.now()) + saveMs;
             } else if (unsaved) {
                 FailedSaveFilter.filter(effects.get(i)).ifPresent(this::carryOut);
+            } else if (saveMs > 0 && savingUntilMs >= world.now() && !(effects.get(i) instanceof Effect.Report)) {
+                Effect queued = effects.get(i);
+                world.in(savingUntilMs - world.now(), () -> {
+                    if (life == mine) {
+                        carryOut(queued);
+                    }
+                });
             } else {
                 carryOut(effects.get(i));
             }

@@ -3,13 +3,13 @@ package dev.vedette.store.connection;
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.IpAddresses;
 import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.Lookahead;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
@@ -164,9 +164,10 @@ final class Clients {
         }
         String remote = unixSocket
                 ? instance.config.getString("unixsocket") + ":0"
-                : ClientLine.address(socket.remoteAddress());
-        String local =
-                unixSocket ? instance.config.getString("unixsocket") + ":0" : ClientLine.address(socket.localAddress());
+                : IpAddresses.withPort(socket.remoteAddress());
+        String local = unixSocket
+                ? instance.config.getString("unixsocket") + ":0"
+                : IpAddresses.withPort(socket.localAddress());
         Channel channel = VertxInternals.channel(socket);
         ClientLimit.counted(registry.count());
         byte[] refusal = refusal(socket, unixSocket);

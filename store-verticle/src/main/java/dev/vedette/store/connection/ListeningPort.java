@@ -80,7 +80,7 @@ final class ListeningPort {
                         return null;
                     })
                     .recover(failure -> {
-                        if (bind.optional() && !isTaken(failure)) {
+                        if (bind.optional() && !isLocal(bind.host())) {
                             return Future.succeededFuture();
                         }
                         return Future.failedFuture(new IOException(
@@ -102,20 +102,20 @@ final class ListeningPort {
 
     private Future<NetServer> open(SocketAddress address, int tries) {
         return opener.apply(address).recover(failure -> {
-            if (tries == 0 || !isTaken(failure) || !left.contains(address.port())) {
+            if (tries == 0 || !left.contains(address.port()) || !isLocal(address.host())) {
                 return Future.failedFuture(failure);
             }
             return vertx.timer(TRY_MILLIS, TimeUnit.MILLISECONDS).compose(later -> open(address, tries - 1));
         });
     }
 
-    private static boolean isTaken(Throwable failure) {
-        return reason(failure).contains("in use");
+    /** Returns whether the host can be bound with any port. If so, a failure to bind it is due to the port. */
+    private static boolean isLocal(String host) {
+        return LocalPorts.isFree(host, 0);
     }
 
     private static String reason(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        return message.contains("in use") ? "Address already in use" : message.replaceFirst("^bind\\(.*: ", "");
+        return String.valueOf(failure.getMessage()).replaceFirst("^\\w+\\(.*: ", "");
     }
 
     /**
@@ -158,7 +158,7 @@ final class ListeningPort {
                 LocalPorts.probe(new InetSocketAddress(bind.host(), at));
                 any = true;
             } catch (IOException failure) {
-                if (!bind.optional() || isTaken(failure)) {
+                if (!bind.optional() || isLocal(bind.host())) {
                     log.log(
                             Level.WARNING,
                             "Could not create server TCP listening socket " + bind.shown() + ": " + reason(failure));

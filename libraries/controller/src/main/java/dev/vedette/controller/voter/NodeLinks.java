@@ -4,6 +4,7 @@ import dev.vedette.controller.Platform;
 import dev.vedette.controller.Transport;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.NodeReport;
+import java.net.ConnectException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,8 +128,7 @@ public final class NodeLinks {
 
         /** Returns true if no process listens at the address. */
         public boolean isPortClosed() {
-            return pollFailure != null
-                    && String.valueOf(pollFailure.getMessage()).contains("Connection refused");
+            return pollFailure instanceof ConnectException;
         }
 
         /** Returns why the node accepts no poll or no map, or null. */

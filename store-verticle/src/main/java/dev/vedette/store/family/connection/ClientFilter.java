@@ -2,6 +2,7 @@ package dev.vedette.store.family.connection;
 
 import dev.vedette.acl.User;
 import dev.vedette.commands.Errors;
+import dev.vedette.net.IpAddresses;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.client.ClientLine;
@@ -175,9 +176,6 @@ final class ClientFilter {
     }
 
     private static String ip(Session session) {
-        String address = session.connection().remoteAddress();
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')))
-                .replace("[", "")
-                .replace("]", "");
+        return IpAddresses.withoutPort(session.connection().remoteAddress());
     }
 }

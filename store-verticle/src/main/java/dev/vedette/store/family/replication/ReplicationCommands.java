@@ -22,6 +22,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.CopyIdentity;
+import dev.vedette.net.IpAddresses;
 import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -426,7 +427,7 @@ public final class ReplicationCommands {
     private static String host(Session session) {
         String announced = session.replica.announcedIp();
         String remote = session.connection().remoteAddress();
-        return announced != null && !announced.isEmpty() ? announced : remote.substring(0, remote.lastIndexOf(':'));
+        return announced != null && !announced.isEmpty() ? announced : IpAddresses.withoutPort(remote);
     }
 
     private void replconf(Call call) {

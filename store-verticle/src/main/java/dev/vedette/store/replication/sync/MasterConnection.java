@@ -2,13 +2,13 @@ package dev.vedette.store.replication.sync;
 
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.commands.Errors;
+import dev.vedette.net.IpAddresses;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.change.ByteQueue;
-import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
@@ -228,12 +228,12 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         NetSocket socket = dataset.replication.masterSocket();
         return socket == null
                 ? dataset.replication.masterHost() + ":" + dataset.replication.masterPort()
-                : ClientLine.address(socket.remoteAddress());
+                : IpAddresses.withPort(socket.remoteAddress());
     }
 
     @Override
     public String localAddress() {
         NetSocket socket = dataset.replication.masterSocket();
-        return socket == null ? "" : ClientLine.address(socket.localAddress());
+        return socket == null ? "" : IpAddresses.withPort(socket.localAddress());
     }
 }

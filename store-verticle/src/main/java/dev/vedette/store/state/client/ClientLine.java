@@ -6,7 +6,6 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.store.state.session.TrackingMode;
 import dev.vedette.store.state.session.Transaction;
-import io.vertx.core.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a client for CLIENT LIST, CLIENT INFO and ACL LOG, with the fields and order of Redis 7.4, then those that later versions
@@ -125,14 +124,5 @@ public final class ClientLine {
         if (set) {
             flags.append(letter);
         }
-    }
-
-    /** Formats an address as in CLIENT LIST, with IPv6 addresses in brackets. */
-    public static String address(SocketAddress address) {
-        String host = address.hostAddress();
-        if (host == null) {
-            host = address.host();
-        }
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.port();
     }
 }

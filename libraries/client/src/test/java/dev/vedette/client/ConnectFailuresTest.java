@@ -1,0 +1,34 @@
+package dev.vedette.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectFailuresTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "finishConnect(..) failed with error(-111): Verbindungsaufbau abgelehnt, 5000, true",
+        "finishConnect(..) failed with error(-110): Connection timed out, 1, false",
+        "connect(..) failed with error(-99): Cannot assign requested address, 1, false",
+        "Verbindungsaufbau abgelehnt: /127.0.0.1:1, 1, true",
+        "Die Wartezeit ist abgelaufen: /127.0.0.1:1, 7000, false"
+    })
+    void onlyARefusalKeepsItsType(String message, long millis, boolean refused) {
+        Throwable narrowed =
+                ConnectFailures.narrow(new ConnectException(message), TimeUnit.MILLISECONDS.toNanos(millis));
+        assertEquals(refused, narrowed instanceof ConnectException);
+        assertEquals(message, narrowed.getMessage());
+    }
+
+    @Test
+    void aShortTimeoutIsNoRefusal() {
+        assertFalse(ConnectFailures.narrow(new ConnectTimeoutException("late"), 1) instanceof ConnectException);
+    }
+}
