@@ -57,6 +57,16 @@ class ProbeIT {
     }
 
     @Test
+    void aSlotWithoutAnOwnerAndAKnownOutageAreNotWaitedFor() throws Exception {
+        assertTrue(
+                probe(_ -> "-CLUSTERDOWN Hash slot not served\r\n", probe -> probe.works(List.of("TYPE", Probe.KEY))));
+        assertTrue(probe(_ -> "-MASTERDOWN link\r\n", probe -> {
+            probe.acceptOutage();
+            return probe.query(LIST).isError();
+        }));
+    }
+
+    @Test
     void anUnfamiliarErrorIsNoRefusalIfItIsBriefOrAlsoHitsPing() throws Exception {
         for (String trouble : List.of("-ERR oops\r\n", ScriptedServer.CLOSE)) {
             AtomicInteger calls = new AtomicInteger();

@@ -54,14 +54,16 @@ class ImportTargetsIT extends ImportFixture {
         assertPrinted(tool, "has 1 key.");
         tool.follow(ToolRun.PUT_BACK);
         old.assertHeldBy(Side.of(target), "after the undo");
-        runImport(
-                1,
+        ToolRun repaired = runImport(
+                0,
                 "[5/5]",
                 (_, _) -> send(target, "SELECT 8;SET stray 1"),
                 target.address(),
                 "--from",
                 source.address(),
                 "--replace");
+        assertPrinted(repaired, "key \"stray\" in database 8 exists only on");
+        Side.of(source).contents().assertHeldBy(Side.of(target), "after the repair");
     }
 
     @ParameterizedTest

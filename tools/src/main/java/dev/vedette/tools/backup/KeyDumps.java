@@ -63,6 +63,9 @@ final class KeyDumps {
 
     /** Returns false if the key's value has no pages that hold its whole state and fit the budget. */
     private boolean readPaged(String key, ValueSize size, Receiver receiver) throws IOException, ToolException {
+        if (!server.works("TYPE", Probe.KEY)) {
+            return false;
+        }
         boolean watches = server.works("WATCH", Probe.KEY) && server.works("MULTI");
         for (int reads = 1; ; reads++) {
             String type = ServerReader.text(server.call("TYPE", key));

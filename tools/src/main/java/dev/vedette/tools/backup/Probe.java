@@ -33,6 +33,7 @@ public final class Probe implements AutoCloseable {
     private final Endpoint server;
     private final long timeoutMillisMax;
     private boolean queues;
+    private boolean acceptsOutage;
     private @Nullable RawConnection connection;
 
     public Probe(Connector connector, Endpoint server) {
@@ -50,6 +51,15 @@ public final class Probe implements AutoCloseable {
     public void queueOnly() {
         close();
         queues = true;
+    }
+
+    /** Returns errors of {@link ErrorKind#OUTAGE} at once from now on, for a server that is known to have one. */
+    public void acceptOutage() {
+        acceptsOutage = true;
+    }
+
+    private boolean isAcceptedOutage(ErrorKind kind) {
+        return acceptsOutage && kind == ErrorKind.OUTAGE;
     }
 
     /**
@@ -72,7 +82,14 @@ public final class Probe implements AutoCloseable {
                 throw ToolException.permanent(server + " requires authentication (" + error
                         + "); use --password-file, --password or REDISCLI_AUTH");
             }
-            if (kind == ErrorKind.REDIRECT || kind == ErrorKind.STATE || ErrorKind.isStandardRefusal(error)) {
+            // Like a redirection, this error shows that the command is available. The probe key's slot may never get an
+            // owner.
+            boolean unserved = error.startsWith("CLUSTERDOWN") && command.contains(KEY);
+            if (unserved
+                    || isAcceptedOutage(kind)
+                    || kind == ErrorKind.REDIRECT
+                    || kind == ErrorKind.STATE
+                    || ErrorKind.isStandardRefusal(error)) {
                 return new Reply.Error(error);
             }
             refusals = kind == ErrorKind.REFUSAL && isServing() ? refusals + 1 : 0;
@@ -89,7 +106,9 @@ public final class Probe implements AutoCloseable {
     /** Like {@link #send}, but every returned error means that the command is not available. */
     public Reply query(List<String> command) throws ToolException {
         Reply reply = send(command);
-        if (reply instanceof Reply.Error(String error) && ErrorKind.of(error) != ErrorKind.REFUSAL) {
+        if (reply instanceof Reply.Error(String error)
+                && ErrorKind.of(error) != ErrorKind.REFUSAL
+                && !isAcceptedOutage(ErrorKind.of(error))) {
             throw ToolException.failed(server + " refused " + command.getFirst() + ": " + error);
         }
         return reply;

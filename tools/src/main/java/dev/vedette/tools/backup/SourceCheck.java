@@ -106,6 +106,9 @@ record SourceCheck(Endpoint source, Probe probe, TemporaryServer vedette, Path d
                     "the source is a cluster node, and only this node was checked; check each master, then copy the data with"
                             + " 'vedette cluster import TARGET --from " + source + "'");
         }
+        if (info.text("master_link_status").equals("down")) {
+            probe.acceptOutage();
+        }
         if (info.text("role").equals("slave")) {
             report.note("the source is a replica, so the commands of its master's clients were not checked");
         }

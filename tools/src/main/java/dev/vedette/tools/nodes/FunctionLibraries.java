@@ -1,6 +1,7 @@
 package dev.vedette.tools.nodes;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.Probe;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
@@ -33,9 +34,9 @@ public record FunctionLibraries(Map<String, String> code) {
     public static FunctionLibraries ofNewcomers(NodeConnections nodes, List<NodeAddress> servers) throws ToolException {
         Map<String, String> code = new TreeMap<>();
         for (NodeAddress server : servers) {
-            parse(nodes.queryIfAllowed(server, "FUNCTION", "LIST", "WITHCODE"))
-                    .code
-                    .forEach(code::putIfAbsent);
+            try (Probe probe = nodes.probe(server)) {
+                parse(probe.send(List.of("FUNCTION", "LIST", "WITHCODE"))).code.forEach(code::putIfAbsent);
+            }
         }
         return new FunctionLibraries(code);
     }

@@ -27,6 +27,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -238,10 +239,10 @@ final class Destination {
     long keys() throws ToolException {
         long keys = 0;
         for (Member master : target.masters()) {
-            MasterContents now = MasterContents.of(nodes, master);
+            Map<String, Long> counts = NodeConnections.keysByDatabase(nodes.info(master.address()));
             keys += target.takesAllDatabases()
-                    ? now.keys()
-                    : NodeConnections.keysByDatabase(now.info()).getOrDefault("db0", 0L);
+                    ? counts.values().stream().mapToLong(Long::longValue).sum()
+                    : counts.getOrDefault("db0", 0L);
         }
         return keys;
     }

@@ -44,6 +44,10 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
 
     /** Returns the numbers of the databases that have keys. */
     public List<Integer> databases() {
+        return databases(info);
+    }
+
+    public static List<Integer> databases(InfoFields info) {
         return NodeConnections.keysByDatabase(info).keySet().stream()
                 .map(name -> Integer.valueOf(name.substring("db".length())))
                 .toList();

@@ -182,7 +182,7 @@ public final class StagedDatabases {
                 run(master.address(), server, deletions());
                 // The server may still be reading the last commands of the closed writer.
                 nodes.pause(SETTLE_MILLIS);
-                if (Collections.disjoint(MasterContents.of(nodes, master).databases(), spares.values())) {
+                if (Collections.disjoint(MasterContents.databases(nodes.info(master.address())), spares.values())) {
                     return true;
                 }
             }
