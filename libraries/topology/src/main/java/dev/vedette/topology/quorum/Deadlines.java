@@ -20,6 +20,20 @@ record Deadlines(ReplicaLimits limits, Shard shard, int copies) {
                 2 * quorumMs(replicas, null, progress -> progress.latency().usualMs()));
     }
 
+    /**
+     * Returns the time after which an unresponsive replica is removed. The timeout starts when the other replicas have acknowledged, so
+     * that the second of two equally slow disks stays.
+     */
+    long removeAfterMs(Map<Copy, Progress> replicas, Copy replica) {
+        return timeoutMs(replicas)
+                + Math.max(
+                        0,
+                        quorumMs(
+                                replicas,
+                                replica,
+                                progress -> progress.latency().lastMs()));
+    }
+
     /** Returns the time after which this replica's acknowledgement is slow. */
     long slowAfterMs(Map<Copy, Progress> replicas, Copy replica, long nowMs) {
         long othersMs = quorumMs(replicas, replica, progress -> progress.delayMs(nowMs));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,12 @@ final class InSyncRules {
                 responsive.and(progress -> spare < 0 || !progress.latency().slow()),
                 streamEnd);
         if (proposal == null) {
-            proposal = propose(replicas, shard, responsive, spare);
+            proposal = propose(
+                    replicas,
+                    shard,
+                    (copy, progress) -> !responsive.test(progress)
+                            && !progress.responsive(nowMs, deadlines.removeAfterMs(replicas, copy)),
+                    spare);
         }
 
         long lowest = streamEnd;
@@ -123,14 +129,14 @@ final class InSyncRules {
      * because the master itself may be the one that is cut off. Removes at most {@code spare} slow members.
      */
     private static MapChange.@Nullable SetInSync propose(
-            Map<Copy, Progress> replicas, Shard shard, Predicate<Progress> responsive, int spare) {
+            Map<Copy, Progress> replicas, Shard shard, BiPredicate<Copy, Progress> overdue, int spare) {
         List<Copy> added = new ArrayList<>(0);
         List<Copy> unresponsive = new ArrayList<>(0);
         List<Copy> slow = new ArrayList<>(0);
         replicas.forEach((copy, progress) -> {
             if (progress.candidate() && progress.acked() >= progress.joinOffset()) {
                 added.add(copy);
-            } else if (!responsive.test(progress) && shard.inSync().contains(copy)) {
+            } else if (overdue.test(copy, progress) && shard.inSync().contains(copy)) {
                 unresponsive.add(copy);
             } else if (progress.latency().slow()
                     && slow.size() < spare

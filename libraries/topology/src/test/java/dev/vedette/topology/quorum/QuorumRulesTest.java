@@ -58,8 +58,9 @@ class QuorumRulesTest {
     @Test
     void anUnresponsiveReplicaIsRemovedAfterHalfASecond() {
         leadThreeCopies();
-        nowMs = 499;
         handle(new QuorumEvent.Acked(P, 5, 200));
+        nowMs = 499;
+        handle(new QuorumEvent.Tick());
         assertEquals(List.of(), state.proposals());
         nowMs = 500;
         handle(new QuorumEvent.Tick());
@@ -68,6 +69,20 @@ class QuorumRulesTest {
         commitProposals();
         assertEquals(200, state.committed());
         assertNull(state.blocker());
+    }
+
+    @Test
+    void theTimeoutForRemovalStartsWhenTheOtherReplicaHasAcknowledged() {
+        leadThreeCopies();
+        nowMs = 600;
+        handle(new QuorumEvent.Acked(P, 5, 200));
+        nowMs = 1099;
+        handle(new QuorumEvent.Tick());
+        assertEquals(List.of(), state.proposals());
+        nowMs = 1100;
+        handle(new QuorumEvent.Tick());
+        commitProposals();
+        assertEquals(List.of(M.copy(), P), map.onlyShard().inSync());
     }
 
     @Test
