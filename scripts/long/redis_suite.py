@@ -2,7 +2,8 @@
 """Runs a part of Redis's Tcl test suite, unchanged, against the built checkout, and prints its rows for the manual.
 
 Usage: scripts/with-peers.sh scripts/long/redis_suite.py REDIS_SOURCE_DIRECTORY PART|FILE...
-Fails if a file does not finish, or has more failures than docs/reference/redis-suite.md lists. Logs go to target/redis-suite.
+Fails if a file does not finish, if a test fails that passes with the last release, or if a file has more failures than
+docs/reference/redis-suite.md lists. Logs go to target/redis-suite.
 """
 import os
 import re
@@ -11,12 +12,15 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 LOGS = ROOT / "target/redis-suite"
+LAST_RELEASE = "2b06c35"
 PARALLEL_FILES = 3
 PARTS = {
     "types": [f"unit/type/{name}" for name in "hash hash-field-expire incr increx list list-3 set stream stream-cgroups".split()]
@@ -29,18 +33,24 @@ PARTS = {
 
 class Outcome(NamedTuple):
     passed: int
-    failed: int
+    failed: list[str]
     finished: bool
 
 
 def parse(log: str) -> Outcome:
-    """Counts the results in the output of runtest or runtest-sentinel."""
+    """Counts the passed tests in the output of runtest or runtest-sentinel, and names the failed ones."""
+    failures = re.findall(r"^\[err\]: (.*?)(?: in tests/\S+)?$|^(?:\d\d:\d\d:\d\d> )?(.*?)(?:: )?FAILED: ", log, re.MULTILINE)
     return Outcome(len(re.findall(r"^\[ok\]: |(?:^|: |/\d+ )OK$", log, re.MULTILINE)),
-                   len(re.findall(r"^\[err\]: |FAILED: ", log, re.MULTILINE)),
+                   ["".join(name) for name in failures],
                    bool(re.search(r"The End|GOOD! No errors|test\(s\) failed", log)) and "[TIMEOUT]" not in log)
 
 
-def lay_out(source: Path, work: Path) -> None:
+def new_failures(outcome: Outcome, released: Outcome) -> list[str]:
+    """Returns the tests that fail more often than with the release. Names are not unique."""
+    return sorted(Counter(outcome.failed) - Counter(released.failed))
+
+
+def lay_out(source: Path, work: Path, build: Path) -> None:
     """Copies the tests, and puts Vedette's servers and Redis 8.8's clients where the tests expect their programs."""
     shutil.copytree(source / "tests", work / "tests")
     (work / "src").mkdir()
@@ -49,17 +59,17 @@ def lay_out(source: Path, work: Path) -> None:
     # The suite's own pidfile is that of an installed Redis.
     for name, options in ("server", "--warm-up no --pidfile redis.pid"), ("sentinel", ""):
         shim = work / f"src/redis-{name}"
-        shim.write_text(f'#!/bin/sh\nexec {shlex.quote(f"{ROOT}/bin/vedette-{name}")} "$@" {options}\n')
+        shim.write_text(f'#!/bin/sh\nexec {shlex.quote(f"{build}/bin/vedette-{name}")} "$@" {options}\n')
         shim.chmod(0o755)
 
 
-def run_file(source: Path, index: int, name: str) -> Outcome:
+def run_file(source: Path, index: int, name: str, build: Path = ROOT) -> Outcome:
     command = [f"{source}/runtest-sentinel"] if name == "sentinel" else [
         f"{source}/runtest", "--single", name, "--durable", "--tags", "-slow -large-memory", "--clients", "1", "--timeout", "180",
         "--baseport", str(11100 + 400 * index), "--portcount", "300"]
-    log = LOGS / f"{Path(name).name}.log"
+    log = LOGS / f"{Path(name).name}{'' if build == ROOT else '-released'}.log"
     with tempfile.TemporaryDirectory(prefix="redis-suite-") as work, log.open("w") as output:
-        lay_out(source, Path(work))
+        lay_out(source, Path(work), build)
         subprocess.run(command, cwd=work, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
                        env={**os.environ, "TERM": "dumb", "VEDETTE_JAVA_OPTS": "-XX:TieredStopAtLevel=1"})
     return parse(log.read_text(errors="replace"))
@@ -77,14 +87,19 @@ def main() -> None:
     print(f"Vedette {commit}\n\n| File | Passed | Failed |\n|---|--:|--:|", flush=True)
     problems = []
     with ThreadPoolExecutor(PARALLEL_FILES) as pool:
-        runs = {Path(name).name: pool.submit(run_file, source, index, name) for index, name in enumerate(names)}
-        for name, run in runs.items():
-            outcome = run.result()
-            print(f"| `{name}` | {outcome.passed} | {outcome.failed} |", flush=True)
-            if not outcome.finished or not outcome.passed:
-                problems.append(f"{name} did not finish")
-            elif outcome.failed > known_failures.get(name, 0):
-                problems.append(f"{name} has more failures than the manual lists")
+        outcomes = dict(zip(names, pool.map(partial(run_file, source), range(len(names)), names)))
+        failing = [name for name in names if outcomes[name].failed]
+        if failing:
+            build = ROOT / subprocess.check_output([ROOT / "scripts/build-commit.sh", LAST_RELEASE], text=True).strip()
+            for name, released in zip(failing, pool.map(partial(run_file, source, build=build), range(len(failing)), failing)):
+                problems += [f"{name}: fails here, but not with {LAST_RELEASE}: {test}" for test in new_failures(outcomes[name], released)]
+    for path, outcome in outcomes.items():
+        name = Path(path).name
+        print(f"| `{name}` | {outcome.passed} | {len(outcome.failed)} |", flush=True)
+        if not outcome.finished or not outcome.passed:
+            problems.append(f"{name} did not finish")
+        elif len(outcome.failed) > known_failures.get(name, 0):
+            problems.append(f"{name} has more failures than the manual lists")
     if problems:
         sys.exit("\n".join([*problems, f"Logs: {LOGS}"]))
 

@@ -88,8 +88,14 @@ class RoundsTest(unittest.TestCase):
         self.assertTrue(guards)
         self.assertEqual(set(), guards - {name for name, text in self.sources if "\n@LongRound" not in text})
 
+    def test_failures_of_redis_suite_are_compared_by_name(self):
+        released = redis_suite.parse("[err]: old in tests/a.tcl\n[err]: twice in tests/a.tcl\n10:00:01> Reboot: FAILED: late\n")
+        current = redis_suite.parse("[err]: twice in tests/a.tcl\n[err]: twice in tests/a.tcl\n11:30:00> Reboot: FAILED: later\n")
+        self.assertEqual(["twice"], redis_suite.new_failures(current, released))
+        self.assertEqual(["old"], redis_suite.new_failures(released, current))
+
     def test_a_file_of_redis_suite_must_reach_its_end(self):
         started = "[ok]: first (1 ms)\n[err]: second\n"
-        self.assertEqual((1, 1, True), redis_suite.parse(started + "The End\n*** [err]: second\n"))
+        self.assertEqual((1, ["second"], True), redis_suite.parse(started + "The End\n*** [err]: second\n"))
         self.assertFalse(redis_suite.parse(started + "[exception]: I/O error\n").finished)
         self.assertFalse(redis_suite.parse(started + "[TIMEOUT]: clients\nThe End\n").finished)

@@ -77,7 +77,7 @@ def programs() -> Iterator[Unit]:
                            "build", "namespaces")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
-    for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee").split():
+    for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee 2b06c35").split():
         yield Unit(f"upgrade/{commit}", f"scripts/test-upgrade.sh {commit}", "build")
 
 
