@@ -19,8 +19,10 @@
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -74,10 +74,7 @@ shrink_group() {
   [ "${needed:-0}" -le ${#nodes[@]} ] || refuse "writes need at least $needed servers. Shrink in smaller steps, or lower write-quorum first"
   await "the pods that stay are ready and in sync" staying_pods_are_ready
 
-  for host in $leaving_servers; do
-    query "$host" CONFIG SET replica-priority 0 > /dev/null || note "$host does not reply"
-  done
-  await "the master is on a pod that stays" move_master
+  await "the master is on a pod that stays" move_master "$leaving_servers"
 
   [ -n "$leaving_sentinels" ] || return 0
   for host in "${sentinels[@]}"; do
@@ -102,17 +99,21 @@ staying_pods_are_ready() {
   done
 }
 
-# Succeeds if the master stays. Otherwise requests a failover, once the sentinel knows the new priorities.
+# move_master LEAVING: succeeds if the master stays. Otherwise requests a failover to a pod that stays.
 move_master() {
-  local current host priority flags
+  local current host reply targets=()
   current=$(master ${#sentinels[@]}) || fail "the sentinels disagree on the master"
   if [ -z "$(surplus "${nodes[@]}" <<< "$current")" ]; then
     [[ $(query "${current% *}" ROLE) == master* ]]
     return
   fi
-  while read -r host flags priority; do
-    [ "$flags" != slave ] || [ "$priority" = 0 ] || [ -z "$(surplus "${nodes[@]}" <<< "$host")" ] || fail "$host could be promoted"
-  done < <(query_sentinel "${sentinels[0]}" REPLICAS "$family" | field 'ip|flags|slave-priority' | paste - - -)
-  query_sentinel "${sentinels[0]}" FAILOVER "$family"
+  for host in "${nodes[@]}"; do targets+=(TO "$host" "$port"); done
+  reply=$(query_sentinel "${sentinels[0]}" FAILOVER "$family" "${targets[@]}")
+  # This runs before an upgrade, so the sentinel may be too old to accept TO.
+  if [[ $reply == *'wrong number of arguments'* ]]; then
+    for host in $1; do query "$host" CONFIG SET replica-priority 0 > /dev/null; done
+    reply=$(query_sentinel "${sentinels[0]}" FAILOVER "$family")
+  fi
+  echo "$reply"
   return 1
 }

@@ -81,6 +81,7 @@ class ReplicationVerticleIT {
     private void replyAsStore(Message<ToStore> message) {
         switch (message.body()) {
             case ToStore.StopApplying _ -> message.reply(START, LocalCodec.OPTIONS);
+            case ToStore.MayKeepWrites _ -> message.reply(true);
             case ToStore.KeepData _ -> message.reply(null);
             case ToStore.LoadSnapshot snapshot -> {
                 StreamIdentity loaded = StreamIdentity.fresh(snapshot.replid(), snapshot.offset());

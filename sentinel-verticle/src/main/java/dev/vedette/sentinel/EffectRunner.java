@@ -110,6 +110,11 @@ final class EffectRunner {
             case Effect.HandOver order ->
                 nodeCommands.handOver(
                         order, reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
+            case Effect.PauseWrites order ->
+                nodeCommands.pauseWrites(
+                        order,
+                        offset -> decider.submit(at -> new Event.WritesPaused(at, order.link(), offset)),
+                        reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
             case Effect.Promote order -> quorum.promote(order);
             case Effect.ScriptKill kill -> nodeCommands.killScript(kill.link());
         }

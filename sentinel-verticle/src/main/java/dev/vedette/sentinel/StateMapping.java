@@ -1,5 +1,6 @@
 package dev.vedette.sentinel;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.config.SentinelSettings.Master;
 import dev.vedette.sentinel.decide.Address;
@@ -78,7 +79,7 @@ final class StateMapping {
                         .toList());
     }
 
-    private static SentinelSettings.Address toSettings(Address address, Rules rules) {
-        return new SentinelSettings.Address(address.shown(rules), address.port());
+    private static HostPort toSettings(Address address, Rules rules) {
+        return new HostPort(address.shown(rules), address.port());
     }
 }

@@ -144,7 +144,7 @@ public final class ConsoleVerticle extends VerticleBase {
             showSoon();
         });
         ClusterBus.Subscription events = bus.subscribe(SentinelEvent.ADDRESS, SentinelEvent.class, event -> {
-            cluster.recordEvent(event, System.currentTimeMillis());
+            cluster.recordBusEvent(event, System.currentTimeMillis());
             showSoon();
         });
         ClusterBus.Subscription switches = bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, news -> {

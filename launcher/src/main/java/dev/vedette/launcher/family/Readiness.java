@@ -1,5 +1,6 @@
 package dev.vedette.launcher.family;
 
+import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.socket.Frame;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Checks the readiness of a plan's nodes. Every method sends new queries and blocks for the replies. */
@@ -180,9 +180,8 @@ final class Readiness {
     }
 
     private static long onlineReplicas(InfoFields info) {
-        return LongStream.range(0, info.number("connected_slaves", 0))
-                .filter(i ->
-                        "online".equals(InfoFields.parts(info.text("slave" + i)).get("state")))
+        return ListedReplica.allIn(info).stream()
+                .filter(ListedReplica::isOnline)
                 .count();
     }
 }

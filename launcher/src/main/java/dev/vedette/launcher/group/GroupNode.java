@@ -191,7 +191,7 @@ public final class GroupNode {
                 log,
                 status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
         ShutdownHandover handover =
-                new ShutdownHandover(sentinelVertx, options.peers(), access.serverPort(), exchange, forwarder);
+                new ShutdownHandover(sentinelVertx, options.peers(), options.masterName(), exchange, forwarder);
         stopServer = signal -> handover.run(node.store())
                 .onFailure(cause -> log.log(Level.WARNING, "Stopping without a handover: " + cause.getMessage()))
                 .transform(_ -> node.shutdown(signal));

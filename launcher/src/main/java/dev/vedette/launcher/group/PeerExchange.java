@@ -77,30 +77,29 @@ final class PeerExchange {
                 List.of("INFO", "sentinel"),
                 List.of("SENTINEL", "MASTER", name),
                 List.of("SENTINEL", "REPLICAS", name));
-        return client.query(Endpoint.of(host, options.sentinelPort()), access.sentinelLogin(), commands, TIMEOUT_MILLIS)
-                .compose(replies -> {
-                    for (Reply reply : replies) {
-                        if (reply instanceof Reply.Error(String error) && !error.contains("No such master")) {
-                            return Future.failedFuture(error);
-                        }
-                    }
-                    InfoFields info = fields(replies.getFirst());
-                    boolean witness = info.number("node_witness", 0) == 1;
-                    DataSummary initial = DataSummary.parse(info.text("node_initial_data"));
-                    GroupView group = replies.get(1).isError() ? null : group(info, replies.get(1), replies.get(2));
-                    Future<Boolean> empty = witness || info.number("node_serving", 1) == 0
-                            ? Future.succeededFuture(initial.isEmpty())
-                            : isServerEmpty(host);
-                    return empty.map(isEmpty -> new PeerReport(
-                            host,
-                            info.text("node_settings"),
-                            witness,
-                            info.text("node_run_id"),
-                            info.text("node_seen"),
-                            initial,
-                            isEmpty,
-                            group));
-                });
+        return querySentinel(host, commands, TIMEOUT_MILLIS).compose(replies -> {
+            for (Reply reply : replies) {
+                if (reply instanceof Reply.Error(String error) && !error.contains("No such master")) {
+                    return Future.failedFuture(error);
+                }
+            }
+            InfoFields info = fields(replies.getFirst());
+            boolean witness = info.number("node_witness", 0) == 1;
+            DataSummary initial = DataSummary.parse(info.text("node_initial_data"));
+            GroupView group = replies.get(1).isError() ? null : group(info, replies.get(1), replies.get(2));
+            Future<Boolean> empty = witness || info.number("node_serving", 1) == 0
+                    ? Future.succeededFuture(initial.isEmpty())
+                    : isServerEmpty(host);
+            return empty.map(isEmpty -> new PeerReport(
+                    host,
+                    info.text("node_settings"),
+                    witness,
+                    info.text("node_run_id"),
+                    info.text("node_seen"),
+                    initial,
+                    isEmpty,
+                    group));
+        });
     }
 
     private Future<Boolean> isServerEmpty(String host) {
@@ -110,7 +109,11 @@ final class PeerExchange {
                 .otherwise(false);
     }
 
-    Future<List<Reply>> queryServer(String host, List<List<String>> commands) {
+    Future<List<Reply>> querySentinel(String host, List<List<String>> commands, int timeoutMillis) {
+        return client.query(Endpoint.of(host, options.sentinelPort()), access.sentinelLogin(), commands, timeoutMillis);
+    }
+
+    private Future<List<Reply>> queryServer(String host, List<List<String>> commands) {
         return client.query(Endpoint.of(host, access.serverPort()), access.serverLogin(), commands, TIMEOUT_MILLIS);
     }
 

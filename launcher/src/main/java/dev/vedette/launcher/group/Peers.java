@@ -1,5 +1,6 @@
 package dev.vedette.launcher.group;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.net.LocalPorts;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -60,8 +61,7 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
 
     /** Gives each spelling of a host the same text. */
     static String normalize(String host) {
-        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host.strip());
-        return literal == null ? host.strip().toLowerCase(Locale.ROOT) : NetUtil.toAddressString(literal);
+        return HostPort.canonical(host.strip()).toLowerCase(Locale.ROOT);
     }
 
     boolean hasNames() {

@@ -2,62 +2,77 @@ package dev.vedette.launcher.group;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.forward.Forwarder;
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.store.StoreVerticle;
+import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Hands a stopping master's role to the peer with the best {@code replica-priority}. A plain FAILOVER could choose any replica. */
-record ShutdownHandover(Vertx vertx, Peers peers, int port, PeerExchange exchange, Forwarder forwarder) {
+/** Hands a stopping master's role over with SENTINEL FAILOVER, so that the successor is ranked as in any other failover. */
+record ShutdownHandover(Vertx vertx, Peers peers, String masterName, PeerExchange exchange, Forwarder forwarder) {
 
-    private static final long LIMIT_MILLIS = 5000;
+    private static final int LIMIT_MILLIS = 6000;
+
+    /** A sentinel takes this long to notice a replica that has just returned. */
+    private static final long REFUSAL_MILLIS = 1000;
+
     private static final long POLL_MILLIS = 50;
 
     /** Succeeds when the forwarder follows another master, and otherwise fails with the reason. */
     Future<Void> run(StoreVerticle store) {
+        return request(store, System.nanoTime());
+    }
+
+    private Future<Void> request(StoreVerticle store, long startNanos) {
         if (isReplaced()) {
             return Future.succeededFuture();
         }
-        Map<String, Future<Long>> priorities = new TreeMap<>();
-        peers.hosts().forEach(host -> priorities.put(host, priority(host)));
-        return Future.join(List.copyOf(priorities.values()))
-                .compose(_ -> priorities.entrySet().stream()
-                        .filter(peer -> peer.getValue().result() > 0)
-                        .min(Comparator.comparing(peer -> peer.getValue().result()))
-                        .map(peer -> failOver(store, peer.getKey()))
-                        .orElse(Future.failedFuture("no other node has a replica that is in sync")));
-    }
-
-    /** Returns 0 for a host that must not be promoted. */
-    private Future<Long> priority(String host) {
-        return exchange.queryServer(host, List.of(List.of("INFO", "replication")))
-                .map(replies -> PeerExchange.fields(replies.getFirst()))
-                .map(info -> info.text("master_link_status").equals("up") && info.number("quorum_in_sync_self", 1) == 1
-                        ? info.number("slave_priority", 0)
-                        : 0)
-                .otherwise(0L);
-    }
-
-    private Future<Void> failOver(StoreVerticle store, String host) {
-        String command = "FAILOVER TO " + host + " " + port + " TIMEOUT " + LIMIT_MILLIS;
-        return store.administer(List.of(List.of(command.split(" "))))
+        // The forwarder may know no master yet. A replica must not cause a failover.
+        return store.administer(List.of(List.of("ROLE")))
                 .timeout(LIMIT_MILLIS, TimeUnit.MILLISECONDS)
-                .compose(reply -> reply.toString().startsWith("+OK")
-                        ? awaitOtherMaster(LIMIT_MILLIS)
-                        : Future.failedFuture(reply.toString().strip()));
+                .compose(role -> role.toString().startsWith("*3\r\n$6\r\nmaster")
+                        ? askSentinels(0, startNanos)
+                        : Future.succeededFuture(ReplyValues.error("this server is not the master")))
+                .compose(reply -> {
+                    if (!(reply instanceof Reply.Error(String error))) {
+                        return awaitOtherMaster(startNanos);
+                    }
+                    return hasPassed(error.startsWith("INPROG") ? LIMIT_MILLIS : REFUSAL_MILLIS, startNanos)
+                            ? Future.failedFuture(error)
+                            : vertx.timer(POLL_MILLIS).compose(_ -> request(store, startNanos));
+                });
     }
 
-    private Future<Void> awaitOtherMaster(long millis) {
+    /** Starts with this node's sentinel, and skips one that is unreachable, is not a voter or cannot save. */
+    private Future<Reply> askSentinels(int skipped, long startNanos) {
+        List<String> hosts = peers.hosts();
+        String host = hosts.get((hosts.indexOf(peers.self()) + skipped) % hosts.size());
+        // The reply waits for the sentinel's disk. A second request after a shorter timeout could depose the successor.
+        return exchange.querySentinel(host, List.of(List.of("SENTINEL", "FAILOVER", masterName)), LIMIT_MILLIS)
+                .map(List::getFirst)
+                .transform(result -> {
+                    boolean unable = result.failed()
+                            || (result.result() instanceof Reply.Error(String error)
+                                    && !error.matches("(INPROG|NOGOODSLAVE).*"));
+                    return unable && skipped + 1 < hosts.size() && !isReplaced() && !hasPassed(LIMIT_MILLIS, startNanos)
+                            ? askSentinels(skipped + 1, startNanos)
+                            : Future.future(reply -> reply.handle(result));
+                });
+    }
+
+    private Future<Void> awaitOtherMaster(long startNanos) {
         if (isReplaced()) {
             return Future.succeededFuture();
         }
-        return millis <= 0
+        return hasPassed(LIMIT_MILLIS, startNanos)
                 ? Future.failedFuture("the failover has not finished in time")
-                : vertx.timer(POLL_MILLIS).compose(_ -> awaitOtherMaster(millis - POLL_MILLIS));
+                : vertx.timer(POLL_MILLIS).compose(_ -> awaitOtherMaster(startNanos));
+    }
+
+    private static boolean hasPassed(long millis, long startNanos) {
+        return System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     private boolean isReplaced() {

@@ -3,6 +3,7 @@ package dev.vedette.acl;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandSpec;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * combined. All strings are Latin-1, one byte per char.
  */
 public final class User {
+
+    private static final String HELLO_CHANNEL = "__sentinel__:hello";
+
+    /** A user needs one of these to publish a hello. The first two are a server's commands, and the others a sentinel's. */
+    private static final List<String> RECONFIGURING_COMMANDS =
+            List.of("slaveof", "replicaof", "sentinel|is-master-down-by-addr", "sentinel|monitor");
 
     private static final long USER_BYTES = 300;
     private static final long PASSWORD_BYTES = 150;
@@ -134,12 +141,33 @@ public final class User {
         for (Selector selector : selectors) {
             Selector.Failure failure = selector.check(command, args, database, databaseCount);
             if (failure == null) {
-                return null;
+                return isHello(command, args) && !mayReconfigure(database)
+                        ? new Denial(Denial.Reason.CHANNEL, 1, HELLO_CHANNEL, name)
+                        : null;
             }
             furthest = furthest == null || failure.isMoreSpecificThan(furthest) ? failure : furthest;
         }
         int argument = Objects.requireNonNull(furthest).argument();
         return new Denial(furthest.reason(), argument, argument == 0 ? command.fullName() : args.latin(argument), name);
+    }
+
+    private static boolean isHello(CommandSpec<?> command, Args args) {
+        return args.count() == 3
+                && args.length(1) == HELLO_CHANNEL.length()
+                && args.latin(1).equals(HELLO_CHANNEL)
+                && command.fullName().equals("publish");
+    }
+
+    /** A hello can move the master, add a voter, and make a sentinel send its passwords to any address. */
+    private boolean mayReconfigure(int database) {
+        for (String name : RECONFIGURING_COMMANDS) {
+            CommandSpec<?> command = table.declared(name);
+            if (command != null
+                    && check(command, Args.of(ByteText.bytes(List.of(name.split("\\|")))), database) == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns true if a selector that allows the command also allows reading all keys. */

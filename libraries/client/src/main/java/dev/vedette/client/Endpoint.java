@@ -1,5 +1,6 @@
 package dev.vedette.client;
 
+import dev.vedette.net.HostPort;
 import java.nio.file.Path;
 
 /** The address of a server or sentinel. {@code toString} formats it for messages. */
@@ -18,7 +19,7 @@ public sealed interface Endpoint {
     record Tcp(String host, int port, String tlsName) implements Endpoint {
         @Override
         public String toString() {
-            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+            return new HostPort(host, port).bracketed();
         }
     }
 

@@ -16,6 +16,13 @@ public interface Transport {
     /** A request or reply without content. */
     record Empty() {}
 
+    /** The failure of a request to an address at which no process listens. */
+    final class PortClosed extends Exception {
+        public PortClosed(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
     /** The peer has rejected the request or the login, so an immediate retry is pointless. */
     final class Refused extends Exception {
         public Refused(String reason) {

@@ -14,6 +14,7 @@ import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -31,6 +32,8 @@ final class DataGuard {
             super(line, null, false, false);
         }
     }
+
+    private static final long NOT_ADMITTED = -1;
 
     private final NodeServices node;
     private String lastSaved = "";
@@ -141,8 +144,11 @@ final class DataGuard {
         List<ByteBuf> lost = backlog.slices(begin, backlog.end());
         String name = LostWritesFile.name(mine.replid(), begin + 1);
         Path file = Path.of(config.directory(), name);
-        return node.vertx()
-                .executeBlocking(() -> LostWritesFile.write(file, buffers(before), buffers(lost)))
+        return node.store()
+                .<Boolean>ask(new ToStore.MayKeepWrites(mine.offset() - begin))
+                .compose(admitted -> admitted
+                        ? node.vertx().executeBlocking(() -> write(file, buffers(before), buffers(lost)), false)
+                        : Future.succeededFuture(NOT_ADMITTED))
                 .transform(saved -> {
                     before.forEach(ByteBuf::release);
                     lost.forEach(ByteBuf::release);
@@ -154,8 +160,24 @@ final class DataGuard {
                     } else if (saved.result() > 0) {
                         reportSaved(name, saved.result(), begin + 1, mine.offset());
                     }
-                    return Future.succeededFuture(saved.succeeded() && begin == from);
+                    return Future.succeededFuture(saved.succeeded() && saved.result() != NOT_ADMITTED && begin == from);
                 });
+    }
+
+    /** Runs on a worker thread. Synchronized, because a retried sync writes the same file. */
+    private synchronized long write(Path file, List<Buffer> before, List<Buffer> lost) throws IOException {
+        long writes = LostWritesFile.write(file, before, lost);
+        try {
+            for (Path deleted : LostWritesFile.deleteOldest(file)) {
+                node.log().log(
+                        WARNING,
+                        "Deleted " + deleted.getFileName() + ", because only the newest " + LostWritesFile.FILES_MAX
+                                + " lost-writes files are kept.");
+            }
+        } catch (IOException failure) {
+            node.log().log(WARNING, "Could not delete the oldest lost-writes files: " + reason(failure));
+        }
+        return writes;
     }
 
     private void reportSaved(String name, long writes, long firstOffset, long lastOffset) {

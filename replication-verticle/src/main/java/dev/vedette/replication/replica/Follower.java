@@ -8,7 +8,7 @@ import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToReplication.TailWanted;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.replication.replica.MasterLink.Promotion;
 import dev.vedette.wire.bus.ReplicationConfig;

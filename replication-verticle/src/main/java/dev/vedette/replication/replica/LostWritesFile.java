@@ -14,9 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LostWritesFile {
 
+    static final int FILES_MAX = 20;
+
+    private static final Pattern NAME = Pattern.compile("lost-writes-\\p{XDigit}+-\\d+\\.resp");
     private static final Set<String> NO_WRITES = Set.of("ping", "replconf", "publish", "spublish");
     private static final Set<String> FRAMES = Set.of("multi", "exec");
 
@@ -73,6 +79,24 @@ final class LostWritesFile {
             PortableFiles.replace(temporary, file);
         }
         return writes;
+    }
+
+    /** Deletes and returns the files in the directory of {@code newest} that exceed {@link #FILES_MAX}, the oldest ones. */
+    static List<Path> deleteOldest(Path newest) throws IOException {
+        List<Path> surplus;
+        try (Stream<Path> files = Files.list(newest.resolveSibling("."))) {
+            surplus = files.filter(
+                            file -> NAME.matcher(file.getFileName().toString()).matches())
+                    .sorted(Comparator.comparingLong(file -> file.getFileName().equals(newest.getFileName())
+                            ? Long.MIN_VALUE
+                            : -file.toFile().lastModified()))
+                    .skip(FILES_MAX)
+                    .toList();
+        }
+        for (Path file : surplus) {
+            Files.delete(file);
+        }
+        return surplus;
     }
 
     private void commands(List<Buffer> stream, boolean lost) throws IOException, RespFormatException {

@@ -1,7 +1,7 @@
 package dev.vedette.replication.replica;
 
 import dev.vedette.bus.local.ToStore.FailoverPrepared;
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.LineReader;

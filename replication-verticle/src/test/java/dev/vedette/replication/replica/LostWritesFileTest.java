@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,24 @@ class LostWritesFileTest {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
+    }
+
+    @Test
+    void onlyTheNewestFilesAreKept() throws IOException {
+        Files.writeString(folder.resolve("lost-writes-renamed.resp"), "");
+        for (int i = 0; i < LostWritesFile.FILES_MAX + 2; i++) {
+            Files.setLastModifiedTime(
+                    Files.writeString(folder.resolve(LostWritesFile.name("abc", i)), ""),
+                    FileTime.fromMillis(1000L * i));
+        }
+        // The file that has just been written stays, even if the clock has been set back.
+        LostWritesFile.deleteOldest(folder.resolve(LostWritesFile.name("abc", 0)));
+        assertEquals(LostWritesFile.FILES_MAX + 1, files().size());
+        assertEquals(
+                List.of(true, false, false, true),
+                IntStream.range(0, 4)
+                        .mapToObj(i -> Files.exists(folder.resolve(LostWritesFile.name("abc", i))))
+                        .toList());
     }
 
     @Test

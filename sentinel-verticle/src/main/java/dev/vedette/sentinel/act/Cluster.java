@@ -11,6 +11,7 @@ import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryMergedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
@@ -165,12 +166,14 @@ public final class Cluster {
         public void memberRemoved(MembershipEvent event) {
             Member member = event.getMember();
             String node = member.getAttribute(NodeStatus.MEMBER_ATTRIBUTE);
-            int colon = node == null ? -1 : node.lastIndexOf(':');
-            if (node == null || colon < 0) {
+            HostPort server = node == null ? null : HostPort.parseOrNull(node);
+            if (server == null) {
                 return;
             }
-            String host = colon == 0 ? member.getAddress().getHost() : node.substring(0, colon);
-            Address left = Address.of(host, Integer.parseInt(node.substring(colon + 1)));
+            String host = server.host().isEmpty()
+                    ? HostPort.canonical(member.getAddress().getHost())
+                    : server.host();
+            Address left = Address.of(host, server.port());
             log.log(Level.DEBUG, "The process of " + left + " has left the cluster");
             sentinelContext.runOnContext(v -> events.accept(at -> new Event.MemberLeft(at, left)));
         }

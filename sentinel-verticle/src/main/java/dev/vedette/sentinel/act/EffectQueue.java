@@ -5,7 +5,9 @@ import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.FailedSaveFilter;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,6 +19,7 @@ import java.util.function.Function;
  *
  * <p>Event reports and log lines bypass the queue. They do not affect votes, and clients that wait for +switch-master
  * should not wait for the disk. So does {@link Effect.DisconnectClients}, which must not hit the clients that follow that event.
+ * Probes do not wait for a save either, or a slow disk would look like a failure of the monitored servers.
  */
 public final class EffectQueue {
 
@@ -31,6 +34,7 @@ public final class EffectQueue {
     private final Consumer<Effect> perform;
     private final Deque<Task> tasks = new ArrayDeque<>();
     private boolean busy;
+    private boolean saving;
     private boolean stopped;
 
     /**
@@ -61,6 +65,45 @@ public final class EffectQueue {
             }
         }
         work();
+        if (saving) {
+            performProbes(batch);
+        }
+    }
+
+    /** Takes the batch's probes out of the queue. An INFO after a command stays there, because it checks that command's result. */
+    private void performProbes(Batch batch) {
+        List<Effect> probes = new ArrayList<>();
+        boolean commanded = false;
+        for (Iterator<Task> queued = tasks.iterator(); queued.hasNext(); ) {
+            Task task = queued.next();
+            if (task.batch == batch) {
+                commanded |= task.effect instanceof Effect.SlaveOf || task.effect instanceof Effect.HandOver;
+                if (isProbe(task.effect) || (task.effect instanceof Effect.SendInfo && !commanded)) {
+                    probes.add(task.effect);
+                    queued.remove();
+                }
+            }
+        }
+        probes.forEach(perform);
+    }
+
+    private static boolean isProbe(Effect effect) {
+        return effect instanceof Effect.ScheduleTick
+                || effect instanceof Effect.SendPing
+                || effect instanceof Effect.Connect
+                || effect instanceof Effect.Disconnect;
+    }
+
+    /** Removes the queued saves and returns the newest, whose state includes the others. A slow disk then writes only once. */
+    private Effect.Persist takeNewestSave(Effect.Persist first) {
+        Effect.Persist newest = first;
+        for (Iterator<Task> queued = tasks.iterator(); queued.hasNext(); ) {
+            if (queued.next().effect instanceof Effect.Persist later) {
+                newest = later;
+                queued.remove();
+            }
+        }
+        return newest;
     }
 
     /** Discards the queued effects and stops executing new ones. */
@@ -78,9 +121,11 @@ public final class EffectQueue {
             for (Task task = tasks.poll(); task != null && !stopped; task = tasks.poll()) {
                 if (task.effect instanceof Effect.Persist persist) {
                     Batch batch = task.batch;
-                    Future<Void> saved = save.apply(persist);
+                    Future<Void> saved = save.apply(takeNewestSave(persist));
                     if (!saved.isComplete()) {
+                        saving = true;
                         saved.onComplete(done -> {
+                            saving = false;
                             saved(batch, done.succeeded());
                             busy = false;
                             work();

@@ -1,10 +1,12 @@
 package dev.vedette.sentinel.act;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.wire.resp.Reply;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends reconfiguration commands to data nodes. Most replies are ignored, because the next INFO shows the result. */
@@ -73,6 +75,20 @@ public final class NodeCommands {
                 String.valueOf(order.replica().port()),
                 "TIMEOUT",
                 timeoutMs);
+    }
+
+    /** Pauses a master's writes. Then passes its replication offset to {@code paused}, or an error to {@code refused}. */
+    public void pauseWrites(Effect.PauseWrites order, LongConsumer paused, Consumer<String> refused) {
+        Consumer<Reply> readOffset = info ->
+                paused.accept(InfoFields.parse(String.valueOf(info.byteText())).number("master_repl_offset", -1));
+        Consumer<Reply> onReply = reply -> {
+            if (reply instanceof Reply.Error error) {
+                refused.accept(error.value());
+            } else {
+                links.send(order.link(), readOffset, "INFO", "replication");
+            }
+        };
+        links.send(order.link(), onReply, "CLIENT", "PAUSE", String.valueOf(order.ms()), "WRITE");
     }
 
     public void abortHandOver(LinkId.ToNode link) {

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.clusterport;
 
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.syntax.ByteText;
@@ -113,7 +114,7 @@ final class ClusterPort {
 
         Peer(NetSocket socket) {
             this.socket = socket;
-            this.host = String.valueOf(socket.remoteAddress().hostAddress());
+            this.host = HostPort.of(socket.remoteAddress()).host();
         }
 
         void start() {
@@ -162,7 +163,7 @@ final class ClusterPort {
             if (!authenticated && node.refusal(credentials, isLoopback()) == null) {
                 authenticated = true;
                 stillAllowed = node.permission(credentials);
-                node.agent().reachedAt(String.valueOf(socket.localAddress().hostAddress()));
+                node.agent().reachedAt(HostPort.of(socket.localAddress()).host());
             }
             return authenticated;
         }

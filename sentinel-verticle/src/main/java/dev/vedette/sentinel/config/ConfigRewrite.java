@@ -3,6 +3,7 @@ package dev.vedette.sentinel.config;
 import dev.vedette.config.ConfigEditor;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Syntax;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.syntax.Quoting;
@@ -106,7 +107,7 @@ final class ConfigRewrite {
         ofMaster("failover-emptied-master", name, options.failoverEmptied() ? null : "no");
         sentinel(true, "config-epoch", name, String.valueOf(master.configEpoch()));
         sentinel(true, "leader-epoch", name, String.valueOf(master.leaderEpoch()));
-        for (SentinelSettings.Address replica : master.knownReplicas()) {
+        for (HostPort replica : master.knownReplicas()) {
             sentinel(true, "known-replica", name, replica.host(), String.valueOf(replica.port()));
         }
         for (KnownSentinel other : master.knownSentinels()) {

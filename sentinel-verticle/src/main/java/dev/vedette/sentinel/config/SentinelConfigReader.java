@@ -3,7 +3,7 @@ package dev.vedette.sentinel.config;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
-import dev.vedette.sentinel.config.SentinelSettings.Address;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.syntax.BytePath;
@@ -397,7 +397,7 @@ public final class SentinelConfigReader {
         String name = values.get(0);
         int quorum = (int) leadingNumber(values.get(3));
         require(quorum > 0, "Quorum must be 1 or greater.");
-        Address address = address(values);
+        HostPort address = address(values);
         @Nullable MasterDraft before = masters.get(name);
         require(before == null || before.included != lineIsIncluded, "Duplicate master name.");
         masters.put(name, new MasterDraft(name, address, quorum, lineIsIncluded));
@@ -413,23 +413,23 @@ public final class SentinelConfigReader {
     }
 
     /** Parses the host and port that follow the master's name. */
-    private Address address(List<String> values) throws Refusal {
+    private HostPort address(List<String> values) throws Refusal {
         String host = values.get(1);
         long port = leadingNumber(values.get(2));
         require(port >= 0 && port <= 65535, "Invalid port number.");
         require(
                 resolveHostnames || NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host),
                 "Can't resolve instance hostname.");
-        return new Address(host, (int) port);
+        return new HostPort(host, (int) port);
     }
 
     /** Unlike Redis, accepts a repeated replica, because earlier releases could write one. */
-    private static void addReplica(MasterDraft master, Address address) {
+    private static void addReplica(MasterDraft master, HostPort address) {
         master.replicas.remove(address);
         master.replicas.add(address);
     }
 
-    private void addSentinel(MasterDraft master, Address address, String runId) throws Refusal {
+    private void addSentinel(MasterDraft master, HostPort address, String runId) throws Refusal {
         require(!master.isRepeated(runId), "Duplicate runid for sentinel.");
         master.sentinels.removeIf(known -> known.runId().equals(runId));
         master.sentinels.add(new KnownSentinel(address, runId));
@@ -459,7 +459,7 @@ public final class SentinelConfigReader {
     private final class MasterDraft {
 
         private final String name;
-        private final Address address;
+        private final HostPort address;
         private final int quorum;
         private final boolean included;
         private final Set<Object> seenInIncluded = new HashSet<>();
@@ -476,11 +476,11 @@ public final class SentinelConfigReader {
         private boolean failoverEmptied = true;
         private long configEpoch;
         private long leaderEpoch;
-        private final List<Address> replicas = new ArrayList<>();
+        private final List<HostPort> replicas = new ArrayList<>();
         private final List<KnownSentinel> sentinels = new ArrayList<>();
         private final Map<String, String> renames = new LinkedHashMap<>();
 
-        MasterDraft(String name, Address address, int quorum, boolean included) {
+        MasterDraft(String name, HostPort address, int quorum, boolean included) {
             this.name = name;
             this.address = address;
             this.quorum = quorum;

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.MasterSettings;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -92,7 +93,7 @@ public record SentinelSettings(
             MasterSettings options,
             long configEpoch,
             long leaderEpoch,
-            List<Address> knownReplicas,
+            List<HostPort> knownReplicas,
             List<KnownSentinel> knownSentinels) {
 
         public Master {
@@ -102,18 +103,10 @@ public record SentinelSettings(
     }
 
     /**
-     * An instance's address as written in the config file.
-     *
-     * @param host an IP address or host name
-     * @param port 0 to 65535
-     */
-    public record Address(String host, int port) {}
-
-    /**
      * Another sentinel that monitors the same master.
      *
      * @param address the address that it listens on
      * @param runId its 40-character run ID
      */
-    public record KnownSentinel(Address address, String runId) {}
+    public record KnownSentinel(HostPort address, String runId) {}
 }

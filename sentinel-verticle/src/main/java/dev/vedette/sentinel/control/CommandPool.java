@@ -1,10 +1,12 @@
 package dev.vedette.sentinel.control;
 
 import dev.vedette.client.Connection;
+import dev.vedette.controller.Transport;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -89,7 +91,13 @@ final class CommandPool {
             if (attempt.succeeded()) {
                 connected(attempt.result());
             } else if (!waiting.isEmpty()) {
-                waiting.remove().reply.fail(attempt.cause());
+                String reason = String.valueOf(attempt.cause().getMessage());
+                waiting.remove()
+                        .reply
+                        .fail(
+                                attempt.cause() instanceof ConnectException
+                                        ? new Transport.PortClosed(reason)
+                                        : attempt.cause());
             }
             if (waiting.size() > opening) {
                 open();

@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.control;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport;
+import dev.vedette.net.HostPort;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;

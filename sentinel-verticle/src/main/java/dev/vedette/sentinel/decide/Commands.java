@@ -4,6 +4,7 @@ import dev.vedette.sentinel.decide.Effect.Level;
 import dev.vedette.sentinel.decide.Effect.Outcome;
 import dev.vedette.sentinel.decide.Event.Setting;
 import dev.vedette.sentinel.decide.LinkId.Channel;
+import java.util.List;
 
 /** Handles the SENTINEL commands that change state. The read-only commands are in the {@code serve} package. */
 final class Commands {
@@ -80,6 +81,7 @@ final class Commands {
         for (String name : event.names()) {
             Master before = t.master(name);
             if (before != null) {
+                PausedPromotion.cancel(t, before);
                 disconnect(t, before);
                 Master master = Master.created(
                                 name,
@@ -119,13 +121,32 @@ final class Commands {
             t.reply(
                     event.requestId(),
                     new Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"));
-        } else if (FailoverSteps.candidate(t, master.with(master.failover().ordered())) == null) {
-            t.reply(event.requestId(), new Outcome.Failed("NOGOODSLAVE No suitable replica to promote"));
+        } else if (FailoverSteps.candidate(t, HandOverSteps.asRequested(master, false, event.targets())) == null) {
+            t.reply(
+                    event.requestId(),
+                    new Outcome.Failed(
+                            "NOGOODSLAVE No suitable replica to promote" + reasonsAgainst(t, master, event.targets())));
         } else {
             t.log("Executing user requested FAILOVER of '" + master.name() + "'");
-            t.put(HandOverSteps.request(t, master, event.coordinated()));
+            t.put(HandOverSteps.request(t, master, event.coordinated(), event.targets()));
             t.reply(event.requestId(), OK);
         }
+    }
+
+    /** Explains why none of the named replicas qualifies. Empty if the command names none, so that the error is Redis's. */
+    private static String reasonsAgainst(StepContext t, Master master, List<Address> targets) {
+        StringBuilder text = new StringBuilder();
+        for (Address target : targets) {
+            Replica replica = master.replicas().get(target);
+            String reason = replica != null
+                    ? FailoverViability.reasonAgainst(t, HandOverSteps.asRequested(master, false, targets), replica)
+                    : target.equals(master.node().address()) ? "is the master" : "is not a known replica";
+            text.append(text.isEmpty() ? ": " : ", ")
+                    .append(target)
+                    .append(' ')
+                    .append(reason == null ? "does not reply" : reason);
+        }
+        return text.toString();
     }
 
     static void simulateFailure(StepContext t, Event.SimulateFailure event) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An action that the caller of {@link Sentinel#step} must execute. The effects of a step run in order, and {@link
- * Persist} blocks later effects until the file is fsynced. A command for a closed connection is dropped silently; a
+ * Persist} blocks later effects, except reports and probes, until the file is fsynced. A command for a closed connection is dropped silently; a
  * pending {@link Event.LinkDown} reports the closed connection.
  */
 public sealed interface Effect {
@@ -154,6 +154,9 @@ public sealed interface Effect {
      *     to blocked clients, and READONLY to those that reconnect. The pause ends with {@link Unpause} or the timeout
      */
     record HandOver(LinkId.ToNode link, Address replica, long timeoutMs, boolean holdClients) implements Effect {}
+
+    /** Sends CLIENT PAUSE with WRITE, and reads the offset. The result is {@link Event.WritesPaused} or {@link Event.HandOverRefused}. */
+    record PauseWrites(LinkId.ToNode link, long ms) implements Effect {}
 
     /** Sends CLIENT UNPAUSE. */
     record Unpause(LinkId.ToNode link) implements Effect {}

@@ -144,15 +144,17 @@ final class Election {
         if (awaitsRival(t, master)) {
             return master; // A second leader would promote a second replica.
         }
+        long sinceMs = handedOver ? master.node().roleSinceMs() : master.down().downSinceMs();
         for (KnownSentinel sentinel : master.sentinels()) {
+            // The sentinel that requested a handover would have announced it by now, so it may have failed.
             if (sentinel.runId().equals(sentinel.votedLeader())
+                    && !(handedOver && sentinel.votedMs() - sinceMs < Selection.HAND_OVER_SETTLED_MS / 2)
                     && t.at.since(sentinel.votedMs()) < Rules.MAX_DESYNC_MS
                     && sentinel.votedEpoch() > Math.max(master.vote().epoch(), master.configEpoch())
                     && !sentinel.health().down()) {
                 return vote(t, master, sentinel.votedEpoch(), sentinel.runId());
             }
         }
-        long sinceMs = handedOver ? master.node().roleSinceMs() : master.down().downSinceMs();
         if (t.at.since(sinceMs) < staggerMs(t, master)) {
             return master;
         }
@@ -165,6 +167,9 @@ final class Election {
             return master.with(failover.blockedReasons(null).notBefore(t.now() + t.rules.ms(Timer.PING_PERIOD)));
         }
         if (reasons == null) {
+            if (handedOver) {
+                HandOverSteps.reportPlanned(t, master);
+            }
             return start(t, master, false);
         }
         return reasons.equals(failover.blockedReasons()) ? master : FailoverViability.report(t, master, reasons);
@@ -187,6 +192,8 @@ final class Election {
                 votes += voter.votedEpoch() == epoch && rival.runId().equals(voter.votedLeader()) ? 1 : 0;
                 outstanding += voter.votedEpoch() < epoch && !voter.health().down() ? 1 : 0;
             }
+            // A sentinel that has not voted within the election's time may be unable to.
+            outstanding = elapsedMs > electionMs(t, master) ? 0 : outstanding;
             long allowedMs = (rival.health().down() ? 1 : 2) * electionMs(t, master);
             if (votes > 0 && votes + outstanding >= neededVotes(master) && elapsedMs < allowedMs) {
                 return true;
@@ -199,8 +206,12 @@ final class Election {
      * Returns the delay before the next attempt after a split vote. The candidates retry in run ID order, two voting times apart,
      * so that the first one's request arrives before the second one starts, however slow the disks are.
      */
-    static long splitVoteDelayMs(StepContext t, Master master) {
-        return rank(t, master) * 2 * t.at.since(master.failover().startedMs());
+    static long retryDelayMs(StepContext t, Master master, boolean timedOut) {
+        // A timeout does not show how long a vote takes.
+        return rank(t, master)
+                * (timedOut
+                        ? electionMs(t, master) / 4
+                        : 2 * t.at.since(master.failover().startedMs()));
     }
 
     /**
@@ -262,7 +273,27 @@ final class Election {
         return Math.max(master.majority(), master.settings().quorum());
     }
 
+    /**
+     * Returns false for a planned failover of a live master. Its voters would back off, Redis's for twice the failover-timeout,
+     * even if it changed nothing. The master itself serializes concurrent handovers.
+     */
+    static boolean needsVotes(Master master) {
+        return !master.failover().forced() || master.node().health().down();
+    }
+
+    /** A coordinated failover proceeds once enough sentinels have replied that the master is up. */
+    private static Tally consent(Master master) {
+        int agreeing = 1;
+        for (KnownSentinel sentinel : master.sentinels()) {
+            agreeing += sentinel.answeredMs() >= master.failover().startedMs() && !sentinel.masterDown() ? 1 : 0;
+        }
+        return !master.failover().coordinated() || agreeing >= neededVotes(master) ? Tally.WON : Tally.OPEN;
+    }
+
     static Tally tally(StepContext t, Master master) {
+        if (!needsVotes(master)) {
+            return consent(master);
+        }
         long epoch = master.failover().epoch();
         String me = t.state.myId();
         int mine = 0;

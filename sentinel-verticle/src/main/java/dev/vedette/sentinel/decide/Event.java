@@ -127,7 +127,10 @@ public sealed interface Event {
      */
     record BallotSeen(Moment at, String master, long epoch, String voter, String leader) implements Event {}
 
-    /** The master replied to {@link Effect.HandOver} with an error: it refused or does not support FAILOVER. */
+    /** The master has carried out {@link Effect.PauseWrites}. All writes that it has accepted precede this replication offset. */
+    record WritesPaused(Moment at, LinkId.ToNode link, long offset) implements Event {}
+
+    /** The master replied to {@link Effect.HandOver} or {@link Effect.PauseWrites} with an error. */
     record HandOverRefused(Moment at, LinkId.ToNode link, String reason) implements Event {}
 
     /** A failover leader announced the new master on the bus ({@code MasterSwitched}). */
@@ -179,11 +182,16 @@ public sealed interface Event {
         }
     }
 
-    /** A SENTINEL FAILOVER command. See {@link Failover#coordinated}. */
-    record FailoverRequested(Moment at, long requestId, String name, boolean coordinated) implements Event {
+    /** A SENTINEL FAILOVER command. See {@link Failover#coordinated} and {@link Failover#targets}. */
+    record FailoverRequested(Moment at, long requestId, String name, boolean coordinated, List<Address> targets)
+            implements Event {
+
+        public FailoverRequested {
+            targets = List.copyOf(targets);
+        }
 
         public FailoverRequested(Moment at, long requestId, String name) {
-            this(at, requestId, name, false);
+            this(at, requestId, name, false, List.of());
         }
     }
 

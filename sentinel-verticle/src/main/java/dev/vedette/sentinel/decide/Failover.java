@@ -2,6 +2,7 @@ package dev.vedette.sentinel.decide;
 
 import static dev.vedette.sentinel.decide.Moment.NEVER;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param startedMs when the latest attempt started, or NEVER
  * @param stateSinceMs when {@link #state} was entered
  * @param forced true if SENTINEL FAILOVER requested the failover
- * @param coordinated true if a forced failover has the COORDINATED option: it needs a majority, and only the master's
+ * @param coordinated true if a forced failover has the COORDINATED option: a majority must see the master as up, and only the master's
  *     FAILOVER command may promote the replica
+ * @param targets the replicas among which a forced failover must select; empty for all
  * @param promoted the selected replica; set from {@link State#SEND_SLAVEOF_NOONE} onwards
  * @param notBeforeMs the earliest time at which this sentinel may start a failover
  * @param attempts the number of consecutive lost elections; it widens the random retry delay
  * @param orderedMs when SLAVEOF NO ONE or FAILOVER was last sent
  * @param handOver the status of the FAILOVER command in a planned failover
+ * @param pausedOffset the master's offset since it paused its writes for {@link HandOver#PAUSED}, or -1 until that is known
  * @param delayLogged true once the delay until {@link #notBeforeMs} has been logged
  * @param blockedReasons the last reported reasons why no replica is worth promoting, or null
  */
@@ -31,17 +34,33 @@ public record Failover(
         long stateSinceMs,
         boolean forced,
         boolean coordinated,
+        List<Address> targets,
         @Nullable Address promoted,
         long notBeforeMs,
         int attempts,
         long orderedMs,
         HandOver handOver,
+        long pausedOffset,
         boolean delayLogged,
         @Nullable String blockedReasons) {
 
     /** No failover is in progress, and one may start immediately. */
     public static final Failover NONE = new Failover(
-            State.NONE, 0, NEVER, NEVER, false, false, null, NEVER, 0, NEVER, HandOver.NOT_ASKED, false, null);
+            State.NONE,
+            0,
+            NEVER,
+            NEVER,
+            false,
+            false,
+            List.of(),
+            null,
+            NEVER,
+            0,
+            NEVER,
+            HandOver.NOT_ASKED,
+            -1,
+            false,
+            null);
 
     /** The status of the FAILOVER command, which a planned failover sends to a live master to avoid losing writes. */
     public enum HandOver {
@@ -51,6 +70,8 @@ public record Failover(
         POSTPONED,
         /** FAILOVER was sent, or was already running. */
         ASKED,
+        /** FAILOVER cannot reach the replica, so the master pauses its writes instead; see {@link PausedPromotion}. */
+        PAUSED,
         /** The master does not offer FAILOVER, so the replica is promoted with SLAVEOF NO ONE, as in Redis. */
         REFUSED
     }
@@ -88,6 +109,11 @@ public record Failover(
         return state != State.NONE;
     }
 
+    /** Returns true if the master has been told to stop its writes for this failover. */
+    boolean involvesMaster() {
+        return handOver == HandOver.ASKED || handOver == HandOver.PAUSED;
+    }
+
     static Failover start(long epoch, boolean forced, int attempts, long nowMs) {
         return NONE.to(State.WAIT_START, nowMs).with(d -> {
             d.epoch = epoch;
@@ -116,8 +142,16 @@ public record Failover(
         return with(d -> d.handOver = how);
     }
 
-    Failover coordinated(boolean required) {
-        return with(d -> d.coordinated = required);
+    /** Returns a copy with the options of SENTINEL FAILOVER. */
+    Failover requested(boolean required, List<Address> named) {
+        return with(d -> {
+            d.coordinated = required;
+            d.targets = named;
+        });
+    }
+
+    Failover pausedAt(long offset) {
+        return with(d -> d.pausedOffset = offset);
     }
 
     Failover logged() {
@@ -167,6 +201,8 @@ public record Failover(
         long stateSinceMs = stateSinceMs();
         boolean forced = forced();
         boolean coordinated = coordinated();
+        List<Address> targets = targets();
+        long pausedOffset = pausedOffset();
 
         @Nullable
         Address promoted = promoted();
@@ -188,11 +224,13 @@ public record Failover(
                     stateSinceMs,
                     forced,
                     coordinated,
+                    targets,
                     promoted,
                     notBeforeMs,
                     attempts,
                     orderedMs,
                     handOver,
+                    pausedOffset,
                     delayLogged,
                     blockedReasons);
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailoverSteps {
 
-    /** How long a forced failover waits for votes before it proceeds without a majority. */
+    /** How long a forced failover of a master that is down waits for votes before it proceeds without a majority. */
     private static final long FORCED_GRACE_MS = 1000;
 
     /** The interval for resending SLAVEOF NO ONE while the selected replica still reports role:slave. */
@@ -54,9 +54,11 @@ final class FailoverSteps {
             if (late || tally == Election.Tally.LOST) {
                 t.warn("-failover-abort-not-elected", master);
                 int lost = Math.min(failover.attempts() + 1, 4);
-                // A timeout does not show how long a vote takes.
-                long orderMs = late ? 0 : Election.splitVoteDelayMs(t, master);
-                return abort(t, master, lost, orderMs + t.at.random(lost * Rules.MAX_DESYNC_MS));
+                return abort(
+                        t,
+                        master,
+                        lost,
+                        Election.retryDelayMs(t, master, late) + t.at.random(lost * Rules.MAX_DESYNC_MS));
             }
             return master;
         }
@@ -122,11 +124,16 @@ final class FailoverSteps {
             return master;
         }
         if (master.failover().forced() && !HandOverSteps.isImpossible(t, master, chosen)) {
-            return HandOverSteps.start(t, master, chosen);
+            return master.failover().handOver() == Failover.HandOver.PAUSED
+                    ? PausedPromotion.await(t, master, chosen)
+                    : HandOverSteps.start(t, master, chosen);
         }
-        return master.failover().coordinated()
-                ? HandOverSteps.abort(t, master)
-                : awaitPromotion(t, order(t, master, chosen), chosen);
+        return master.failover().coordinated() ? HandOverSteps.abort(t, master) : promote(t, master, chosen);
+    }
+
+    /** Sends the promotion command to the replica itself. */
+    static Master promote(StepContext t, Master master, Replica chosen) {
+        return awaitPromotion(t, order(t, master, chosen), chosen);
     }
 
     static Master awaitPromotion(StepContext t, Master master, Replica chosen) {
@@ -185,9 +192,7 @@ final class FailoverSteps {
     /** Returns the timeout for the promotion. */
     private static long promotionMs(Master master) {
         long longestMs = master.settings().failoverTimeoutMs();
-        return master.failover().handOver() == Failover.HandOver.ASKED
-                ? Math.min(longestMs, HandOverSteps.DEADLINE_MS)
-                : longestMs;
+        return master.failover().involvesMaster() ? Math.min(longestMs, HandOverSteps.DEADLINE_MS) : longestMs;
     }
 
     /**
@@ -216,7 +221,7 @@ final class FailoverSteps {
         t.runReconfigScript(master, "leader", master.node().address(), chosen.address());
         t.act(new Effect.AnnounceSwitch(master.name(), epoch, t.state.myId(), chosen.address()));
         master = Probing.sendHelloToAll(t, master);
-        return swapped ? HandOverSteps.finish(t, master, chosen) : master;
+        return master.failover().involvesMaster() ? HandOverSteps.finish(t, master, chosen) : master;
     }
 
     private static Master reconfSlaves(StepContext t, Master before) {
@@ -303,8 +308,13 @@ final class FailoverSteps {
     /** Aborts a failover that has not promoted a replica. The next attempt may start after {@code delayMs}. */
     static Master abort(StepContext t, Master before, int lost, long delayMs) {
         Master master = deselect(t, before);
+        Failover failover = master.failover();
+        if (failover.handOver() == Failover.HandOver.PAUSED) {
+            HandOverSteps.unpause(t, master);
+        }
         long waitMs = master.quorum() == null ? delayMs : QuorumFailover.RETRY_MS;
-        return master.with(master.failover().aborted(t.now() + waitMs, lost, t.now()));
+        // A back-off for a leader that this sentinel has voted for meanwhile still applies.
+        return master.with(failover.aborted(Math.max(failover.notBeforeMs(), t.now() + waitMs), lost, t.now()));
     }
 
     /**
@@ -325,6 +335,7 @@ final class FailoverSteps {
     static Master overtaken(StepContext t, Master before) {
         Master master = before;
         t.warn("-failover-abort-not-elected", master);
+        PausedPromotion.cancel(t, master);
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
             if (replica.reconf() != Reconf.NONE) {

@@ -28,6 +28,12 @@ final class FailoverViability {
     /** Returns the reason not to promote this replica, or null if it may be promoted. */
     static @Nullable String reasonAgainst(StepContext t, Master master, Replica replica) {
         DataNode node = replica.node();
+        Failover failover = master.failover();
+        if (failover.forced()
+                && !failover.targets().isEmpty()
+                && !failover.targets().contains(replica.address())) {
+            return "was not named in SENTINEL FAILOVER";
+        }
         if (replica.reported().priority() == 0) {
             return "has priority 0";
         }
@@ -54,7 +60,7 @@ final class FailoverViability {
         }
         Pong pingError = master.node().health().down() ? master.node().link().pingError() : null;
         // Any other error shows in the replica's own reply to PING, which was checked above.
-        if (pingError != Pong.MISCONF || master.failover().forced()) {
+        if (pingError != Pong.MISCONF || failover.forced()) {
             return null;
         }
         if (view != null && view.fitnessKnown()) {

@@ -169,8 +169,11 @@ final class FailureDetection {
 
     private static Master ask(StepContext t, Master before, Predicate<KnownSentinel> due) {
         Master master = before;
-        boolean seekingVotes = master.quorum() == null && seekingVotes(master.failover());
-        boolean asking = master.node().health().down() || seekingVotes;
+        boolean seekingVotes =
+                master.quorum() == null && seekingVotes(master.failover()) && Election.needsVotes(master);
+        boolean seekingConsent =
+                master.failover().coordinated() && master.failover().state() == Failover.State.WAIT_START;
+        boolean asking = master.node().health().down() || seekingVotes || seekingConsent;
         for (int i = 0; i < master.sentinels().size(); i++) {
             KnownSentinel sentinel = master.sentinels().at(i);
             if (sentinel.masterDown() && t.at.since(sentinel.answeredMs()) > reportTtlMs(t)) {

@@ -4,6 +4,7 @@ import dev.vedette.sentinel.decide.Failover.HandOver;
 import dev.vedette.sentinel.decide.Failover.State;
 import dev.vedette.sentinel.decide.Info.Role;
 import dev.vedette.sentinel.decide.LinkId.Channel;
+import java.util.List;
 
 /**
  * The steps of a planned failover, in which the master's FAILOVER command swaps the roles without losing a write. The
@@ -12,7 +13,7 @@ import dev.vedette.sentinel.decide.LinkId.Channel;
 final class HandOverSteps {
 
     /** The TIMEOUT argument of FAILOVER. It limits how long writes pause for a lagging replica. */
-    private static final long TIMEOUT_MS = 5000;
+    static final long TIMEOUT_MS = 5000;
 
     /** How long this sentinel waits for the roles to change. */
     static final long DEADLINE_MS = TIMEOUT_MS + 1000;
@@ -25,21 +26,45 @@ final class HandOverSteps {
 
     private HandOverSteps() {}
 
-    /** Starts a requested failover, or postpones it. It waits before the election, so that it delays no automatic failover. */
-    static Master request(StepContext t, Master master, boolean coordinated) {
-        Replica chosen =
-                FailoverSteps.candidate(t, master.with(master.failover().ordered()));
-        boolean mayWait = FailoverSteps.isAvailable(master) && !isUnreachable(t, master);
-        if (mayWait && chosen != null && chosen.node().persistence().loadingIndexes()) {
-            return postpone(t, master, chosen, coordinated);
-        }
-        QuorumView view = master.quorum();
-        Master started = view == null ? Election.start(t, master, true) : QuorumFailover.start(t, master, view, true);
-        return started.with(started.failover().coordinated(coordinated));
+    /**
+     * Returns how long the master may pause for the replica. A paused Redis server blocks the other sentinels' hellos, and the
+     * PINGs behind them, so its pause must end before they consider it down.
+     */
+    static long catchUpMs(Master master) {
+        long longestMs = Math.min(TIMEOUT_MS, master.settings().failoverTimeoutMs());
+        return master.node().isVedette()
+                ? longestMs
+                : Math.clamp(master.settings().downAfterMs() * 3 / 4, 1, longestMs);
     }
 
-    private static Master postpone(StepContext t, Master master, Replica chosen, boolean coordinated) {
-        Failover failover = master.failover().coordinated(coordinated);
+    /** Returns the master as the selection must see it for a request with these options. */
+    static Master asRequested(Master master, boolean coordinated, List<Address> targets) {
+        return master.with(master.failover().ordered().requested(coordinated, targets));
+    }
+
+    /** Starts a requested failover, or postpones it. It waits before the election, so that it delays no automatic failover. */
+    static Master request(StepContext t, Master master, boolean coordinated, List<Address> targets) {
+        Replica chosen = FailoverSteps.candidate(t, asRequested(master, coordinated, targets));
+        boolean mayWait = FailoverSteps.isAvailable(master) && !isUnreachable(t, master);
+        if (mayWait && chosen != null && chosen.node().persistence().loadingIndexes()) {
+            return postpone(t, master.with(master.failover().requested(coordinated, targets)), chosen);
+        }
+        reportPlanned(t, master);
+        QuorumView view = master.quorum();
+        Master started = view == null ? Election.start(t, master, true) : QuorumFailover.start(t, master, view, true);
+        started = asRequested(started, coordinated, targets);
+        // No vote request carries the new epoch. The hello makes a concurrent election take a higher one, which ends
+        // this failover.
+        return view == null ? Probing.sendHelloToSentinels(t, FailureDetection.ask(t, started, coordinated)) : started;
+    }
+
+    /** Notifies subscribers that the failover which follows has been asked for. The log shows it only at the level verbose. */
+    static void reportPlanned(StepContext t, Master master) {
+        t.report(Effect.Level.VERBOSE, "+planned-failover", master, t.name(master));
+    }
+
+    private static Master postpone(StepContext t, Master master, Replica chosen) {
+        Failover failover = master.failover();
         if (failover.handOver() != HandOver.POSTPONED) {
             t.log("The failover waits until " + chosen.address() + " has built its search indexes");
             failover = failover.handingOver(HandOver.POSTPONED).to(State.NONE, t.now());
@@ -59,7 +84,7 @@ final class HandOverSteps {
         }
         boolean recent = t.at.since(failover.stateSinceMs()) <= DEADLINE_MS;
         boolean mayStart = isUnreachable(t, master) ? recent : FailoverSteps.isAvailable(master);
-        return mayStart ? request(t, master, failover.coordinated()) : master;
+        return mayStart ? request(t, master, failover.coordinated(), failover.targets()) : master;
     }
 
     /** Returns true if the master cannot take part in the failover, so that only a direct promotion remains. */
@@ -108,17 +133,21 @@ final class HandOverSteps {
             }
             if (chosen.node().persistence().loadingIndexes()) {
                 Master aborted = FailoverSteps.abort(t, master, 0, 0);
-                return postpone(t, aborted, chosen, master.failover().coordinated());
+                Failover again = aborted.failover()
+                        .requested(
+                                master.failover().coordinated(),
+                                master.failover().targets());
+                return postpone(t, aborted.with(again), chosen);
             }
             int listed = info.replicas().indexOf(chosen.address());
+            if (listed < 0 && PausedPromotion.applies(master, chosen)) {
+                return PausedPromotion.start(t, master, chosen);
+            }
             if (listed < 0 || info.role() == Role.REPLICA) {
                 return refused(t, master, chosen.address() + " is not its connected replica");
             }
             t.act(new Effect.HandOver(
-                    master.linkTo(node.address()),
-                    info.replicas().get(listed),
-                    Math.min(TIMEOUT_MS, master.settings().failoverTimeoutMs()),
-                    !info.vedette()));
+                    master.linkTo(node.address()), info.replicas().get(listed), catchUpMs(master), !info.vedette()));
         }
         Master asked = master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
                 .with(master.failover().handingOver(HandOver.ASKED).ordered(t.now()));
@@ -137,6 +166,9 @@ final class HandOverSteps {
         if (failover.coordinated() || !(isUnreachable(t, master) || swapped)) {
             return master;
         }
+        if (master.vote().epoch() > failover.epoch()) {
+            return abort(t, master); // This sentinel has voted for another leader, which may promote another replica.
+        }
         // Select again with current INFO, because the master may have promoted a replica already.
         return FailoverSteps.startSelection(t, master.with(failover.handingOver(HandOver.NOT_ASKED)));
     }
@@ -144,10 +176,14 @@ final class HandOverSteps {
     /** Handles an error reply to FAILOVER. */
     static void refused(StepContext t, Event.HandOverRefused event) {
         Master master = t.master(event.link().master());
-        if (master != null
-                && master.node().address().equals(event.link().address())
-                && master.failover().handOver() == HandOver.ASKED
-                && master.failover().state() == State.WAIT_PROMOTION
+        if (master == null || !master.node().address().equals(event.link().address())) {
+            return;
+        }
+        Failover failover = master.failover();
+        if (failover.handOver() == HandOver.PAUSED && failover.state() == State.SEND_SLAVEOF_NOONE) {
+            t.put(refused(t, master.with(failover.handingOver(HandOver.NOT_ASKED)), event.reason()));
+        } else if (failover.handOver() == HandOver.ASKED
+                && failover.state() == State.WAIT_PROMOTION
                 && !event.reason().startsWith("ERR FAILOVER already in progress")) {
             unpause(t, master);
             t.put(refused(t, master, event.reason()));
@@ -155,7 +191,9 @@ final class HandOverSteps {
     }
 
     private static Master refused(StepContext t, Master master, String reason) {
-        boolean notOffered = reason.startsWith("ERR unknown command") || reason.startsWith("NOPERM");
+        boolean notOffered = reason.startsWith("ERR unknown command")
+                || reason.startsWith("ERR syntax error")
+                || reason.startsWith("NOPERM");
         // In quorum mode, the map promotes only a replica that has every confirmed write.
         if (master.failover().coordinated() || !(notOffered || master.quorum() != null)) {
             t.log("The master refused FAILOVER: " + reason);
@@ -172,8 +210,8 @@ final class HandOverSteps {
     }
 
     /**
-     * Makes both nodes rewrite their config files after FAILOVER has swapped their roles. SLAVEOF does not change the old
-     * master's role again, but disconnects its clients, which then look up the new master.
+     * Makes both nodes rewrite their config files. SLAVEOF demotes the old master unless FAILOVER has done so, and disconnects
+     * its clients, which then look up the new master.
      */
     static Master finish(StepContext t, Master master, Replica chosen) {
         t.slaveOf(master, master.node().address(), chosen.address());
@@ -184,8 +222,8 @@ final class HandOverSteps {
         return master.with(Probing.askInfo(t, master, master.node()));
     }
 
-    private static void unpause(StepContext t, Master master) {
-        if (!master.node().isVedette()) {
+    static void unpause(StepContext t, Master master) {
+        if (!master.node().isVedette() || master.failover().handOver() == HandOver.PAUSED) {
             t.act(new Effect.Unpause(master.linkTo(master.node().address())));
         }
     }

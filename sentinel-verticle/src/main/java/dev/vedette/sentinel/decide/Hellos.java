@@ -19,6 +19,12 @@ final class Hellos {
         if (hello.runId().equals(t.state.myId()) || master == null || address == null) {
             return;
         }
+        QuorumView view = master.quorum();
+        if (event.via() != null
+                && view != null
+                && view.needsReplicaOf(event.via().address())) {
+            return; // A server outside the map may be Redis, which lets any user publish. Its hellos must add no voter.
+        }
         KnownSentinel known = master.sentinels().get(hello.runId());
         if (known == null || !known.address().equals(address)) {
             register(t, master, known, hello.runId(), address);
@@ -28,13 +34,25 @@ final class Hellos {
             Election.newEpoch(t, master, hello.currentEpoch());
         }
         KnownSentinel sentinel = master.sentinels().get(hello.runId());
-        if (sentinel != null) {
+        // Redis relays anybody's hello. A server outside the group becomes the master only by a hello that a sentinel
+        // sends directly.
+        if (sentinel != null && (event.via() == null || isInGroup(master, hello.masterAddress()))) {
             sentinel = sentinel.heard(hello.currentEpoch(), hello.configEpoch(), hello.masterAddress(), t.now());
             master = master.with(sentinel);
             master = Switch.adopt(t, master, hello.masterAddress(), hello.configEpoch(), t.name(master, sentinel));
             master = Switch.resolveEpochConflict(t, master, hello, t.name(master, sentinel));
         }
         t.put(master);
+    }
+
+    /** Returns true if this sentinel monitors the server, or one that replicates from it. */
+    private static boolean isInGroup(Master master, Address server) {
+        Info own = master.node().info();
+        boolean followed = own != null && server.equals(own.master());
+        for (Replica replica : master.replicas()) {
+            followed |= server.equals(replica.reported().master());
+        }
+        return followed || master.nodeAt(server) != null || master.nodeNamed(server) != null;
     }
 
     /** Adopts a new configuration from the leader's bus announcement, which usually arrives before its hello. */

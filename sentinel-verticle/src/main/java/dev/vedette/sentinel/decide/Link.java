@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param availableMs when the last valid PING reply (PONG, LOADING, MASTERDOWN) arrived
  * @param goneMs when the first hint arrived that the process has exited (connection refused, or it left the Hazelcast
  *     cluster); NEVER if there was no hint or the instance has responded since
+ * @param refused true if one of those hints was a refused connection. A network partition causes only the other
  */
 public record Link(
         ConnectionState command,
@@ -38,7 +39,8 @@ public record Link(
         long pongMs,
         Event.@Nullable Pong pingError,
         long availableMs,
-        long goneMs) {
+        long goneMs,
+        boolean refused) {
 
     /** The state of one connection. */
     public enum ConnectionState {
@@ -64,7 +66,8 @@ public record Link(
                 nowMs,
                 null,
                 nowMs,
-                NEVER);
+                NEVER,
+                false);
     }
 
     /** Returns true if the command connection is open. */
@@ -91,6 +94,7 @@ public record Link(
             d.command = wire;
             d.commandSinceMs = nowMs;
             d.goneMs = wire == ConnectionState.OPEN ? NEVER : goneMs;
+            d.refused &= wire != ConnectionState.OPEN;
             d.pingError = null;
             if (wire == ConnectionState.CLOSED && unansweredPingMs == NEVER) {
                 d.unansweredPingMs = nowMs;
@@ -119,6 +123,7 @@ public record Link(
             d.pongMs = nowMs;
             d.pingError = acceptable ? null : answer;
             d.goneMs = NEVER;
+            d.refused = false;
             if (acceptable) {
                 d.unansweredPingMs = NEVER;
                 d.availableMs = nowMs;
@@ -129,6 +134,10 @@ public record Link(
     /** Records a hint that the process has exited. Later hints do not change the recorded time. */
     Link gone(long nowMs) {
         return goneMs == NEVER ? with(d -> d.goneMs = nowMs) : this;
+    }
+
+    Link refusedAt(long nowMs) {
+        return refused ? gone(nowMs) : gone(nowMs).with(d -> d.refused = true);
     }
 
     /**
@@ -142,6 +151,7 @@ public record Link(
             d.pongMs = NEVER;
             d.availableMs = nowMs;
             d.goneMs = NEVER;
+            d.refused = false;
         });
     }
 
@@ -189,6 +199,7 @@ public record Link(
 
         long availableMs = availableMs();
         long goneMs = goneMs();
+        boolean refused = refused();
 
         Link done() {
             return new Link(
@@ -203,7 +214,8 @@ public record Link(
                     pongMs,
                     pingError,
                     availableMs,
-                    goneMs);
+                    goneMs,
+                    refused);
         }
     }
 }

@@ -229,8 +229,7 @@ final class Probing {
     /** Sends a hello to the master, its replicas and its sentinels immediately, after a configuration change. */
     static Master sendHelloToAll(StepContext t, Master before) {
         Master master = before;
-        boolean paused = master.failover().handOver() == Failover.HandOver.ASKED
-                && !master.node().isVedette();
+        boolean paused = master.failover().involvesMaster() && !master.node().isVedette();
         if (!paused) {
             master = master.with(sendHello(t, master, master.node()));
         }
@@ -238,6 +237,11 @@ final class Probing {
             Replica replica = master.replicas().at(i);
             master = master.with(replica.with(sendHello(t, master, replica.node())));
         }
+        return sendHelloToSentinels(t, master);
+    }
+
+    static Master sendHelloToSentinels(StepContext t, Master before) {
+        Master master = before;
         for (int i = 0; i < master.sentinels().size(); i++) {
             master = sendHello(t, master, master.sentinels().at(i));
         }
@@ -320,7 +324,7 @@ final class Probing {
                     Replica replica = master.replicas().get(id.address());
                     reportLost(t, event, node.link(), replica == null ? t.name(master) : t.name(master, replica));
                     Link link = node.link().with(event.channel(), ConnectionState.CLOSED, t.now());
-                    t.put(master.withNode(node.with(event.refused() ? link.gone(t.now()) : link)));
+                    t.put(master.withNode(node.with(event.refused() ? link.refusedAt(t.now()) : link)));
                 }
             }
             case LinkId.ToPeer id -> {

@@ -65,15 +65,36 @@ final class ReplicaHistory {
         if (master.quorum() != null || replica.node().info() == null) {
             return null;
         }
-        if (isOutdated(t, master, replica)) {
+        boolean nothingToProtect = hasNoDataElsewhere(master, replica);
+        // Redis's own rule applies in any case.
+        if (isOutdated(t, master, replica) && (reportsLink(replica) || !nothingToProtect)) {
             return "has been disconnected from the master for too long";
         }
         boolean nothingToLose =
                 master.node().role() == Role.REPLICA && master.node().contents().keys() == 0;
         if (isBlank(master, replica)) {
-            return nothingToLose ? null : "is empty and has not completed a sync";
+            return nothingToLose || nothingToProtect ? null : "is empty and has not completed a sync";
         }
         return isForeign(master, replica) ? "has an unrelated replication history" : null;
+    }
+
+    /** Returns true if no other server of the group can return with data, which a sync with this replica would discard. */
+    private static boolean hasNoDataElsewhere(Master master, Replica replica) {
+        for (Replica other : master.replicas()) {
+            boolean empty =
+                    other.node().link().connected() && other.node().contents().keys() == 0;
+            if (!other.address().equals(replica.address()) && !empty && !hasLostItsData(other.node())) {
+                return false;
+            }
+        }
+        return hasLostItsData(master.node());
+    }
+
+    /** An unresponsive server may still run, so only a closed port counts. */
+    private static boolean hasLostItsData(DataNode node) {
+        return node.persistence().diskless()
+                && !node.link().connected()
+                && node.link().refused();
     }
 
     static boolean isOutdated(StepContext t, Master master, Replica replica) {

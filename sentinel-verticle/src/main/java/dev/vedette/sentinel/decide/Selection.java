@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Selection {
 
     /** How long the master must report role:slave before the change is treated as a completed FAILOVER. */
-    private static final long HAND_OVER_SETTLED_MS = 300;
+    static final long HAND_OVER_SETTLED_MS = 300;
 
     private Selection() {}
 
@@ -39,7 +39,7 @@ final class Selection {
 
     /**
      * Returns the replica that became master through a FAILOVER command issued without Sentinel: the old master is now
-     * a live replica, and this node is the only master. Returns null if there is no such replica, or if the role change
+     * a live replica, and this node is the only master and its successor. Returns null if there is no such replica, or if the role change
      * is so recent that another sentinel may still announce it as its own failover.
      */
     static @Nullable Replica handedOverTo(StepContext t, Master master) {
@@ -60,7 +60,16 @@ final class Selection {
                 only = replica;
             }
         }
-        return only;
+        return only != null && succeeds(only.node(), node) ? only : null;
+    }
+
+    /** A deposed master may return while the current one is still switching to another replica. It lacks the current one's writes. */
+    private static boolean succeeds(DataNode candidate, DataNode former) {
+        Info info = former.info();
+        DatasetSummary written = former.contents();
+        return (info != null && candidate.address().equals(info.master()))
+                || candidate.contents().replid().equals(written.replid())
+                || candidate.contents().sharedWith(written.replid()) >= written.offset();
     }
 
     /** Returns the best replica to promote, or null if no replica qualifies. */

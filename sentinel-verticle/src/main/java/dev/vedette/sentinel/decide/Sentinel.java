@@ -53,6 +53,10 @@ public final class Sentinel {
                 HandOverSteps.refused(t, e);
                 reevaluate(t, e.link().master());
             }
+            case Event.WritesPaused e -> {
+                PausedPromotion.paused(t, e);
+                reevaluate(t, e.link().master());
+            }
             case Event.MasterDownAsked e -> FailureDetection.answer(t, e);
             case Event.BallotSeen e -> {
                 Election.ballot(t, e);

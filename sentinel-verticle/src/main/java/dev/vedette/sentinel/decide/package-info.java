@@ -23,6 +23,7 @@
  *   <tr><td>{@code QuorumFailover}</td><td>replaces elections and the adoption of hellos in quorum mode</td></tr>
  *   <tr><td>{@code FailoverSteps}</td><td>the failover transitions in the table below</td></tr>
  *   <tr><td>{@code HandOverSteps}</td><td>the master's part in a planned failover</td></tr>
+ *   <tr><td>{@code PausedPromotion}</td><td>a planned failover to a replica that FAILOVER cannot reach</td></tr>
  *   <tr><td>{@code ReplicaHistory}</td><td>whether a replica's data may replace the master's</td></tr>
  *   <tr><td>{@code FailoverViability}</td><td>whether a failover would help</td></tr>
  *   <tr><td>{@code Selection}</td><td>selecting the replica to promote</td></tr>
@@ -46,7 +47,7 @@
  *       <td>+new-epoch +try-failover +vote-for-leader</td></tr>
  *   <tr><td>NONE</td><td>ODOWN, and no replica is worth promoting</td><td>NONE</td>
  *       <td>-failover-abort-no-good-slave, once</td></tr>
- *   <tr><td>WAIT_START</td><td>max(quorum, majority) votes, or forced without COORDINATED and 1 s has passed</td><td>SELECT_SLAVE</td>
+ *   <tr><td>WAIT_START</td><td>max(quorum, majority) votes, or forced; COORDINATED waits for that many replies</td><td>SELECT_SLAVE</td>
  *       <td>+elected-leader +failover-state-select-slave</td></tr>
  *   <tr><td>WAIT_START</td><td>election lost or timed out, or voted for another candidate</td><td>NONE</td>
  *       <td>-failover-abort-not-elected</td></tr>
@@ -86,7 +87,7 @@
  *       dev.vedette.sentinel.decide.Persisted} makes {@link dev.vedette.sentinel.decide.Effect.Persist} the step's first
  *       effect. No vote is cast while the config file cannot be saved.
  *   <li>A leader has max(quorum, majority of all known sentinels) votes in its epoch, so an epoch has at most one
- *       leader. Only SENTINEL FAILOVER may proceed without these votes; {@code Switch} resolves a resulting conflict.
+ *       leader. Only SENTINEL FAILOVER proceeds without these votes; {@code Switch} resolves a resulting conflict.
  *   <li>Epochs never decrease. Apart from that conflict, only a higher epoch replaces a configuration.
  *   <li>Only the leader sends SLAVEOF NO ONE, and only within its mandate. The mandate expires before its voters may
  *       start their own election.
@@ -101,7 +102,7 @@
  *       takes only a few round trips after ODOWN.
  *   <li>+switch-master, hellos and the bus announcement are sent as soon as the promotion is seen. Redis's leader
  *       reports +switch-master only after it has reconfigured all replicas.
- *   <li>A lost election is retried within a few seconds, not after twice the failover-timeout.
+ *   <li>An election that nobody has won is retried within a few seconds, not after twice the failover-timeout.
  *   <li>If the leader, the selected replica or the new master fails, the next attempt does not wait for the
  *       failover-timeout.
  *   <li>Connections stay open across a master switch.

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Hello;
 import java.util.List;
@@ -38,11 +39,11 @@ public final class HelloText {
         }
         try {
             return Optional.of(new Hello(
-                    Address.of(parts[0], port(parts[1])),
+                    Address.of(HostPort.canonical(parts[0]), port(parts[1])),
                     parts[2],
                     epoch(parts[3]),
                     parts[4],
-                    Address.of(parts[5], port(parts[6])),
+                    Address.of(HostPort.canonical(parts[5]), port(parts[6])),
                     epoch(parts[7])));
         } catch (NumberFormatException notAHello) {
             return Optional.empty();

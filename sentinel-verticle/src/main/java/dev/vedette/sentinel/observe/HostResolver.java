@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.observe;
 
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.Info;
@@ -53,7 +53,7 @@ public final class HostResolver {
                 vertx,
                 allowed,
                 log,
-                host -> IpAddresses.canonical(InetAddress.getByName(host).getHostAddress()));
+                host -> HostPort.canonical(InetAddress.getByName(host).getHostAddress()));
     }
 
     HostResolver(Vertx vertx, BooleanSupplier allowed, Logger log, Lookup lookup) {
@@ -71,7 +71,7 @@ public final class HostResolver {
     /** Resolves a host. The result is empty if the name cannot be resolved or resolve-hostnames is off. */
     public Future<Optional<Address>> locate(String host, int port) {
         if (isIp(host)) {
-            return Future.succeededFuture(Optional.of(Address.of(host, port)));
+            return Future.succeededFuture(Optional.of(Address.of(HostPort.canonical(host), port)));
         }
         if (!allowed.getAsBoolean()) {
             log.log(Level.WARNING, "Failed to resolve hostname ''{0}''", host);

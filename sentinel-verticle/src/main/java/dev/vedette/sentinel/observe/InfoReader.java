@@ -1,14 +1,15 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DatasetSummary;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Persistence;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ final class InfoReader implements InfoFields.Visitor {
     private boolean saveFailed;
     private boolean appendFailed;
     private long lastSave;
+    private long saves = -1;
     private boolean handingOver;
     private boolean vedette;
     private final List<Address> replicas = new ArrayList<>();
@@ -58,6 +60,11 @@ final class InfoReader implements InfoFields.Visitor {
      * @param believed the role to assume if the reply has no role field
      */
     public static Info read(String text, Info.Role believed) {
+        return read(text, believed, () -> false);
+    }
+
+    /** @param lacksSavePoints called only if the reply shows no other sign of persistence */
+    static Info read(String text, Info.Role believed, BooleanSupplier lacksSavePoints) {
         InfoReader info = new InfoReader();
         InfoFields.scan(text, info);
         Info.Role role = info.roleKnown ? info.role : believed;
@@ -66,7 +73,7 @@ final class InfoReader implements InfoFields.Visitor {
         return new Info(
                 info.runId,
                 role,
-                isReplica && host != null ? Address.of(host, info.masterPort) : null,
+                isReplica && host != null ? Address.of(HostPort.canonical(host), info.masterPort) : null,
                 isReplica && info.linkUp,
                 info.linkDownMs,
                 info.priority,
@@ -78,7 +85,8 @@ final class InfoReader implements InfoFields.Visitor {
                         info.loading || info.asyncLoading,
                         info.saveFailed || info.appendFailed,
                         info.lastSave,
-                        info.loadingIndexes),
+                        info.loadingIndexes,
+                        info.saves == 0 && !info.appendOnly && info.loadedKeys == 0 && lacksSavePoints.getAsBoolean()),
                 info.handingOver,
                 info.vedette);
     }
@@ -126,12 +134,15 @@ final class InfoReader implements InfoFields.Visitor {
             case "aof_last_write_status" -> appendFailed |= value.equals("err");
             case "aof_write_overdue" -> appendFailed |= number(value) != 0;
             case "rdb_last_save_time" -> lastSave = number(value);
+            case "rdb_saves" -> saves = number(value);
             case "aof_enabled" -> appendOnly = number(value) != 0;
             case "rdb_last_load_keys_loaded" -> loadedKeys = number(value);
             case "rdb_last_load_keys_expired" -> loadedExpired = number(value);
             default -> {
-                if (isNumbered(field, "slave")) {
-                    addReplica(value);
+                ListedReplica replica = ListedReplica.parse(field, value);
+                if (replica != null && replica.listens()) {
+                    replicas.add(
+                            new Address(replica.spelledHost(), replica.address().host(), replica.port()));
                 } else if (isNumbered(field, "db")) {
                     keys += number(InfoFields.parts(value).getOrDefault("keys", ""));
                 }
@@ -143,19 +154,6 @@ final class InfoReader implements InfoFields.Visitor {
     private static boolean isNumbered(String field, String prefix) {
         return field.startsWith(prefix)
                 && DIGITS.matcher(field.substring(prefix.length())).matches();
-    }
-
-    /** Parses {@code ip=127.0.0.1,port=6380,...}, or {@code 127.0.0.1,6380,online} from Redis before 2.8. */
-    private void addReplica(String value) {
-        Map<String, String> named = InfoFields.parts(value);
-        String[] positional = value.split(",");
-        boolean legacy = !named.containsKey("ip") && positional.length >= 3;
-        String host = legacy ? positional[0] : named.getOrDefault("ip", "");
-        long port = number(named.getOrDefault("port", legacy ? positional[1] : ""));
-        if (!host.isEmpty() && port > 0 && port <= 65535) {
-            // Earlier releases list an IPv6 replica in brackets, which no client can use.
-            replicas.add(Address.of(host.startsWith("[") ? IpAddresses.canonical(host) : host, (int) port));
-        }
     }
 
     private static long number(String text) {

@@ -4,6 +4,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Event.Pong;
@@ -46,6 +47,7 @@ public final class Links {
     /** A connection that is opening or open. */
     private static final class Attempt {
         private @Nullable Connection connection;
+        private final SavePoints savePoints = new SavePoints();
         private boolean abandoned;
     }
 
@@ -176,9 +178,13 @@ public final class Links {
         client.close();
     }
 
-    private @Nullable Connection commands(LinkId link) {
+    private @Nullable Attempt commandAttempt(LinkId link) {
         @Nullable EnumMap<Channel, Attempt> both = attempts.get(link);
-        @Nullable Attempt attempt = both == null ? null : both.get(Channel.COMMAND);
+        return both == null ? null : both.get(Channel.COMMAND);
+    }
+
+    private @Nullable Connection commands(LinkId link) {
+        @Nullable Attempt attempt = commandAttempt(link);
         return attempt == null ? null : attempt.connection;
     }
 
@@ -193,7 +199,7 @@ public final class Links {
         @Nullable Connection connection = commands(link);
         return connection == null
                 ? Optional.empty()
-                : Optional.of(connection.localAddress().hostAddress());
+                : Optional.of(HostPort.of(connection.localAddress()).host());
     }
 
     // ------------------------------------------------------------------ commands
@@ -254,7 +260,8 @@ public final class Links {
                         String text = String.valueOf(reply.byteText());
                         lastInfo.received(link, sections, text, System.nanoTime());
                         infoListener.accept(link, text);
-                        hosts.resolved(InfoReader.read(text, believed))
+                        hosts.resolved(InfoReader.read(
+                                        text, believed, () -> lacksSavePoints(link, believed, sections.isEmpty())))
                                 .onSuccess(info -> events.accept(at -> new Event.InfoArrived(at, link, info)));
                     } else if (!sections.isEmpty()) {
                         lastInfo.sectionsRefused(link);
@@ -263,6 +270,23 @@ public final class Links {
                 },
                 "INFO",
                 sections.toArray(new String[0]));
+    }
+
+    /** Returns the last known state, and refreshes it. A change causes another INFO, which delivers it. */
+    private boolean lacksSavePoints(LinkId.ToNode link, Info.Role believed, boolean periodic) {
+        @Nullable Attempt attempt = commandAttempt(link);
+        if (attempt == null) {
+            return false;
+        }
+        if (attempt.savePoints.beginQuery(periodic)) {
+            Consumer<Reply> update = reply -> {
+                if (attempt.savePoints.update(reply)) {
+                    briefInfo(link, believed);
+                }
+            };
+            send(link, update, "CONFIG", "GET", "save");
+        }
+        return attempt.savePoints.areAbsent();
     }
 
     /** Sets the listener that receives the text of each INFO reply before its event is raised. */

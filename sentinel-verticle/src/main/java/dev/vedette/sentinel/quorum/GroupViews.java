@@ -1,11 +1,11 @@
 package dev.vedette.sentinel.quorum;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.group.GroupMode;
 import dev.vedette.controller.group.KnownMaps;
 import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.PromotionRules;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Event;
@@ -67,8 +67,8 @@ final class GroupViews {
     }
 
     static boolean matches(Address known, HostPort other) {
-        return known.port() == other.port()
-                && (known.host().equalsIgnoreCase(other.host()) || known.ip().equalsIgnoreCase(other.host()));
+        return other.matches(new HostPort(known.host(), known.port()))
+                || other.matches(new HostPort(known.ip(), known.port()));
     }
 
     List<Address> monitored() {
@@ -94,7 +94,7 @@ final class GroupViews {
     /** Returns the address of a node in the map, or null while its host name is being resolved. */
     @Nullable
     Address locate(Endpoint endpoint) {
-        HostPort target = HostPort.of(endpoint, environment.encryption() != null);
+        HostPort target = new HostPort(endpoint.host(), endpoint.portFor(environment.encryption() != null));
         Address known = monitored(target);
         if (known != null || HostResolver.isIp(target.host())) {
             return known != null ? known : Address.of(target.host(), target.port());

@@ -1,7 +1,6 @@
 package dev.vedette.sentinel.quorum;
 
 import dev.vedette.consensus.ConsensusMember;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Platform;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.group.GroupMode;
@@ -9,6 +8,7 @@ import dev.vedette.controller.group.GroupStatus;
 import dev.vedette.controller.group.Monitor;
 import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.group.QuorumStatus;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.control.RespTransport;

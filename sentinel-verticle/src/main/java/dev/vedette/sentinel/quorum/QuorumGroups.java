@@ -1,10 +1,10 @@
 package dev.vedette.sentinel.quorum;
 
 import dev.vedette.bus.remote.ClusterBus;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.control.BusCarrier;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.decide.Address;
@@ -162,7 +162,9 @@ public final class QuorumGroups {
                 group -> group.mode.commands.forget(
                         voter -> GroupViews.matches(address, voter),
                         // The name of a server that has been shut down may no longer resolve.
-                        server -> GroupViews.matches(address, HostPort.of(server, environment.encryption() != null))
+                        server -> GroupViews.matches(
+                                        address,
+                                        new HostPort(server.host(), server.portFor(environment.encryption() != null)))
                                 || address.equals(group.views.locate(server))));
     }
 

@@ -2,7 +2,7 @@ package dev.vedette.sentinel.serve;
 
 import dev.vedette.acl.AclClient;
 import dev.vedette.acl.User;
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.buffer.Buffer;
@@ -279,6 +279,6 @@ final class Client implements AclClient {
     }
 
     static String text(@Nullable SocketAddress address) {
-        return address == null ? "?:0" : IpAddresses.withPort(address);
+        return address == null ? "?:0" : HostPort.of(address).bracketed();
     }
 }

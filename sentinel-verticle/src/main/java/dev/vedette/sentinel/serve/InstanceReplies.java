@@ -4,6 +4,7 @@ import static dev.vedette.sentinel.decide.Moment.NEVER;
 
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.controller.group.QuorumStatus;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Info;
@@ -87,9 +88,9 @@ final class InstanceReplies {
             case DONE -> flags.add("reconf_done");
         }
         addIf(flags, node.scriptKillSent(), "script_kill_sent");
-        String shown = node.address().shown(access.rules());
-        String name = (shown.contains(":") ? "[" + shown + "]" : shown) + ":"
-                + node.address().port();
+        String name = new HostPort(
+                        node.address().shown(access.rules()), node.address().port())
+                .bracketed();
         ReplyValues.Fields fields = head(name, node.address(), node.runId(), flags);
         link(fields, new LinkId.ToNode(master.name(), node.address()), 1);
         pings(fields, node.link());

@@ -3,7 +3,6 @@ package dev.vedette.sentinel.serve;
 import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
-import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
@@ -55,7 +54,7 @@ final class SentinelFamily {
                         about("config", "Gets or sets sentinel-wide options.", -3)
                                 .runs(settingsOfAll::config),
                         about("debug", "Gets or sets internal timers.", -2).runs(settingsOfAll::debug),
-                        about("failover", "Starts a planned failover.", -3).runs(this::failover),
+                        about("failover", "Starts a planned failover.", -3).runs(new FailoverCommand(access)::run),
                         about("flushconfig", "Rewrites the configuration file.", 2)
                                 .runs(call -> StateMachineRequests.ask(access, call, Event.FlushConfig::new)),
                         about("get-master-addr-by-name", "Returns the address of a master.", 3)
@@ -186,8 +185,8 @@ final class SentinelFamily {
         List<Reply> all = new ArrayList<>();
         wanted.forEach((name, master) -> {
             List<Reply> nodes = new ArrayList<>();
-            nodes.add(cached(name, master.node()));
-            master.replicas().forEach(replica -> nodes.add(cached(name, replica.node())));
+            nodes.add(cached(name, master.asAnnounced().node()));
+            master.asAnnounced().replicas().forEach(replica -> nodes.add(cached(name, replica.node())));
             all.add(ReplyValues.text(name));
             all.add(new Reply.Array(nodes));
         });
@@ -216,17 +215,6 @@ final class SentinelFamily {
     }
 
     // ------------------------------------------------------------------ commands that change state
-
-    private void failover(SentinelCall call) {
-        if (call.size() > 4) {
-            call.answer(new Reply.Error(Errors.arity("sentinel|failover")));
-        } else if (call.size() == 4 && !call.word(3).equalsIgnoreCase("coordinated")) {
-            call.answer(ReplyValues.error("Unknown failover option specified"));
-        } else {
-            StateMachineRequests.ask(
-                    access, call, (at, id) -> new Event.FailoverRequested(at, id, call.word(2), call.size() == 4));
-        }
-    }
 
     private void isMasterDown(SentinelCall call) {
         Optional<Long> port = SentinelArguments.integer(call.word(3));
@@ -328,8 +316,9 @@ final class SentinelFamily {
                         "    Show sentinel-wide options.",
                         "DEBUG [<param> <value> ...]",
                         "    Show all timers in milliseconds, or change some.",
-                        "FAILOVER <master-name> [COORDINATED]",
-                        "    Force a failover. With COORDINATED, a majority of sentinels and the master must take part.",
+                        "FAILOVER <master-name> [TO <host> <port> [TO ...]] [COORDINATED]",
+                        "    Force a failover, to the best of the named replicas if there are any.",
+                        "    With COORDINATED, a majority of sentinels and the master must take part.",
                         "FLUSHCONFIG",
                         "    Rewrite the configuration file with the current state.",
                         "GET-MASTER-ADDR-BY-NAME <master-name>",

@@ -12,6 +12,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.config.SentinelConfig;
@@ -169,13 +170,8 @@ public final class SentinelServer {
     }
 
     private static String reason(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        for (String known : List.of("Address already in use", "Cannot assign requested address", "Permission denied")) {
-            if (message.contains(known)) {
-                return "bind: " + known;
-            }
-        }
-        return message;
+        // Only the prefix depends on the transport. The rest is the system's text, which may be translated.
+        return "bind: " + String.valueOf(failure.getMessage()).replaceFirst("^\\w+\\(.*: ", "");
     }
 
     /** Stops listening and closes all clients. */
@@ -278,8 +274,8 @@ public final class SentinelServer {
     }
 
     private static boolean isLoopback(NetSocket socket) {
-        @Nullable String host = socket.remoteAddress().hostAddress();
-        return host == null || host.startsWith("127.") || host.equals("::1") || host.equals("0:0:0:0:0:0:0:1");
+        return socket.remoteAddress().hostAddress() == null
+                || HostPort.of(socket.remoteAddress()).isLoopback();
     }
 
     private void run(Client client, List<String> words) {

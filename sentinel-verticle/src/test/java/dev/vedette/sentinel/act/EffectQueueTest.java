@@ -46,6 +46,28 @@ class EffectQueueTest {
     }
 
     @Test
+    void probesDoNotWaitForTheDisk() {
+        Effect ping = new Effect.SendPing(PROMOTION.link());
+        decide(PERSIST, BALLOT);
+        decide(ping, PROMOTION);
+        assertEquals(List.of(ping), done);
+        disk.getFirst().complete();
+        assertEquals(List.of(ping, BALLOT, PROMOTION), done);
+    }
+
+    @Test
+    void savesThatWaitShareOneWrite() {
+        for (int i = 0; i < 3; i++) {
+            decide(PERSIST, BALLOT);
+        }
+        disk.getFirst().complete();
+        assertEquals(List.of(BALLOT), done);
+        disk.get(1).complete();
+        assertEquals(List.of(BALLOT, BALLOT, BALLOT), done);
+        assertEquals(2, disk.size());
+    }
+
+    @Test
     void clientsAreDisconnectedBeforeAnyCanFollowTheSwitch() {
         Effect disconnect = new Effect.DisconnectClients(PROMOTION.link());
         Effect report = new Effect.Report(Effect.Level.WARNING, "+switch-master", "m");

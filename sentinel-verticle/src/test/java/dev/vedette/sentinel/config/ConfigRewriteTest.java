@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelConfigReader.Outcome;
-import dev.vedette.sentinel.config.SentinelSettings.Address;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.syntax.ByteText;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class ConfigRewriteTest {
     }
 
     private static SentinelSettings.Master master(
-            SentinelSettings.Master old, int port, List<Address> replicas, List<KnownSentinel> sentinels) {
+            SentinelSettings.Master old, int port, List<HostPort> replicas, List<KnownSentinel> sentinels) {
         return new SentinelSettings.Master(old.name(), old.host(), port, old.options(), 5, 5, replicas, sentinels);
     }
 
@@ -108,8 +108,8 @@ class ConfigRewriteTest {
         SentinelSettings.Master m = master(
                 config.settings().masters().getFirst(),
                 6380,
-                List.of(new Address("10.0.0.1", 6379)),
-                List.of(new KnownSentinel(new Address("10.0.0.2", 26379), ID)));
+                List.of(new HostPort("10.0.0.1", 6379)),
+                List.of(new KnownSentinel(new HostPort("10.0.0.2", 26379), ID)));
         String text = ConfigRewrite.rewrite(old, config.with(with(config.settings(), ID, List.of(m)), USERS));
         assertTrue(text.startsWith("""
                         sentinel monitor m 10.0.0.1 6380 2

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelConfigReader.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ class SentinelConfigReaderTest {
         assertEquals("a b", master.options().authPass());
         assertEquals(6, master.leaderEpoch());
         assertEquals(Map.of("config", "secret"), master.options().renamedCommands());
-        assertEquals(List.of(new SentinelSettings.Address("10.0.0.3", 6380)), master.knownReplicas());
+        assertEquals(List.of(new HostPort("10.0.0.3", 6380)), master.knownReplicas());
         assertEquals(26380, master.knownSentinels().getFirst().address().port());
     }
 

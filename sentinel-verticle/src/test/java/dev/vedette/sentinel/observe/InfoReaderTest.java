@@ -77,7 +77,7 @@ class InfoReaderTest {
     @Test
     void aDiskThatFailsIsSeenByTheLastSnapshotAndByTheAppendOnlyFile() {
         assertEquals(
-                new Persistence(false, false, 1700000000, false),
+                new Persistence(false, false, 1700000000, false, false),
                 persistence(
                         "loading:0",
                         "async_loading:0",

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One random run of a deployment: discovery, a period of faults, and recovery. It must then converge on one master that
  * every replica follows and every sentinel reports.
  */
-final class Chaos {
+public final class Chaos {
 
     private static final long WARM_UP_MS = 4_000;
     private static final long HEAL_LIMIT_MS = 60_000;
@@ -52,11 +52,18 @@ final class Chaos {
         if (random.nextInt(3) == 0) {
             world.delayMaxMs = random.nextLong(5, 150);
         }
+        if (random.nextInt(4) == 0) {
+            long longestMs = random.nextLong(20, 400);
+            world.sentinels.forEach(sentinel -> sentinel.saveMs = random.nextLong(longestMs / 2, longestMs));
+        }
+        boolean diskless = random.nextInt(10) == 0;
         boolean refusing = random.nextInt(3) != 0;
         for (SimNode node : world.nodes) {
             node.handsOver = random.nextInt(4) != 0;
             node.vedette = random.nextBoolean();
             node.refusesEmptyMaster = refusing;
+            node.diskless = diskless;
+            node.saves = !diskless;
             node.quietMs = random.nextLong(4000);
         }
         introduce(seed, sentinels);
@@ -66,12 +73,16 @@ final class Chaos {
         world.say(
                 "world",
                 "of seed " + seed + ": " + sentinels + " sentinels, quorum " + quorum + ", delays up to "
-                        + world.delayMaxMs + " ms");
+                        + world.delayMaxMs + " ms, saves of "
+                        + world.sentinels.stream()
+                                .map(sentinel -> sentinel.saveMs)
+                                .toList() + " ms");
         for (SimNode node : world.nodes) {
             world.say(
                     node.name(),
                     "of " + node.group + " is " + node.address + (node.master == null ? ", master" : ", replica")
-                            + (node.vedette ? "" : ", Redis") + (node.handsOver ? "" : ", knows no FAILOVER")
+                            + (node.diskless ? ", diskless" : "") + (node.vedette ? "" : ", Redis")
+                            + (node.handsOver ? "" : ", knows no FAILOVER")
                             + (node.refusesEmptyMaster ? ", refuses an empty master" : ""));
         }
     }
@@ -124,6 +135,11 @@ final class Chaos {
     }
 
     // ------------------------------------------------------------------ the life
+
+    /** The entry point for {@link MutationTest}. */
+    public static void runSeed(long seed) {
+        new Chaos(seed, false).run();
+    }
 
     void run() {
         for (SimSentinel sentinel : world.sentinels) {
@@ -203,7 +219,9 @@ final class Chaos {
         if (world.nodes.stream().noneMatch(node -> node.group.equals(group) && node.master == null)
                 && world.sentinels.stream().allMatch(sentinel -> sentinel.redisRules.asksForOperator(group))) {
             SimSentinel first = world.sentinels.getFirst();
-            first.redisRules.namedMaster(group).slaveOf(null, first);
+            SimNode master = first.redisRules.namedMaster(group);
+            first.redisRules.keptByPromotionOf(master); // The operator's command follows no selection.
+            master.slaveOf(null, first);
         }
     }
 
@@ -293,7 +311,7 @@ final class Chaos {
     }
 
     private void strike() {
-        switch (random.nextInt(27)) {
+        switch (random.nextInt(30)) {
             case 0, 1, 2 -> node().crash();
             case 3 -> {
                 SimNode node = node();
@@ -423,6 +441,24 @@ final class Chaos {
                 world.say(node.name(), "has a wrong masterauth");
                 node.wrongPassword = true;
                 requestFailover();
+            }
+            case 27 -> {
+                SimSentinel sentinel = sentinel();
+                long usualMs = sentinel.saveMs;
+                world.say(sentinel.name(), "has a stalled disk");
+                sentinel.saveMs = random.nextLong(500, 5000);
+                world.in(random.nextLong(1000, 8000), () -> sentinel.saveMs = Math.min(sentinel.saveMs, usualMs));
+            }
+            case 28 -> {
+                world.say("network", "translates the replicas' addresses");
+                world.nodes.forEach(node -> node.translated = true);
+                requestFailover();
+            }
+            case 29 -> {
+                SimNode target = world.nodes.get(random.nextInt(world.nodes.size()));
+                SimSentinel sentinel = sentinel();
+                world.say("operator", "SENTINEL FAILOVER TO " + target.name() + " at " + sentinel.name());
+                sentinel.feed(m -> new Event.FailoverRequested(m, 1, target.group, false, List.of(target.address)));
             }
             default -> throw new AssertionError();
         }

@@ -13,6 +13,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Elections with more than one candidate. */
 class ContestedElectionTest {
 
+    @Test
+    void aSentinelThatCannotVoteDoesNotKeepTheOthersInLockstep() {
+        Cluster cluster = Cluster.of(3, 2, 1, 1000).start();
+        cluster.world.sentinels.forEach(sentinel -> sentinel.saveMs = 1200);
+        cluster.sentinel(3).diskFull = true;
+        cluster.node(6379).crash();
+        cluster.run(22_000);
+        assertEquals(1, cluster.world.invariants.elections, cluster.world::transcript);
+    }
+
     @ParameterizedTest
     @CsvSource({"3, 600", "3, 1200", "3, 2800", "5, 600", "5, 1200"})
     void slowSavesSplitTheVoteAtMostOnce(int sentinels, long saveMs) {

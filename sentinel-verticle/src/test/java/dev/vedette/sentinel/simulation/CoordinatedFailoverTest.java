@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** SENTINEL FAILOVER ... COORDINATED promotes a replica only with a majority and through the master's FAILOVER. */
@@ -16,7 +17,7 @@ class CoordinatedFailoverTest {
 
     private Effect.Outcome request() {
         SimSentinel sentinel = cluster.sentinel(1);
-        sentinel.feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP, true));
+        sentinel.feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP, true, List.of()));
         return sentinel.lastEffects.stream()
                 .filter(Effect.Reply.class::isInstance)
                 .map(effect -> ((Effect.Reply) effect).outcome())

@@ -66,6 +66,22 @@ class FailoverViabilityTest {
         assertEquals(1, cluster.world.invariants.promotions);
     }
 
+    /** INFO reports a link that was lost less than a second ago as down for 0 seconds. */
+    @Test
+    void aReplicaThatHasJustLostItsLinkDoesNotReplaceAMasterThatCannotSave() {
+        Cluster cluster = started();
+        cluster.node(6379).diskFull = true;
+        cluster.node(6380).diskFull = true;
+        while (cluster.master(1).node().link().pingError() == null) {
+            cluster.run(100);
+        }
+        cluster.run(4500);
+        cluster.node(6381).wrongPassword = true;
+        cluster.node(6381).down();
+        cluster.run(20_000).assertLogged("6381 is disconnected from the master");
+        assertEquals(0, cluster.world.invariants.promotions);
+    }
+
     @Test
     void aWorkingDiskDoesNotMakeUpForMissingWrites() {
         Cluster cluster = started();

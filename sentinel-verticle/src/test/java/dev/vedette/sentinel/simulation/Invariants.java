@@ -149,7 +149,8 @@ final class Invariants {
             return;
         }
         // After a planned failover, the new master gets a redundant promotion command, which may end the failover.
-        boolean told = was.failover().handOver() == Failover.HandOver.ASKED
+        boolean told = (was.failover().handOver() == Failover.HandOver.ASKED
+                        || was.failover().handOver() == Failover.HandOver.PAUSED)
                 && replica.equals(was.failover().promoted())
                 && master.currentAddress().equals(replica);
         Failover failover = told ? was.failover() : master.failover();

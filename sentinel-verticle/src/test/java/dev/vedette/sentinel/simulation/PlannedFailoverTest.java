@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Failover;
 import dev.vedette.sentinel.decide.Master;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SENTINEL FAILOVER promotes a replica directly only if the master is unreachable or does not offer FAILOVER. */
@@ -149,6 +152,21 @@ class PlannedFailoverTest {
         assertEquals(1, quick.world.invariants.promotions);
     }
 
+    /** The other sentinels' connections block while a Redis server is paused. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRedisMasterIsNotPausedForAsLongAsDownAfter(boolean translated) {
+        Cluster quick = Cluster.of(3, 2, 1, 1000);
+        quick.world.nodes.forEach(node -> node.vedette = false);
+        quick.start().world.nodes.forEach(node -> {
+            node.lags = true;
+            node.translated = translated;
+        });
+        quick.run(500).sentinel(1).feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP));
+        assertFalse(quick.run(500).node(6379).acceptsWrites());
+        assertTrue(quick.run(490).node(6379).acceptsWrites());
+    }
+
     @Test
     void repliesNameTheNewMasterWhileADeadReplicaDelaysTheEnd() {
         cluster.node(6381).crash();
@@ -158,6 +176,48 @@ class PlannedFailoverTest {
         assertEquals(replica.address, announced.node().address());
         assertTrue(announced.replicas().has(master.address));
         assertFalse(announced.replicas().has(replica.address));
+    }
+
+    @Test
+    void aNamedReplicaIsPromotedWhateverTheOthersRank() {
+        replica.priority = 1;
+        requestTo(6381).run(1000).assertMaster(cluster.node(6381));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6379, is the master", "6381, has priority 0", "7000, is not a known replica"})
+    void anUnfitTargetIsRefusedWithTheReason(int port, String reason) {
+        cluster.node(6381).priority = 0;
+        cluster.run(11_000);
+        requestTo(port).run(1000).assertMaster(master);
+        cluster.assertLogged("NOGOODSLAVE No suitable replica to promote: 127.0.0.1:" + port + " " + reason);
+    }
+
+    private Cluster requestTo(int port) {
+        cluster.sentinel(1)
+                .feed(at -> new Event.FailoverRequested(
+                        at, 1, Cluster.GROUP, false, List.of(Address.of("127.0.0.1", port))));
+        return cluster;
+    }
+
+    /** A sentinel of Redis that has voted starts no failover for twice the failover-timeout. */
+    @Test
+    void anAbortedFailoverLeavesNoVoteAndDelaysNoElection() {
+        startSlowHandOver();
+        cluster.run(7000).assertMaster(master);
+        assertEquals(0, cluster.master(2).vote().epoch());
+        assertEquals(0, cluster.master(3).vote().epoch());
+        cluster.sentinel(1).crash();
+        master.crash();
+        cluster.run(cluster.master(2).settings().downAfterMs() + 1500).assertMaster(replica);
+    }
+
+    @Test
+    void theOthersNameTheNewMasterIfTheLeaderCrashesDuringTheSwap() {
+        startSlowHandOver();
+        cluster.sentinel(1).crash();
+        replica.lags = false;
+        cluster.run(1500).assertMaster(replica);
     }
 
     @Test

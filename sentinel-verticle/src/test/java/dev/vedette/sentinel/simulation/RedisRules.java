@@ -10,12 +10,15 @@ import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.MasterRestart;
 import dev.vedette.sentinel.decide.Moment;
+import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Replica;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,12 @@ final class RedisRules {
     private final SimSentinel sentinel;
     private final Map<String, String> loggedReasons = new HashMap<>();
     private final Set<String> selections = new HashSet<>();
+    /** The writes that each node had at its last INFO reply. */
+    private final Map<SimNode, BitSet> reportedWrites = new HashMap<>();
+    /** For each selected replica, the writes that its promotion must keep. */
+    private final Map<SimNode, BitSet> toKeep = new HashMap<>();
+
+    private BitSet pausedWrites = new BitSet();
     private long nowMs;
 
     RedisRules(SimSentinel sentinel) {
@@ -45,6 +54,45 @@ final class RedisRules {
                 checkPlanned(master(report.text().split(" ")[5]));
             }
         }
+    }
+
+    void reported(SimNode node, BitSet writes) {
+        reportedWrites.put(node, writes);
+    }
+
+    /** A promotion during a pause must keep all of the master's writes. */
+    void paused(SimNode master) {
+        pausedWrites = (BitSet) master.writes.clone();
+    }
+
+    BitSet keptByPromotionOf(SimNode replica) {
+        return Objects.requireNonNullElseGet(toKeep.remove(replica), BitSet::new);
+    }
+
+    /** Returns true if this sentinel names the node, also after a restart, and is not replacing it. */
+    boolean namesOnly(SimNode node) {
+        Master master = sentinel.state.masters().get(node.group);
+        return master != null
+                && master.failover().promoted() == null
+                && candidates(node.group).allMatch(node.address::equals);
+    }
+
+    boolean mayName(SimNode node) {
+        return candidates(node.group).anyMatch(node.address::equals);
+    }
+
+    /** Returns the addresses that this sentinel names, would name after a restart, or is about to name. */
+    private Stream<Address> candidates(String group) {
+        Master master = sentinel.state.masters().get(group);
+        Stream<Address> saved = sentinel.disk().masters().stream()
+                .filter(entry -> entry.name().equals(group))
+                .map(Persisted.Entry::address);
+        return master == null
+                ? saved
+                : Stream.concat(
+                        saved,
+                        Stream.of(master.currentAddress(), master.failover().promoted())
+                                .filter(Objects::nonNull));
     }
 
     private Master master(String group) {
@@ -78,11 +126,13 @@ final class RedisRules {
                 && master.node().role() == Info.Role.MASTER
                 && master.down().down()) {
             // Redis also selects a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role.
-            sentinel.world.writes.excuseMissingOn(node(Objects.requireNonNull(promoted)));
+            sentinel.world.writes.promoted(node(Objects.requireNonNull(promoted)), new BitSet());
         }
         if (!selections.add(master.name() + " " + master.failover().epoch())) {
             return; // Redis would have promoted the first selection at once.
         }
+        BitSet kept = new BitSet();
+        toKeep.put(node(Objects.requireNonNull(promoted)), kept);
         for (Replica replica : master.replicas()) {
             Info other = replica.node().info();
             boolean rival = other != null
@@ -92,18 +142,25 @@ final class RedisRules {
                     && other.masterLinkDownMs() >= 0
                     && other.role() == Info.Role.REPLICA
                     && redisAccepts(master, other);
-            // A linked replica still receives the writes that it lacks.
-            if (other != null
-                    && rival
-                    && chosen.role() == Info.Role.REPLICA
-                    && !chosen.masterLinkUp()
-                    && other.priority() <= chosen.priority()
-                    && other.contents().replid().equals(chosen.contents().replid())) {
-                require(
-                        other.offset() <= chosen.offset(),
-                        "Redis would select " + replica.address() + ", which has more writes");
+            if (other == null
+                    || !rival
+                    || chosen.role() != Info.Role.REPLICA
+                    || other.priority() > chosen.priority()
+                    || !other.contents().replid().equals(chosen.contents().replid())
+                    || !mayBeTarget(master, replica)) {
+                continue;
             }
+            kept.or(reportedWrites.get(node(replica.address())));
+            // A linked replica still receives the writes that it lacks.
+            require(
+                    chosen.masterLinkUp() || other.offset() <= chosen.offset(),
+                    "Redis would select " + replica.address() + ", which has more writes");
         }
+    }
+
+    private static boolean mayBeTarget(Master master, Replica replica) {
+        return master.failover().targets().isEmpty()
+                || master.failover().targets().contains(replica.address());
     }
 
     /** A master that replies and offers FAILOVER must hand its writes over. */
@@ -117,9 +174,13 @@ final class RedisRules {
                 && replies
                 && old.role() == Info.Role.MASTER
                 && node(old.address()).handsOver) {
+            boolean paused = master.failover().handOver() == Failover.HandOver.PAUSED;
             require(
-                    master.failover().handOver() == Failover.HandOver.ASKED,
+                    paused || master.failover().handOver() == Failover.HandOver.ASKED,
                     "it bypassed a master that offers FAILOVER");
+            if (paused) {
+                toKeep.put(node(Objects.requireNonNull(master.failover().promoted())), pausedWrites);
+            }
         }
     }
 

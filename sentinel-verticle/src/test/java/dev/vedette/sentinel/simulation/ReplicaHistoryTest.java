@@ -2,6 +2,8 @@ package dev.vedette.sentinel.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.sentinel.decide.Event;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,24 @@ class ReplicaHistoryTest {
         assertRefused(OUTDATED);
         master.restart(false);
         cluster.run(5000).assertMaster(master);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptyReplicaReplacesACacheOnlyIfItsProcessHasExited(boolean exited) {
+        cluster.world.nodes.forEach(node -> node.diskless = true);
+        cluster.run(11_000);
+        spare.crash();
+        replica.wrongPassword = true;
+        restart(replica, true);
+        cluster.run(2000);
+        if (exited) {
+            master.crash();
+        } else {
+            cluster.world.partition(List.of(master.host));
+            cluster.world.sentinels.forEach(sentinel -> sentinel.feed(at -> new Event.MemberLeft(at, master.address)));
+        }
+        cluster.run(15_000).assertMaster(exited ? replica : master);
     }
 
     @Test

@@ -41,6 +41,14 @@ final class SimNode {
 
     boolean loadingIndexes;
 
+    /** Whether its master lists it under another address, as behind NAT. */
+    boolean translated;
+
+    /** Whether it has no persistence, so that it always restarts empty. */
+    boolean diskless;
+
+    private long pausedUntilMs;
+
     /** False for a Redis server. */
     boolean vedette = true;
 
@@ -147,11 +155,11 @@ final class SimNode {
         }
         Address followed = master;
         if (followed == null) {
-            if (!handover.writesPaused) {
+            if (acceptsWrites()) {
                 offset += 10;
                 world.writes.write(this);
             }
-            if (!handover.writesPaused && data == 0 && world.now() - emptySinceMs >= quietMs) {
+            if (acceptsWrites() && data == 0 && world.now() - emptySinceMs >= quietMs) {
                 data = world.newData();
             }
             return;
@@ -182,6 +190,16 @@ final class SimNode {
             linkLife = other.lives;
             copy(other);
         }
+    }
+
+    boolean acceptsWrites() {
+        return !handover.writesPaused && !saveFailed && world.now() >= pausedUntilMs;
+    }
+
+    /** Handles CLIENT PAUSE, and returns the offset. */
+    long pauseWrites(long ms) {
+        pausedUntilMs = world.now() + ms;
+        return offset;
     }
 
     private boolean refuses(SimNode other) {
@@ -252,7 +270,7 @@ final class SimNode {
         List<Address> replicas = new ArrayList<>();
         if (master == null) {
             for (SimNode node : world.nodes) {
-                if (node.up && node.linkUp && address.equals(node.master)) {
+                if (node.up && node.linkUp && !node.translated && address.equals(node.master)) {
                     replicas.add(node.address);
                 }
             }
@@ -277,13 +295,13 @@ final class SimNode {
                 announced,
                 replicas,
                 contents,
-                new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000, loadingIndexes),
+                new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000, loadingIndexes, diskless),
                 handover.isRunning(),
                 vedette);
     }
 
     void flushAll() {
-        if (handover.writesPaused) {
+        if (!acceptsWrites()) {
             return;
         }
         world.say(name(), "deletes all keys");
@@ -298,7 +316,7 @@ final class SimNode {
             world.say(name(), newMaster == null ? "is now a master" : "now follows " + newMaster);
             follow(newMaster);
             if (newMaster == null) {
-                world.writes.excuseMissingOn(this);
+                world.writes.promoted(this, orderedBy.redisRules.keptByPromotionOf(this));
             }
         }
         rewriteConfig();
@@ -391,10 +409,12 @@ final class SimNode {
         }
     }
 
-    void restart(boolean empty) {
+    void restart(boolean losesData) {
         if (up) {
             return;
         }
+        boolean empty = losesData || diskless;
+        pausedUntilMs = 0;
         up = true;
         runId = newRunId();
         master = configuredMaster;
@@ -409,7 +429,7 @@ final class SimNode {
             branchOff();
         }
         if (master == null) {
-            world.writes.excuseMissingOn(this);
+            world.writes.restarted(this);
         }
         loadedNothing = data == 0;
         saveFailed = false;

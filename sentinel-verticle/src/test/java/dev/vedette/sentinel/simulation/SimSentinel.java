@@ -1,10 +1,10 @@
 package dev.vedette.sentinel.simulation;
 
+import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Decision;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
-import dev.vedette.sentinel.decide.FailedSaveFilter;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.LinkId.Channel;
@@ -13,7 +13,10 @@ import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.Sentinel;
 import dev.vedette.sentinel.decide.State;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,23 +63,28 @@ final class SimSentinel {
     // In insertion order, because hash order would differ between runs and change the random delays.
     private final Map<Key, Connection> connections = new LinkedHashMap<>();
     private final Map<Long, Answer> waiting = new LinkedHashMap<>();
-    private final List<Happening> inbox = new ArrayList<>();
+    private final List<Runnable> inbox = new ArrayList<>();
     private boolean missedTick;
 
     /** Whether its file cannot be written. */
     boolean diskFull;
 
-    /** How long a save takes. Like the real queue, it delays all later effects except reports. */
+    /** How long a save takes. */
     long saveMs;
 
-    private long savingUntilMs;
+    private EffectQueue queue = new EffectQueue(this::startSave, this::perform);
+    private boolean saving;
+    private boolean saveFailed;
+
     /** The effects of the last step. */
     List<Effect> lastEffects = List.of();
 
     int wholeInfos;
 
-    /** The number of effects to run before crashing, in the next step that writes to disk; -1 for no crash. */
+    /** The number of effects to run after the next save before crashing; -1 for no crash. */
     private int crashAfterEffects = -1;
+
+    private boolean doomed;
 
     private interface Answer {
         void down(boolean down, @Nullable String leader, long epoch);
@@ -111,6 +119,7 @@ final class SimSentinel {
         paused = false;
         life++;
         state = disk.restore();
+        queue = new EffectQueue(this::startSave, this::perform);
         world.say(name(), "starts");
         feed(Event.Started::new);
     }
@@ -118,9 +127,12 @@ final class SimSentinel {
     void crash() {
         if (up) {
             world.say(name(), "crashes");
-            if (state.unsaved() != null) {
+            if (state.unsaved() != null || !disk.equals(Persisted.of(state))) {
                 world.invariants.forgets(this);
             }
+            queue.stop();
+            saving = false;
+            saveFailed = false;
             up = false;
             paused = false;
             life++;
@@ -128,16 +140,17 @@ final class SimSentinel {
             waiting.clear();
             inbox.clear();
             missedTick = false;
-            crashAfterEffects = -1;
+            crashSoon(-1);
             for (SimSentinel other : world.sentinels) {
                 other.lost(this);
             }
         }
     }
 
-    /** Crashes in the middle of the next step that writes to disk. */
+    /** Crashes among the effects that follow the next save. */
     void crashSoon(int effects) {
         crashAfterEffects = effects;
+        doomed = false;
     }
 
     void pause() {
@@ -158,11 +171,9 @@ final class SimSentinel {
             missedTick = false;
             feed(Event.Tick::new);
         }
-        List<Happening> waitingEvents = new ArrayList<>(inbox);
+        List<Runnable> postponed = new ArrayList<>(inbox);
         inbox.clear();
-        for (Happening happening : waitingEvents) {
-            feed(happening);
-        }
+        postponed.forEach(this::whenRunning);
         if (missedTick) {
             missedTick = false;
             feed(Event.Tick::new);
@@ -183,50 +194,71 @@ final class SimSentinel {
     // ------------------------------------------------------------------ steps
 
     void feed(Happening happening) {
-        if (!up) {
-            return;
+        whenRunning(() -> step(happening.at(moment())));
+    }
+
+    private void whenRunning(Runnable task) {
+        if (up && paused) {
+            inbox.add(task);
+        } else if (up) {
+            task.run();
         }
-        if (paused) {
-            inbox.add(happening);
-            return;
-        }
-        Event event = happening.at(moment());
+    }
+
+    private void step(Event event) {
         State before = state;
         Decision decision = Sentinel.step(rules, before, event);
         state = decision.state();
         world.invariants.stepped(this, before, event, decision);
-        int mine = life;
-        List<Effect> effects = decision.effects();
-        lastEffects = effects;
-        boolean unsaved = false;
-        boolean doomed = crashAfterEffects >= 0 && !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist;
-        for (int i = 0; i < effects.size() && life == mine; i++) {
-            if (doomed && i > crashAfterEffects) {
-                if (unsaved) {
-                    world.invariants.forgets(this);
-                }
-                crash();
-                return;
-            }
-            if (effects.get(i) instanceof Effect.Persist persist) {
-                unsaved = !save(persist.persisted());
-                savingUntilMs = Math.max(savingUntilMs, world.now()) + saveMs;
-            } else if (unsaved) {
-                FailedSaveFilter.filter(effects.get(i)).ifPresent(this::carryOut);
-            } else if (saveMs > 0 && savingUntilMs >= world.now() && !(effects.get(i) instanceof Effect.Report)) {
-                Effect queued = effects.get(i);
-                world.in(savingUntilMs - world.now(), () -> {
-                    if (life == mine) {
-                        carryOut(queued);
-                    }
-                });
+        lastEffects = decision.effects();
+        queue.perform(decision);
+        reportFailedSave();
+    }
+
+    private Future<Void> startSave(Effect.Persist persist) {
+        Promise<Void> saved = Promise.promise();
+        Runnable finish = () -> {
+            saving = false;
+            doomed = crashAfterEffects >= 0;
+            if (save(persist.persisted())) {
+                saved.complete();
             } else {
-                carryOut(effects.get(i));
+                saveFailed = true;
+                saved.fail("No space left on device");
             }
+        };
+        if (saveMs == 0) {
+            finish.run();
+            return saved.future();
         }
-        if (unsaved && life == mine && state.unsaved() == null) {
+        saving = true;
+        int mine = life;
+        world.in(
+                saveMs,
+                () -> whenRunning(() -> {
+                    if (life == mine) {
+                        finish.run();
+                        reportFailedSave();
+                    }
+                }));
+        return saved.future();
+    }
+
+    private void reportFailedSave() {
+        boolean isNews = saveFailed && state.unsaved() == null;
+        saveFailed = false;
+        if (isNews) {
             feed(m -> new Event.SaveFailed(m, "No space left on device"));
             saveLater();
+        }
+    }
+
+    private void perform(Effect effect) {
+        if (up && doomed && crashAfterEffects-- == 0) {
+            crash();
+        }
+        if (up) {
+            carryOut(effect);
         }
     }
 
@@ -245,7 +277,7 @@ final class SimSentinel {
             if (life != mine || !up) {
                 return;
             }
-            if (!paused && save(Persisted.of(state))) {
+            if (!paused && !saving && save(Persisted.of(state))) {
                 feed(Event.SaveWorks::new);
             } else {
                 saveLater();
@@ -293,7 +325,13 @@ final class SimSentinel {
             case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
             case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
             case Effect.CatchUp e -> {} // the simulated nodes reject it, as Redis does
-            case Effect.Unpause e -> {} // the simulated nodes pause only for FAILOVER
+            case Effect.PauseWrites e ->
+                atNode(e.link(), node -> {
+                    long offset = node.pauseWrites(e.ms());
+                    redisRules.paused(node);
+                    reply(e.link(), m -> new Event.WritesPaused(m, e.link(), offset));
+                });
+            case Effect.Unpause e -> atNode(e.link(), node -> node.pauseWrites(0));
             case Effect.AbortHandOver e -> atNode(e.link(), SimNode::abortHandOver);
             case Effect.HandOver e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
@@ -447,7 +485,11 @@ final class SimSentinel {
         if (node != null) {
             request(link, () -> {
                 var info = node.info();
-                reply(link, m -> new Event.InfoArrived(m, link, info));
+                BitSet writes = (BitSet) node.writes.clone();
+                reply(link, m -> {
+                    redisRules.reported(node, writes);
+                    return new Event.InfoArrived(m, link, info);
+                });
             });
         }
     }

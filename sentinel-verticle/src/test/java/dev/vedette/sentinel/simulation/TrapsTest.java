@@ -162,6 +162,15 @@ class TrapsTest {
     // ------------------------------------------------------------------ configurations
 
     @Test
+    void aHelloThatAServerRelaysCannotNameAStrangerAsTheMaster() {
+        Cluster cluster = Cluster.of(3, 2).start();
+        Hello forged = hello(cluster.sentinel(2), 5, Address.of("127.0.0.1", 9999));
+        cluster.sentinel(1)
+                .feed(m -> new Event.HelloReceived(m, cluster.master(1).linkTo(master()), forged));
+        cluster.run(30_000).assertMaster(cluster.node(6379));
+    }
+
+    @Test
     void anEqualOrLowerConfigurationEpochChangesNothing() {
         Cluster cluster = Cluster.of(3, 2).start();
         Address elsewhere = Address.of("127.0.0.1", 6381);

@@ -5,27 +5,55 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Follows each write of a group's only master. As in Redis, it may be lost only if a node without it starts as a master, or gets
- * SLAVEOF NO ONE, which {@link RedisRules} restricts. A handover, its abort and a reconfiguration excuse no loss.
+ * Follows each write of a group's only master, or of the master that all sentinels name. It may be lost only where Redis would lose it: if
+ * the master restarts without it, or if a promotion happens and the replica that Redis would select lacks it. A handover, its abort, a
+ * reconfiguration and the restart of a deposed master excuse no loss.
  */
 final class WriteLedger {
     private final Map<String, BitSet> owed = new HashMap<>();
     private int count;
+    private int countAtLastPromotion;
+
+    /** How many writes {@link #checkKeptBy} has required, and how many of those were made before a promotion. */
+    int checked;
+
+    int checkedAcrossPromotions;
+
+    int count() {
+        return count;
+    }
 
     void write(SimNode master) {
         master.writes.set(++count);
         boolean contested = master.world.nodes.stream()
                 .filter(node -> node != master && node.group.equals(master.group))
                 .anyMatch(node -> node.master == null || node.handsOverToOtherThan(master));
-        owedBy(master).set(count, !contested);
+        owedBy(master)
+                .set(
+                        count,
+                        !contested
+                                || master.world.sentinels.stream()
+                                        .allMatch(sentinel -> sentinel.redisRules.namesOnly(master)));
     }
 
-    void excuseMissingOn(SimNode newMaster) {
-        owedBy(newMaster).and(newMaster.writes);
+    /** Excuses the writes that the new master lacks, except those that Redis's rules would have kept. */
+    void promoted(SimNode newMaster, BitSet keptByRedis) {
+        BitSet kept = (BitSet) newMaster.writes.clone();
+        kept.or(keptByRedis);
+        owedBy(newMaster).and(kept);
+        countAtLastPromotion = count;
+    }
+
+    void restarted(SimNode master) {
+        if (master.world.sentinels.stream().anyMatch(sentinel -> sentinel.redisRules.mayName(master))) {
+            owedBy(master).and(master.writes);
+        }
     }
 
     void checkKeptBy(SimNode master) {
         BitSet lost = (BitSet) owedBy(master).clone();
+        checked += lost.cardinality();
+        checkedAcrossPromotions += lost.get(0, countAtLastPromotion + 1).cardinality();
         lost.andNot(master.writes);
         if (!lost.isEmpty()) {
             throw new AssertionError(master.name() + " lacks writes that Redis's rules keep: " + lost);

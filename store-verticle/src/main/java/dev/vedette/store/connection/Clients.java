@@ -3,7 +3,7 @@ package dev.vedette.store.connection;
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
@@ -164,10 +164,10 @@ final class Clients {
         }
         String remote = unixSocket
                 ? instance.config.getString("unixsocket") + ":0"
-                : IpAddresses.withPort(socket.remoteAddress());
+                : HostPort.of(socket.remoteAddress()).bracketed();
         String local = unixSocket
                 ? instance.config.getString("unixsocket") + ":0"
-                : IpAddresses.withPort(socket.localAddress());
+                : HostPort.of(socket.localAddress()).bracketed();
         Channel channel = VertxInternals.channel(socket);
         ClientLimit.counted(registry.count());
         byte[] refusal = refusal(socket, unixSocket);
@@ -252,8 +252,7 @@ final class Clients {
     }
 
     private static boolean isLoopback(SocketAddress address) {
-        String host = address.hostAddress();
-        return host == null || host.startsWith("127.") || host.equals("::1") || host.equals("0:0:0:0:0:0:0:1");
+        return address.hostAddress() == null || HostPort.of(address).isLoopback();
     }
 
     void halfClosed(ClientConnection connection) {

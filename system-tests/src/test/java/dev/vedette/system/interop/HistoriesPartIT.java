@@ -82,9 +82,10 @@ class HistoriesPartIT {
         }
     }
 
-    @Test
-    void aMasterWithoutWritesOfItsOwnLeavesNoFile() throws Exception {
-        Node old = servers.start(Maker.VEDETTE);
+    @ParameterizedTest
+    @ValueSource(strings = {"", "replica-keep-replaced-data no", "rdb-del-sync-files yes"})
+    void aMasterLeavesNoFileIfItHasNoWritesOfItsOwnOrMustKeepNone(String setting) throws Exception {
+        Node old = servers.start(Maker.VEDETTE, "save \"\"", setting);
         Node promoted = servers.start(Maker.VEDETTE);
         promoted.follow(old);
         try (TestClient client = old.connect()) {
@@ -94,10 +95,14 @@ class HistoriesPartIT {
         try (TestClient client = promoted.connect()) {
             client.text("REPLICAOF", "NO", "ONE");
         }
+        if (!setting.isEmpty()) {
+            old.awaitInfo("replication", "connected_slaves", "0");
+            TestClient.text(old.port(), "SET", "own", "secret");
+        }
         old.follow(promoted);
         old.awaitSynced(promoted);
         try (Stream<Path> files = Files.list(old.file("."))) {
-            assertTrue(files.noneMatch(file -> file.getFileName().toString().startsWith("lost-writes")));
+            assertTrue(files.noneMatch(file -> file.getFileName().toString().matches("(lost-writes|replaced).*")));
         }
     }
 

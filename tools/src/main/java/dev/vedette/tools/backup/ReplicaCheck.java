@@ -4,7 +4,9 @@ import static dev.vedette.tools.backup.ServerReader.number;
 import static dev.vedette.tools.backup.ServerReader.text;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
@@ -93,7 +95,10 @@ final class ReplicaCheck {
             List<Reply> parts = range.elements();
             List<Reply> master = parts.get(2).elements();
             SlotSet slots = SlotSet.of((int) number(parts.get(0)), (int) number(parts.get(1)));
-            masters.merge(endpoint(seed.addressOf(text(master.get(0)), text(master.get(1)))), slots, SlotSet::plus);
+            masters.merge(
+                    endpoint(seed.addressOf(HostPort.parse(text(master.get(0)) + ":" + text(master.get(1))))),
+                    slots,
+                    SlotSet::plus);
         }
         if (masters.values().stream().mapToInt(SlotSet::size).sum() != SlotSet.SLOTS) {
             throw ToolException.refused("the cluster of " + seed.address() + " has slots without a master");
@@ -104,7 +109,10 @@ final class ReplicaCheck {
     private void deployment(ServerReader seed) throws ToolException {
         InfoFields info = seed.info("replication");
         if (!seed.isClustered() && info.text("role").equals("slave")) {
-            compare(seed.addressOf(info.text("master_host"), info.text("master_port")), seed.address(), ALL_SLOTS);
+            compare(
+                    seed.addressOf(new HostPort(info.text("master_host"), (int) info.number("master_port", 0))),
+                    seed.address(),
+                    ALL_SLOTS);
             return;
         }
         for (Map.Entry<Endpoint, SlotSet> owner : masters(seed).entrySet()) {
@@ -137,17 +145,10 @@ final class ReplicaCheck {
     }
 
     private static List<String> connectedReplicas(ServerReader server) throws ToolException {
-        InfoFields info = server.info("replication");
-        List<String> addresses = new ArrayList<>();
-        for (int i = 0; i < info.number("connected_slaves", 0); i++) {
-            Map<String, String> replica = InfoFields.parts(info.text("slave" + i));
-            String port = replica.getOrDefault("port", "0");
-            // A backup or an import is listed without a port.
-            if (!port.equals("0")) {
-                addresses.add(server.addressOf(replica.getOrDefault("ip", ""), port));
-            }
-        }
-        return addresses;
+        return ListedReplica.allIn(server.info("replication")).stream()
+                .filter(ListedReplica::listens)
+                .map(replica -> server.addressOf(replica.address()))
+                .toList();
     }
 
     /** Includes the replicas that are down, which INFO omits. */
@@ -155,9 +156,7 @@ final class ReplicaCheck {
         List<String> addresses = new ArrayList<>();
         for (Reply line : master.call("CLUSTER", "REPLICAS", text(master.call("CLUSTER", "MYID")))
                 .elements()) {
-            String address = text(line).split("[ @]", -1)[1];
-            int colon = address.lastIndexOf(':');
-            addresses.add(master.addressOf(address.substring(0, colon), address.substring(colon + 1)));
+            addresses.add(master.addressOf(HostPort.parse(text(line).split("[ @]", -1)[1])));
         }
         return addresses;
     }

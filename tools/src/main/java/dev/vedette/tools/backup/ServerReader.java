@@ -3,6 +3,7 @@ package dev.vedette.tools.backup;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -93,12 +94,12 @@ final class ServerReader {
     }
 
     /** Returns the address of a node that this server reports. An empty or loopback host is this server's own. */
-    String addressOf(String host, String port) {
-        String own = address().substring(0, address().lastIndexOf(':'));
-        if (host.isEmpty() || host.equals("?") || (host.equals("127.0.0.1") && !own.startsWith("127."))) {
-            return own + ":" + port;
-        }
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    String addressOf(HostPort reported) {
+        HostPort own = HostPort.parseOrNull(address());
+        String host = reported.host();
+        boolean isOwn =
+                host.isEmpty() || host.equals("?") || (reported.isLoopback() && own != null && !own.isLoopback());
+        return (isOwn && own != null ? new HostPort(own.host(), reported.port()) : reported).bracketed();
     }
 
     boolean isClustered() {

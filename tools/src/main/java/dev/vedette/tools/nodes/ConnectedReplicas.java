@@ -1,5 +1,6 @@
 package dev.vedette.tools.nodes;
 
+import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
 import java.util.HashMap;
@@ -23,15 +24,11 @@ public record ConnectedReplicas(NodeConnections nodes, Map<NodeAddress, InfoFiel
     /** Returns the acknowledged offset of each replica, or -1 during its full sync. Backups and imports have no port and are left out. */
     public static Map<NodeAddress, Long> offsets(InfoFields info) {
         Map<NodeAddress, Long> offsets = new LinkedHashMap<>();
-        for (int i = 0; i < info.number("connected_slaves", 0); i++) {
-            Map<String, String> replica = InfoFields.parts(info.text("slave" + i));
-            int port = (int) InfoFields.whole(replica.getOrDefault("port", ""), 0);
-            if (port > 0) {
+        for (ListedReplica replica : ListedReplica.allIn(info)) {
+            if (replica.listens()) {
                 offsets.put(
-                        new NodeAddress(replica.getOrDefault("ip", ""), port),
-                        "online".equals(replica.get("state"))
-                                ? InfoFields.whole(replica.getOrDefault("offset", ""), -1)
-                                : -1);
+                        new NodeAddress(replica.spelledHost(), replica.port()),
+                        replica.isOnline() ? replica.offset() : -1);
             }
         }
         return offsets;

@@ -2,6 +2,7 @@ package dev.vedette.tools.nodes;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import dev.vedette.tools.backup.ConnectionOptions;
 import dev.vedette.tools.backup.ToolException;
 import java.net.InetAddress;
@@ -10,11 +11,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A node's client address. */
+/** A node's client address: a {@link HostPort}, or a Unix socket. */
 public record NodeAddress(String host, int port) {
 
     /** The port of an address whose host is the path of a Unix socket. */
     public static final int UNIX_SOCKET = -1;
+
+    public NodeAddress {
+        host = HostPort.canonical(host);
+    }
 
     /** Parses HOST, HOST:PORT or [IPv6]:PORT. */
     public static NodeAddress parse(String text) throws ToolException {
@@ -47,7 +52,7 @@ public record NodeAddress(String host, int port) {
     /** Returns the host's IP address, or its name if that cannot be resolved. */
     public String ip() {
         try {
-            return InetAddress.getAllByName(host)[0].getHostAddress();
+            return HostPort.canonical(InetAddress.getAllByName(host)[0].getHostAddress());
         } catch (UnknownHostException unknown) {
             return host;
         }

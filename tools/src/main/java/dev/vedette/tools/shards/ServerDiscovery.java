@@ -1,6 +1,6 @@
 package dev.vedette.tools.shards;
 
-import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.tools.host.ToolProcess;
 import dev.vedette.tools.nodes.Layout;
@@ -103,10 +103,9 @@ final class ServerDiscovery {
 
     /** Parses {@code host:port}, where the host may be empty. Returns nothing for any other text. */
     private static Stream<NodeAddress> parse(String node, String defaultHost) {
-        int colon = node.lastIndexOf(':');
-        int port = (int) InfoFields.whole(node.substring(colon + 1), 0);
-        return colon < 0 || port <= 0
-                ? Stream.empty()
-                : Stream.of(new NodeAddress(colon == 0 ? defaultHost : node.substring(0, colon), port));
+        return Stream.ofNullable(HostPort.parseOrNull(node))
+                .filter(address -> address.port() > 0)
+                .map(address ->
+                        new NodeAddress(address.host().isEmpty() ? defaultHost : address.host(), address.port()));
     }
 }

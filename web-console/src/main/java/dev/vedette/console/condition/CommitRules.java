@@ -1,5 +1,6 @@
 package dev.vedette.console.condition;
 
+import dev.vedette.client.ListedReplica;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodePoller;
@@ -7,7 +8,6 @@ import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.info.InfoFields;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Requires recent evidence that each master in quorum mode or cluster mode can commit. Failure detection takes seconds, and an
@@ -49,11 +49,9 @@ final class CommitRules {
 
     /** Counts the replicas instead of matching them, because the in-sync set may list them under other addresses. */
     private static long acknowledging(InfoFields info) {
-        return info.sections().getOrDefault("Replication", Map.of()).entrySet().stream()
-                .filter(field -> field.getKey().matches("slave\\d+"))
-                .map(field -> InfoFields.parts(field.getValue()))
-                .filter(replica -> "online".equals(replica.get("state"))
-                        && InfoFields.whole(replica.getOrDefault("lag", ""), Long.MAX_VALUE) <= ACK_AGE_SECONDS_MAX)
+        return ListedReplica.allIn(info).stream()
+                .filter(replica ->
+                        replica.isOnline() && replica.lagSeconds() >= 0 && replica.lagSeconds() <= ACK_AGE_SECONDS_MAX)
                 .count();
     }
 }

@@ -62,6 +62,7 @@ public final class DeploymentState {
     private final Map<String, TrackedNode> nodes = new TreeMap<>(NodeId.BY_HOST_AND_PORT);
     private final FailoverLog failoverLog = new FailoverLog();
     private final RecentEvents events = new RecentEvents(failoverLog);
+    private final SenderClocks clocks = new SenderClocks();
     private final ReplicationLinks topology = new ReplicationLinks(nodes);
     private final ShardFailovers shardFailovers = new ShardFailovers(nodes, failoverLog);
     private final Reachability reachability;
@@ -111,6 +112,7 @@ public final class DeploymentState {
         }
         if (via == NodeView.Via.BUS) {
             node.busMillis = nowMillis;
+            clocks.observe(id, status.timeMillis(), nowMillis);
         }
         reachability.recordContact(id, nowMillis);
         InfoFields before = node.info;
@@ -292,6 +294,11 @@ public final class DeploymentState {
     /** Records a sentinel event. */
     public void recordEvent(SentinelEvent event, long nowMillis) {
         events.recordEvent(event, nowMillis);
+    }
+
+    /** Records an event from the event bus, which may have been delayed, at its own time. */
+    public void recordBusEvent(SentinelEvent event, long nowMillis) {
+        recordEvent(event, clocks.observe(NodeId.of(event.sentinel()), event.timeMillis(), nowMillis));
     }
 
     /** Applies timeouts: marks nodes unreachable, removes stale nodes and completes idle failovers. */

@@ -67,6 +67,9 @@ final class FailoverLog {
         boolean couldNotSave;
         boolean couldNotWrite;
 
+        /** Whether a sentinel has reported a request, or the old master accepted writes after the failover had started. */
+        boolean planned;
+
         /** The console user who started the failover; empty if it is unknown. */
         String user = "";
 
@@ -127,7 +130,11 @@ final class FailoverLog {
             if (master.startsWith(FailoverRecord.SHARD_PREFIX)) {
                 return Message.of(!couldNotWrite ? "cause.planned" : couldNotSave ? "cause.disk" : "cause.unwritable");
             }
-            return Message.of(milestones.containsKey(FailoverRecord.Step.TRY) ? "cause.manual" : "cause.roles");
+            if (planned) {
+                return Message.of("cause.manual");
+            }
+            // The events of a failure may have been lost, so their absence proves nothing.
+            return problem.isEmpty() ? Message.of("cause.unknown") : Message.of("cause.error", "error", problem);
         }
 
         private long writersMillis() {
@@ -219,6 +226,13 @@ final class FailoverLog {
             writableMillis.put(node, nowMillis);
         }
         for (Draft draft : drafts) {
+            // Redis's sentinels report no request, but leave the old master writable for a while.
+            if (draft.oldMaster.equals(node)
+                    && draft.phase.isRunning()
+                    && draft.milestones.containsKey(FailoverRecord.Step.TRY)) {
+                draft.planned = true;
+                draft.frozen = null;
+            }
             if (draft.oldMaster.equals(node) && draft.phase == FailoverRecord.Phase.ABORTED) {
                 draft.over = true;
             } else if (draft.oldMaster.equals(node) && draft.phase.isRunning() && draft.isBeforePromotion()) {
@@ -313,6 +327,11 @@ final class FailoverLog {
                     }
                     draft.add(event);
                 }
+            }
+            case "+planned-failover" -> {
+                Draft draft = begun(about, event);
+                draft.planned = true;
+                draft.add(event);
             }
             case "+try-failover" -> {
                 Draft draft = begun(about, event);

@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import java.util.Comparator;
 
 /** Builds node IDs of the form {@code host:port}. All names of the loopback address become 127.0.0.1. */
@@ -14,10 +15,8 @@ final class NodeId {
     private NodeId() {}
 
     static String of(String host, String port) {
-        return switch (host) {
-            case "localhost", "::1", "[::1]" -> "127.0.0.1:" + port;
-            default -> host + ":" + port;
-        };
+        String canonical = HostPort.canonical(host);
+        return (canonical.equals("localhost") || canonical.equals("::1") ? "127.0.0.1" : canonical) + ":" + port;
     }
 
     /** Returns the ID for an address of the form {@code host:port}. */

@@ -1,6 +1,6 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.info.InfoFields;
+import dev.vedette.client.ListedReplica;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,14 +41,11 @@ final class ReplicationLinks {
     /** Returns the replicas in a node's INFO, by ID. */
     Map<String, Attached> attachedTo(TrackedNode node) {
         Map<String, Attached> attached = new HashMap<>();
-        int count = (int) Math.min(DeploymentState.NODES_MAX, node.info.number("connected_slaves", 0));
-        for (int i = 0; i < count; i++) {
-            Map<String, String> parts = InfoFields.parts(node.info.text("slave" + i));
-            String port = parts.getOrDefault("port", "");
-            if (port.isEmpty()) {
-                continue;
-            }
-            String id = NodeId.of(parts.getOrDefault("ip", ""), port);
+        for (ListedReplica replica : ListedReplica.allIn(node.info).stream()
+                .limit(DeploymentState.NODES_MAX)
+                .toList()) {
+            String port = Integer.toString(replica.port());
+            String id = NodeId.of(replica.spelledHost(), port);
             if (!nodes.containsKey(id)) {
                 List<String> same = nodes.values().stream()
                         .filter(other -> other.isReplica() && !other.silent)
@@ -58,10 +55,7 @@ final class ReplicationLinks {
                         .toList();
                 id = same.size() == 1 ? same.get(0) : id;
             }
-            attached.put(
-                    id,
-                    new Attached(
-                            InfoFields.whole(parts.getOrDefault("offset", ""), 0), parts.getOrDefault("state", "")));
+            attached.put(id, new Attached(Math.max(0, replica.offset()), replica.state()));
         }
         return attached;
     }

@@ -6,7 +6,7 @@ import dev.vedette.console.text.Message;
  * An entry in the page's event list: a sentinel event, or a change that the console detected in node reports.
  *
  * @param seq a sequence number
- * @param atMillis arrival time on the console's clock, which keeps order and durations correct despite clock skew
+ * @param atMillis the event's time on the console's clock; see {@link SenderClocks}
  * @param sentMillis the time on the sender's clock; equals {@code atMillis} for the console's own events
  * @param source ID of the sentinel, or {@link #CONSOLE}
  * @param level the log level symbol: {@code # * - .}

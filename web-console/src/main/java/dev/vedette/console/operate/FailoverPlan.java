@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * Plans a failover to a chosen replica. It loses no acknowledged write if the master takes part.
  *
  * <p>Without sentinels, or if the master, the replica and all sentinels are Vedette, the plan uses FAILOVER TO. Redis
- * Sentinel would revert that, so otherwise the plan uses SENTINEL FAILOVER. That command cannot name a replica, so the
- * chosen one temporarily gets the best priority. No priority is ever set to 0, so the group can still fail over if the
+ * Sentinel would revert that, so otherwise the plan uses SENTINEL FAILOVER. If the sentinel's command cannot name a
+ * replica, as in Redis, the chosen one temporarily gets the best priority. No priority is ever set to 0, so the group can still fail over if the
  * console crashes halfway.
  *
  * <p>In quorum mode only the voters may promote, so the plan always uses SENTINEL FAILOVER. In cluster mode it uses CLUSTER FAILOVER.
@@ -89,13 +89,19 @@ final class FailoverPlan {
     private void withSentinels() {
         Situation.Sentinel leader = family.sentinels().stream()
                 .filter(Situation.Sentinel::hasQuorum)
-                .max(Comparator.comparing(Situation.Sentinel::isVedette))
+                .max(Comparator.comparing(Situation.Sentinel::namesTargets)
+                        .thenComparing(Situation.Sentinel::isVedette))
                 .orElseThrow();
         if (!master.writeQuorum().isActive()
                 && master.isVedette()
                 && target.isVedette()
                 && family.sentinels().stream().allMatch(Situation.Sentinel::isVedette)) {
             sendFailoverTo();
+        } else if (leader.namesTargets()) {
+            List<String> address = leader.addressOf(target);
+            plan.then(
+                    Step.send(leader.id(), "SENTINEL", "FAILOVER", name, "TO", address.getFirst(), address.getLast()));
+            awaitPromotion();
         } else if (leader.isVedette()) {
             prefer(leader);
             promote(leader);

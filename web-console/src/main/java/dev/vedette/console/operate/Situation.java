@@ -1,10 +1,12 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.client.ListedReplica;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,23 +99,22 @@ record Situation(
 
         /** Returns a connected replica's host exactly as this server lists it. FAILOVER TO requires that spelling. */
         Optional<String> listedHost(Server replica) {
-            return info.sections().getOrDefault("Replication", Map.of()).values().stream()
-                    .map(InfoFields::parts)
-                    .filter(replica::isAt)
+            return ListedReplica.allIn(info).stream()
+                    .filter(listed -> replica.isAt(listed.spelledHost(), Integer.toString(listed.port())))
                     .findFirst()
-                    .map(fields -> fields.get("ip"));
+                    .map(ListedReplica::spelledHost);
         }
 
-        /** Returns whether the fields {@code ip} and {@code port} match this server. */
-        boolean isAt(Map<String, String> fields) {
-            String ip = fields.getOrDefault("ip", "");
+        private boolean isAt(String listedHost, String listedPort) {
+            String ip = HostPort.canonical(listedHost);
             return host().equals(ip.equals("::1") || ip.equals("localhost") ? "127.0.0.1" : ip)
-                    && port().equals(fields.get("port"));
+                    && port().equals(listedPort);
         }
 
         /** Returns whether an entry of SENTINEL MASTER or SENTINEL REPLICAS describes this server. */
         boolean is(Map<String, String> entry) {
-            return isAt(entry) || (answers() && info.text("run_id").equals(entry.get("runid")));
+            return isAt(entry.getOrDefault("ip", ""), entry.getOrDefault("port", ""))
+                    || (answers() && info.text("run_id").equals(entry.get("runid")));
         }
 
         /** Returns only the ID, because the configuration contains passwords. */
@@ -126,6 +127,7 @@ record Situation(
     /**
      * A sentinel's view of the replication group.
      *
+     * @param namesTargets whether its SENTINEL FAILOVER has the option TO
      * @param quorum its reply to SENTINEL CKQUORUM
      * @param master its reply to SENTINEL MASTER
      * @param replicas its reply to SENTINEL REPLICAS
@@ -133,6 +135,7 @@ record Situation(
     record Sentinel(
             String id,
             boolean isVedette,
+            boolean namesTargets,
             String quorum,
             Map<String, String> master,
             List<Map<String, String>> replicas) {

@@ -74,8 +74,10 @@ final class Survey {
     }
 
     private Future<Situation.Sentinel> sentinel(NodeView view, String name) {
-        List<List<String>> questions = Stream.of("CKQUORUM", "MASTER", "REPLICAS")
-                .map(question -> List.of("SENTINEL", question, ByteText.encode(name)))
+        List<List<String>> questions = Stream.concat(
+                        Stream.of("CKQUORUM", "MASTER", "REPLICAS")
+                                .map(question -> List.of("SENTINEL", question, ByteText.encode(name))),
+                        Stream.of(List.of("SENTINEL", "HELP")))
                 .toList();
         return nodes.with(
                 view.id(),
@@ -83,6 +85,8 @@ final class Survey {
                         .map(replies -> new Situation.Sentinel(
                                 view.id(),
                                 !view.info().text("vedette_version").isEmpty(),
+                                ReplyFields.strings(replies.get(3)).stream()
+                                        .anyMatch(line -> line.matches("FAILOVER .*\\[TO .*")),
                                 ReplyFields.bytes(replies.get(0)),
                                 ReplyFields.pairs(node.unlessError(replies.get(1))),
                                 replies.get(2).elements().stream()

@@ -6,6 +6,7 @@ import dev.vedette.console.client.Nodes;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.net.HostPort;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class PauseProbe {
         return targets.values().stream()
                 .flatMap(target -> Stream.ofNullable(target.session))
                 .map(session -> session.connection().localAddress())
-                .anyMatch(local -> address.equals(local.hostAddress() + ":" + local.port()));
+                .anyMatch(local -> address.equals(HostPort.of(local).bracketed()));
     }
 
     private void probe(NodeView master, Target target) {

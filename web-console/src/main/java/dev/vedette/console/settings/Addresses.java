@@ -1,5 +1,6 @@
 package dev.vedette.console.settings;
 
+import dev.vedette.net.HostPort;
 import java.net.InetAddress;
 
 /** Parses {@code host:port} addresses. */
@@ -13,9 +14,7 @@ public final class Addresses {
      * @throws IllegalArgumentException if the address is malformed
      */
     public static String hostOf(String address) {
-        portOf(address);
-        String host = address.substring(0, address.lastIndexOf(':'));
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        return parse(address).host();
     }
 
     /**
@@ -24,16 +23,15 @@ public final class Addresses {
      * @throws IllegalArgumentException if the address is malformed
      */
     public static int portOf(String address) {
-        int colon = address.lastIndexOf(':');
-        try {
-            int port = Integer.parseInt(address.substring(colon + 1));
-            if (colon > 0 && port > 0 && port <= 65535) {
-                return port;
-            }
-        } catch (NumberFormatException notANumber) {
-            // Reported below, like any other malformed address.
+        return parse(address).port();
+    }
+
+    private static HostPort parse(String address) {
+        HostPort parsed = HostPort.parseOrNull(address);
+        if (parsed == null || parsed.host().isEmpty() || parsed.port() == 0) {
+            throw new IllegalArgumentException("not an address host:port: '" + address + "'");
         }
-        throw new IllegalArgumentException("not an address host:port: '" + address + "'");
+        return parsed;
     }
 
     /** Returns whether the host is {@code localhost} or a loopback address. Performs no DNS lookup. */

@@ -133,6 +133,7 @@ class FailoverLogTest {
         say(1100, "s1", "-failover-abort-no-good-slave", MASTER);
         log.recordWritableMaster("127.0.0.1:6379", 2000);
         log.recordWritableMaster("127.0.0.1:6379", 181_900);
+        say(182_300, "s1", "+planned-failover", MASTER);
         say(182_300, "s1", "+try-failover", MASTER);
         say(183_600, "s1", "+switch-master", SWITCHED);
 
@@ -151,7 +152,15 @@ class FailoverLogTest {
 
         assertEquals(0, latest().durationMillis(), "the sentinels heard of it when it was over");
         assertEquals(5100, latest().writersMillis());
-        assertEquals("manual change of roles", latest().cause().text());
+        assertEquals("cause unknown", latest().cause().text());
+    }
+
+    @Test
+    void missingEventsDoNotMakeAFailoverManual() {
+        say(1000, "s1", "+try-failover", MASTER);
+        say(1500, "s1", "+switch-master", SWITCHED);
+
+        assertEquals("cause unknown", latest().cause().text());
     }
 
     @Test

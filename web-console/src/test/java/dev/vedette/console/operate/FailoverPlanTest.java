@@ -36,6 +36,7 @@ class FailoverPlanTest {
         Situation.Sentinel sentinel = new Situation.Sentinel(
                 "s:1",
                 false,
+                false,
                 quorum,
                 Map.of("ip", sentinelsMaster, "port", "1", "quorum", "2"),
                 List.of(Map.of("ip", "b", "port", "1", "flags", "slave")));

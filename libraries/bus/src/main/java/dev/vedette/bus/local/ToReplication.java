@@ -1,6 +1,6 @@
 package dev.vedette.bus.local;
 
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.rdb.ReplicaProfile;

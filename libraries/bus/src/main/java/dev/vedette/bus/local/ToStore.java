@@ -1,6 +1,6 @@
 package dev.vedette.bus.local;
 
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.rdb.RdbSource;
 import io.vertx.core.buffer.Buffer;
@@ -166,6 +166,9 @@ public sealed interface ToStore {
      * @param tailSaved true if a lost-writes file has every write that the master lacks
      */
     record KeepData(boolean tailSaved) implements ToStore {}
+
+    /** Asks whether the settings and the free disk space allow a lost-writes file of this size. The reply is a {@link Boolean}. */
+    record MayKeepWrites(long bytes) implements ToStore {}
 
     /**
      * Reports that writes missing from the new master were saved to a file before the full sync.

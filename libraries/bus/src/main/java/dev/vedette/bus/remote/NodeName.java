@@ -1,7 +1,6 @@
 package dev.vedette.bus.remote;
 
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
+import dev.vedette.net.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -52,7 +51,6 @@ public final class NodeName {
 
     /** Shortens an IPv6 address to the form that INFO shows, without a zone. Returns other hosts unchanged. */
     private static String shortest(String host) {
-        InetAddress address = host.indexOf(':') < 0 ? null : NetUtil.createInetAddressFromIpAddressString(host);
-        return address == null ? host : NetUtil.toAddressString(address);
+        return HostPort.canonical(host).replaceFirst("%.*", "");
     }
 }

@@ -1,8 +1,8 @@
 package dev.vedette.controller.agent;
 
 import dev.vedette.controller.Clock;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.Siblings.Position;
+import dev.vedette.net.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

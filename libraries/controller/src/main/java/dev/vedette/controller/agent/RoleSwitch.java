@@ -1,6 +1,6 @@
 package dev.vedette.controller.agent;
 
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Shard;

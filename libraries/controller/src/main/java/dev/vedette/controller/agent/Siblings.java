@@ -1,6 +1,6 @@
 package dev.vedette.controller.agent;
 
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.vedette.controller.agent;
 
 import dev.vedette.controller.Handover;
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Impairment;

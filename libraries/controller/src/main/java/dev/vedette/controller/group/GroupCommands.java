@@ -1,12 +1,12 @@
 package dev.vedette.controller.group;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Verdict;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.OperatorCommands;
 import dev.vedette.controller.voter.RecoveryRules;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.FeatureLevel;

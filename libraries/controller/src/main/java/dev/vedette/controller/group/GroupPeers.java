@@ -1,9 +1,9 @@
 package dev.vedette.controller.group;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Platform;
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Voter;
+import dev.vedette.net.HostPort;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

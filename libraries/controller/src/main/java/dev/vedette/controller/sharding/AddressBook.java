@@ -1,8 +1,8 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport.Topic;
 import dev.vedette.controller.VoterStatus;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Node;

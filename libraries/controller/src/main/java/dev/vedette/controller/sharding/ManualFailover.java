@@ -1,9 +1,9 @@
 package dev.vedette.controller.sharding;
 
 import dev.vedette.controller.Handover;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport.Topic;
 import dev.vedette.controller.agent.Store;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;

@@ -1,9 +1,9 @@
 package dev.vedette.controller.sharding;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.voter.Mode;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;

@@ -4,7 +4,6 @@ import dev.vedette.controller.Platform;
 import dev.vedette.controller.Transport;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.NodeReport;
-import java.net.ConnectException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +127,7 @@ public final class NodeLinks {
 
         /** Returns true if no process listens at the address. */
         public boolean isPortClosed() {
-            return pollFailure instanceof ConnectException;
+            return pollFailure instanceof Transport.PortClosed;
         }
 
         /** Returns why the node accepts no poll or no map, or null. */

@@ -3,9 +3,9 @@ package dev.vedette.controller.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.controller.Clock;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.CatchUp.Source;
 import dev.vedette.controller.agent.Siblings.Position;
+import dev.vedette.net.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.vedette.controller.simulation;
 
 import dev.vedette.controller.Handover;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;

@@ -1,7 +1,7 @@
 package dev.vedette.controller.simulation;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.Siblings;
+import dev.vedette.net.HostPort;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullUnmarked;

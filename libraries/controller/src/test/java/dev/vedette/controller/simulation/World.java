@@ -5,7 +5,6 @@ import dev.vedette.topology.FeatureLevel;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -160,7 +159,7 @@ final class World {
         for (int copies = chance(lossPercent) ? 2 * random.nextInt(2) : 1; copies > 0 && from.alive; copies--) {
             after(latencyMs(), () -> {
                 if (to == null || (!to.isUp() && from.machine.talksWith(to))) {
-                    from.execute(() -> reply.tryFail(new ConnectException("Connection refused")));
+                    from.execute(() -> reply.tryFail(new Transport.PortClosed("Connection refused")));
                 } else if (to.isUp() && from.machine.reaches(to)) {
                     SimulatedProcess receiver = to.process;
                     receiver.execute(

@@ -2,7 +2,7 @@ package dev.vedette.store.family.connection;
 
 import dev.vedette.acl.User;
 import dev.vedette.commands.Errors;
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.client.ClientLine;
@@ -176,6 +176,7 @@ final class ClientFilter {
     }
 
     private static String ip(Session session) {
-        return IpAddresses.withoutPort(session.connection().remoteAddress());
+        HostPort address = HostPort.parseOrNull(session.connection().remoteAddress());
+        return address == null ? "" : address.host();
     }
 }

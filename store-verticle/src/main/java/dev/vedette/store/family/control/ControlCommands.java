@@ -10,8 +10,8 @@ import static dev.vedette.commands.CommandFlag.SKIP_SLOWLOG;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
@@ -129,7 +129,7 @@ public final class ControlCommands {
         voter.options.set(Flag.VOTER, true);
         String local = voter.connection().localAddress();
         if (!voter.isUnixSocket() && local.contains(":") && !local.endsWith(":0")) {
-            agent.reachedAt(HostPort.parse(local).host().replace("[", "").replace("]", ""));
+            agent.reachedAt(HostPort.parse(local).host());
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.vedette.store.family.replication;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.Siblings.Position;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Dispatcher;

@@ -3,6 +3,7 @@ package dev.vedette.store.family.replication;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.commands.Errors;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.config.ServerConfig;
@@ -66,7 +67,8 @@ final class FailoverCommand {
     private void start(Call call, Request request) {
         List<ReplicaProgress> targets = dataset.replication.replicas().values().stream()
                 .filter(replica -> request.host == null
-                        || replica.port() == request.port && replica.host().equalsIgnoreCase(request.host))
+                        || new HostPort(replica.host(), replica.port())
+                                .matches(new HostPort(request.host, request.port)))
                 .toList();
         String refusal = refusal(request, targets);
         if (refusal != null) {

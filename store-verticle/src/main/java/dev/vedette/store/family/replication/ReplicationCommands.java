@@ -22,7 +22,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.CopyIdentity;
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -427,7 +427,9 @@ public final class ReplicationCommands {
     private static String host(Session session) {
         String announced = session.replica.announcedIp();
         String remote = session.connection().remoteAddress();
-        return announced != null && !announced.isEmpty() ? announced : IpAddresses.withoutPort(remote);
+        return announced != null && !announced.isEmpty()
+                ? announced
+                : HostPort.parse(remote).host();
     }
 
     private void replconf(Call call) {

@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.aof;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ReplicationState;
 import java.util.List;
@@ -14,7 +15,7 @@ final class HistoryTracker {
     private final ReplicationState replication;
     private final ChangeStream changes;
     private @Nullable AofHistory last;
-    private List<ReplicaAddress> replicas = List.of();
+    private List<HostPort> replicas = List.of();
     private long allPresentMillis;
 
     HistoryTracker(ReplicationState replication, ChangeStream changes) {
@@ -48,8 +49,8 @@ final class HistoryTracker {
             replicas = List.of();
             return;
         }
-        List<ReplicaAddress> present = replication.replicas().values().stream()
-                .map(replica -> new ReplicaAddress(replica.host(), replica.port()))
+        List<HostPort> present = replication.replicas().values().stream()
+                .map(replica -> new HostPort(replica.host(), replica.port()))
                 .distinct()
                 .toList();
         if (present.containsAll(replicas)) {

@@ -35,7 +35,7 @@ record Position(AofHistory history, Checkpoint checkpoint, int signature, String
 
     /** Returns the manifest fields, with a leading space. */
     String text() {
-        String replicas = ReplicaAddress.join(history.replicas());
+        String replicas = ReplicaList.join(history.replicas());
         return " replid " + history.replid() + " checkpoint " + text(checkpoint) + " signature "
                 + Integer.toHexString(signature)
                 + (history.localWrites() ? " local yes" : "")
@@ -61,7 +61,7 @@ record Position(AofHistory history, Checkpoint checkpoint, int signature, String
                     new AofHistory(
                             replid,
                             fields.containsKey("local"),
-                            ReplicaAddress.split(fields.getOrDefault("replicas", ""))),
+                            ReplicaList.split(fields.getOrDefault("replicas", ""))),
                     new Checkpoint(
                             new Checksum(Long.parseLong(numbers[0]), Integer.parseUnsignedInt(numbers[1], 16)),
                             Long.parseLong(numbers[2]),

@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.aof;
 
+import dev.vedette.net.HostPort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class StoredPosition {
      * @param offset where the requested bytes start
      * @param overlapBytes how many of the requested bytes the file already has
      */
-    public record TailRequest(List<ReplicaAddress> replicas, String replid, long offset, int overlapBytes) {}
+    public record TailRequest(List<HostPort> replicas, String replid, long offset, int overlapBytes) {}
 
     /** Bounds the unverified part of the file that tail recovery compares with a replica. */
     private static final int OVERLAP_BYTES_MAX = 256 << 20;

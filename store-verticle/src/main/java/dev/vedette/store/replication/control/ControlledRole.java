@@ -1,9 +1,9 @@
 package dev.vedette.store.replication.control;
 
 import dev.vedette.controller.Handover;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.replication.role.Applications;

@@ -6,7 +6,7 @@ import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.controller.Handover;
 import dev.vedette.controller.Handover.State;
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;

@@ -115,6 +115,7 @@ public final class ReplicationReports {
             case ToStore.LostWrites lost -> state.lost(lost);
             case ToStore.Tail tail -> answerTail(tail);
             case ToStore.KeepData request -> throw notAReport(request);
+            case ToStore.MayKeepWrites request -> throw notAReport(request);
             case ToStore.CountKeys request -> throw notAReport(request);
             case ToStore.OpenStream request -> throw notAReport(request);
             case ToStore.SnapshotRequest request -> throw notAReport(request);

@@ -4,9 +4,9 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.commands.CommandTable;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.persistence.aof.ReplicaAddress;
 import dev.vedette.store.persistence.aof.StoredPosition;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.wire.resp.Reply;
@@ -45,7 +45,7 @@ public final class TailRecovery {
     /** Queries all replicas in parallel. */
     public void start() {
         unanswered = request.replicas().size();
-        for (ReplicaAddress replica : request.replicas()) {
+        for (HostPort replica : request.replicas()) {
             client.tail(
                     new OtherServers.Address(replica.host(), replica.port(), TIMEOUT_MILLIS),
                     request.replid(),
@@ -54,7 +54,7 @@ public final class TailRecovery {
         }
     }
 
-    private void answered(ReplicaAddress replica, Reply reply) {
+    private void answered(HostPort replica, Reply reply) {
         if (reply instanceof Reply.Bulk(byte[] tail)
                 && tail.length >= request.overlapBytes()
                 && client.isStream(Arrays.copyOfRange(tail, request.overlapBytes(), tail.length))) {

@@ -2,7 +2,7 @@ package dev.vedette.store.replication.sync;
 
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.commands.Errors;
-import dev.vedette.net.IpAddresses;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
@@ -228,12 +228,12 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         NetSocket socket = dataset.replication.masterSocket();
         return socket == null
                 ? dataset.replication.masterHost() + ":" + dataset.replication.masterPort()
-                : IpAddresses.withPort(socket.remoteAddress());
+                : HostPort.of(socket.remoteAddress()).bracketed();
     }
 
     @Override
     public String localAddress() {
         NetSocket socket = dataset.replication.masterSocket();
-        return socket == null ? "" : IpAddresses.withPort(socket.localAddress());
+        return socket == null ? "" : HostPort.of(socket.localAddress()).bracketed();
     }
 }

@@ -8,6 +8,7 @@ import dev.vedette.store.state.instance.Instance;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.io.File;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplacedData {
     private static final String PLAIN_PREFIX = "replaced-async-";
+    private static final long SMALL_FILE_BYTES = 1 << 20;
 
     private final Instance instance;
     private final Dataset dataset;
@@ -52,7 +54,7 @@ final class ReplacedData {
                 + dataset.changes.offset() + ".rdb");
         if ((dataset.keyspace.size() == 0
                         && dataset.persistence.definitions.current().isEmpty())
-                || !instance.config.getBool("replica-keep-replaced-data")
+                || !isEnabled()
                 || !(managed ? lineage.mustKeepData(tailSaved) : !tailSaved && persists())
                 || file.equals(lastFile)) {
             return Future.succeededFuture();
@@ -61,8 +63,49 @@ final class ReplacedData {
             return Future.failedFuture(
                     "Full resync postponed: this server is still saving the data that it would replace");
         }
-        lastSave = managed ? save(file).recover(failure -> refuseSync(file, failure)) : saveIfPossible(file);
+        long keys = dataset.keyspace.size();
+        lastSave = managed
+                ? save(file)
+                        .compose(_ -> requireSpaceForSync(file))
+                        .onSuccess(_ -> reportSaved(file, keys))
+                        .recover(failure -> refuseSync(file, failure))
+                : saveIfPossible(file, keys);
         return lastSave;
+    }
+
+    /** Returns whether a lost-writes file of this size may be written. It must not take the space of the next snapshot. */
+    Future<Boolean> admitsLostWrites(long bytes) {
+        if (!isEnabled() || !persists() || bytes < SMALL_FILE_BYTES) {
+            return Future.succeededFuture(isEnabled());
+        }
+        return freeBytes().otherwise(0L).map(free -> {
+            boolean fits = (free - bytes) / 2 >= dataset.keyspace.dataBytes();
+            if (!fits) {
+                instance.log.log(
+                        Level.WARNING,
+                        "Cannot save the " + bytes
+                                + " bytes of writes that the new master does not have: too little disk space.");
+            }
+            return fits;
+        });
+    }
+
+    /** With rdb-del-sync-files and no persistence, the operator wants no data on the disk. */
+    private boolean isEnabled() {
+        return instance.config.getBool("replica-keep-replaced-data")
+                && (persists() || !instance.config.getBool("rdb-del-sync-files"));
+    }
+
+    private Future<Long> freeBytes() {
+        File directory = instance.config.resolve(".").toFile();
+        return context.executeBlocking(directory::getUsableSpace, false);
+    }
+
+    /** Deletes a copy that leaves too little space for the files of the sync, which would then fail and stop writes. */
+    private Future<Void> requireSpaceForSync(Path file) {
+        File copy = file.toFile();
+        return context.executeBlocking(() -> copy.getUsableSpace() >= copy.length() || !copy.delete(), false)
+                .compose(kept -> kept ? Future.succeededFuture() : Future.failedFuture("too little disk space"));
     }
 
     private boolean persists() {
@@ -78,13 +121,13 @@ final class ReplacedData {
         return Future.failedFuture(refusal);
     }
 
-    private Future<Void> saveIfPossible(Path file) {
+    private Future<Void> saveIfPossible(Path file, long keys) {
         // Besides the copy, the sync needs space for its own file and for a new AOF.
-        Future<Void> saved = context.executeBlocking(
-                        () -> file.resolveSibling(".").toFile().getUsableSpace(), false)
+        Future<Void> saved = freeBytes()
                 .compose(free -> free / 3 < dataset.keyspace.dataBytes()
                         ? Future.failedFuture("too little disk space")
                         : save(file))
+                .onSuccess(_ -> reportSaved(file, keys))
                 .onSuccess(_ -> context.executeBlocking(Executors.callable(() -> deleteOlderCopies(file)), false));
         return saved.onFailure(failure -> instance.log.log(
                         Level.WARNING,
@@ -113,24 +156,20 @@ final class ReplacedData {
 
     private Future<Void> save(Path file) {
         Promise<Void> saved = Promise.promise();
-        long keys = dataset.keyspace.size();
-        saving.saveCopy(file, error -> {
-            if (error != null) {
-                saved.fail(error);
-                return;
-            }
-            lastFile = file;
-            // After a plain REPLICAOF, INFO has exactly the fields of Redis.
-            if (dataset.control.isManaged()) {
-                dataset.replication.replacedDataSaved(file.toString());
-            }
-            instance.log.log(
-                    Level.WARNING,
-                    "The master may lack writes that this server has, so its " + keys + " keys were saved to " + file
-                            + " before the full resync. To inspect them, start a standalone server from that file. To restore them, see"
-                            + " 'Restore a replaced copy' in docs/operating/incidents.md. Otherwise delete the file.");
-            saved.complete();
-        });
+        saving.saveCopy(file, error -> saved.complete(null, error == null ? null : new IOException(error)));
         return saved.future();
+    }
+
+    private void reportSaved(Path file, long keys) {
+        lastFile = file;
+        // After a plain REPLICAOF, INFO has exactly the fields of Redis.
+        if (dataset.control.isManaged()) {
+            dataset.replication.replacedDataSaved(file.toString());
+        }
+        instance.log.log(
+                Level.WARNING,
+                "The master may lack writes that this server has, so its " + keys + " keys were saved to " + file
+                        + " before the full resync. To inspect them, start a standalone server from that file. To restore them, see"
+                        + " 'Restore a replaced copy' in docs/operating/incidents.md. Otherwise delete the file.");
     }
 }

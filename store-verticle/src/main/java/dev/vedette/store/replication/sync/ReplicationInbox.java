@@ -91,6 +91,8 @@ public final class ReplicationInbox {
                 fullSync.replacedData
                         .keep(keep.tailSaved())
                         .onComplete(_ -> reply(message, ""), failure -> message.fail(1, failure.getMessage()));
+            case ToStore.MayKeepWrites(long bytes) ->
+                fullSync.replacedData.admitsLostWrites(bytes).onSuccess(admitted -> reply(message, admitted));
             case ToStore.CountKeys count -> reply(message, dataset.keyspace.size());
             case ToStore.MasterLink link -> {
                 boolean wasUp = dataset.replication.isLinkUp();

@@ -1,8 +1,8 @@
 package dev.vedette.store.replication.sync;
 
 import dev.vedette.bus.local.ToReplication;
-import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.Siblings;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;

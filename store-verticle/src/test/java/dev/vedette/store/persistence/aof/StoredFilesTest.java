@@ -3,6 +3,7 @@ package dev.vedette.store.persistence.aof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.net.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,17 +42,16 @@ class StoredFilesTest {
     void theManifestLoadsWhateverReplicasAnnounce() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
-            List<ReplicaAddress> announced = new ArrayList<>(List.of(new ReplicaAddress("::1", 6379)));
+            List<HostPort> announced = new ArrayList<>(List.of(new HostPort("::1", 6379)));
             for (int i = random.nextInt(300); i > 0; i--) {
                 String host = "host" + (char) random.nextInt(256) + i;
-                announced.add(new ReplicaAddress(host, random.nextInt(-9, 70_000)));
+                announced.add(new HostPort(host, random.nextInt(-9, 70_000)));
             }
             Position position = Position.signed(
                     new AofHistory("f".repeat(40), false, announced), Checkpoint.empty(1), Checksum.EMPTY, "1-1");
             String text =
                     Manifest.EMPTY.withIncrement("incr").withPosition(position).text();
-            List<ReplicaAddress> read = Objects.requireNonNull(
-                            Manifest.parse(text).position())
+            List<HostPort> read = Objects.requireNonNull(Manifest.parse(text).position())
                     .history()
                     .replicas();
             assertEquals(announced.getFirst(), read.getFirst(), "seed " + seed);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.vedette.net.HostPort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class StoredPositionTest {
     private static final System.Logger LOG = System.getLogger(QUIET.getName());
     private static final String NAME = "a.aof";
     private static final long START = 1000;
-    private static final AofHistory HISTORY = new AofHistory("id", false, List.of(new ReplicaAddress("replica", 6379)));
+    private static final AofHistory HISTORY = new AofHistory("id", false, List.of(new HostPort("replica", 6379)));
 
     @TempDir
     Path directory;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.controller.Handover;
-import dev.vedette.controller.HostPort;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;

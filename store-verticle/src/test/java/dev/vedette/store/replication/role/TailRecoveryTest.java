@@ -2,9 +2,9 @@ package dev.vedette.store.replication.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.persistence.aof.ReplicaAddress;
 import dev.vedette.store.persistence.aof.StoredPosition;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -27,7 +27,7 @@ class TailRecoveryTest {
                         network,
                         new StoredPosition.TailRequest(
                                 IntStream.range(0, replicas)
-                                        .mapToObj(port -> new ReplicaAddress("replica", port))
+                                        .mapToObj(port -> new HostPort("replica", port))
                                         .toList(),
                                 "id",
                                 7,
