@@ -25,6 +25,7 @@ if [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
       shellcheck:shellcheck; do
     command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
   done
+  ! lacks environments || missing="$missing gcc libc6-dev locales libc-l10n"
   ! lacks jdk17 || missing="$missing openjdk-17-jdk-headless"
   [ "${1:-}" != celery ] || ! lacks celery || missing="$missing python3-celery python3-redis"
   [ "${1:-}" != tclsh ] || ! lacks tclsh || missing="$missing tcl"

@@ -97,6 +97,10 @@ probe() {
     namespaces)
       remedy="Network namespaces. Install iproute2 and nftables and run as root; a container needs --privileged."
       on_path ip nsenter && unshare --net --mount nft add table inet probe ;;
+    environments)
+      remedy="A C compiler, Python, TUN devices and the C library's German messages. On Debian, install gcc, libc6-dev, python3 and locales."
+      on_path cc localedef python3 && [ -c /dev/net/tun ] && [ -f /usr/share/i18n/locales/de_DE ] \
+        && [ -f /usr/share/locale/de/LC_MESSAGES/libc.mo ] && echo '#include <unistd.h>' | cc -E - ;;
     linux)
       remedy="Linux with GNU coreutils. Use a virtual machine or a container."
       [ "$(uname)" = Linux ] && env --default-signal=INT true ;;

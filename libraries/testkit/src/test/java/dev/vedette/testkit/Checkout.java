@@ -26,9 +26,9 @@ public final class Checkout {
         return ROOT.resolve(path);
     }
 
-    /** Returns a program in bin/. */
+    /** Returns a program in bin/, or in the directory that the property {@code vedette.programs} names. */
     public static Path bin(String program) {
-        return file("bin").resolve(program);
+        return file(System.getProperty("vedette.programs", "bin")).resolve(program);
     }
 
     /**

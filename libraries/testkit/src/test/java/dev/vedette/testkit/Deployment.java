@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The servers and sentinels of one test, in any mode. Each {@code start} method starts its nodes in parallel and waits
  * until they serve. Its servers have no save points and no sync delay, and allow DEBUG, unless the given directives
- * differ. Each {@code with} method applies to the nodes that are added later.
+ * differ. Each {@code with} method applies to the nodes that are added later. The nodes run in the current {@link Environment}.
  */
 public final class Deployment implements AutoCloseable {
 
@@ -38,6 +40,7 @@ public final class Deployment implements AutoCloseable {
     private final Path directory;
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final Map<Node, Integer> tlsPorts = new ConcurrentHashMap<>();
+    private final List<Node> bystanders = new ArrayList<>();
     private int added;
     private Mode mode = Mode.CLASSIC;
     private Maker maker = Maker.VEDETTE;
@@ -146,7 +149,7 @@ public final class Deployment implements AutoCloseable {
     /** Starts a master and its replicas, waits for their links, and returns the master. */
     public Node startGroup(int replicas, String... config) throws IOException {
         Node master = startServer(config);
-        String[] following = join(List.of(config), "replicaof 127.0.0.1 " + announcedPort(master));
+        String[] following = join(List.of(config), "replicaof " + master.host() + " " + announcedPort(master));
         start(replicas, Node.Kind.SERVER, () -> join(SERVER_DEFAULTS, following))
                 .forEach(Node::awaitUp);
         return master;
@@ -154,7 +157,8 @@ public final class Deployment implements AutoCloseable {
 
     /** Starts sentinels that monitor the first server. */
     public List<Node> startSentinels(int count, int quorum, String... config) throws IOException {
-        String monitor = "sentinel monitor %s 127.0.0.1 %d %d".formatted(MASTER, announcedPort(first()), quorum);
+        String monitor =
+                "sentinel monitor %s %s %d %d".formatted(MASTER, first().host(), announcedPort(first()), quorum);
         return start(count, Node.Kind.SENTINEL, () -> join(List.of(monitor), config));
     }
 
@@ -231,9 +235,10 @@ public final class Deployment implements AutoCloseable {
         return serversExcept(master());
     }
 
-    /** Returns the server that all sentinels name, or fails an assertion while they disagree. */
+    /** Returns the server that all running sentinels name, or fails an assertion while they disagree. */
     public Node announcedMaster() {
         List<String> ports = sentinels().stream()
+                .filter(Node::isAlive)
                 .map(sentinel -> TestClient.list(sentinel.port(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", MASTER))
                 .map(List::getLast)
                 .distinct()
@@ -301,6 +306,20 @@ public final class Deployment implements AutoCloseable {
         }
     }
 
+    /** Starts the disturbances of the current {@link Environment} that would only prolong the start. */
+    public void roughen() throws IOException {
+        Roughness.begin(nodes.stream()
+                .map(node -> new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()))
+                .toList());
+        if (Environment.CURRENT == Environment.FROZEN_MEMBER && first().maker() == Maker.VEDETTE) {
+            Node frozen = withMaker(Maker.VEDETTE).startServer();
+            remove(frozen);
+            bystanders.add(frozen);
+            frozen.awaitLog("Joined the cluster");
+            frozen.signal("STOP");
+        }
+    }
+
     /** Changes the failure timeout. Keep it short only while the test waits for a failover, not while JVMs start. */
     public void setFailureTimeout(int millis) {
         setOnSentinels("down-after-milliseconds", millis);
@@ -318,6 +337,7 @@ public final class Deployment implements AutoCloseable {
     public void kill() {
         sentinels().forEach(Node::close);
         servers().forEach(Node::close);
+        bystanders.forEach(Node::close);
     }
 
     /** Kills all nodes, and asserts that none has written to standard error. */

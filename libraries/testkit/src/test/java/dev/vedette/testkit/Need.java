@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Assumptions;
 public enum Need {
     BASH,
     BROWSER,
+    ENVIRONMENTS,
     JDK17,
     LINUX,
     LOOP_DEVICES,

@@ -69,6 +69,7 @@ public final class Node implements AutoCloseable {
     public void configure(List<String> lines) throws IOException {
         Files.createDirectories(home);
         List<String> all = new ArrayList<>(List.of("port " + port, "bind 127.0.0.1", "dir " + home));
+        all.addAll(Roughness.directives(this));
         all.addAll(lines);
         if (maker == Maker.VEDETTE && kind == Kind.SERVER) {
             // Tests need no warm-up. The line comes last, because error messages have line numbers.
@@ -89,6 +90,7 @@ public final class Node implements AutoCloseable {
         }
         List<String> all = new ArrayList<>(List.of("node.conf"));
         all.addAll(List.of(arguments));
+        all.addAll(Roughness.beforeStart(this));
         if (peer != null && kind == Kind.SENTINEL) {
             all.add("--sentinel");
         }
@@ -162,7 +164,7 @@ public final class Node implements AutoCloseable {
     /** Makes this server a replica of {@code master}. */
     public void follow(Node master) throws IOException {
         try (TestClient client = connect()) {
-            client.text("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
+            client.text("REPLICAOF", master.host(), Integer.toString(master.port()));
         }
     }
 
@@ -184,8 +186,13 @@ public final class Node implements AutoCloseable {
         return port;
     }
 
+    /** Returns the host under which the other nodes know this one. */
+    public String host() {
+        return Environment.CURRENT.host(1, port);
+    }
+
     public String address() {
-        return "127.0.0.1:" + port;
+        return (host().contains(":") ? "[" + host() + "]" : host()) + ":" + port;
     }
 
     public Maker maker() {

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +29,13 @@ final class SentinelScenario {
         WRONG_MASTERAUTH,
         RESTARTS,
         REPEATED_FAILOVER,
-        CRASH
+        CRASH,
+        INTERRUPTED_FAILOVER,
+        RESET_FAILOVER
     }
 
-    /** The writes that a master accepted in time, and those that the group has at the end. */
-    record Outcome(Set<String> accepted, Set<String> kept) {}
+    /** The writes that a master accepted in time, each with the time until it did, and those that the group has at the end. */
+    record Outcome(Map<String, Duration> accepted, Set<String> kept) {}
 
     static final String PASSWORD = "secret";
     static final int DOWN_AFTER_SECONDS = 2;
@@ -40,7 +44,7 @@ final class SentinelScenario {
 
     private final Deployment group;
     private final Random random;
-    private final Set<String> accepted = new TreeSet<>();
+    private final Map<String, Duration> accepted = new TreeMap<>();
     private String step = "";
 
     SentinelScenario(Deployment group, long seed) {
@@ -49,6 +53,8 @@ final class SentinelScenario {
     }
 
     Outcome play(List<Fault> faults) throws IOException {
+        awaitSettled();
+        group.roughen();
         for (int i = 0; i < faults.size(); i++) {
             step = i + " " + faults.get(i);
             awaitSettled();
@@ -60,6 +66,13 @@ final class SentinelScenario {
                 }
                 server.awaitServing();
                 setPassword(server, PASSWORD);
+            }
+            for (Node sentinel : group.sentinels()) {
+                if (!sentinel.isAlive()) {
+                    sentinel.start();
+                    sentinel.awaitServing();
+                    shortenTimers(sentinel);
+                }
             }
         }
         return new Outcome(
@@ -101,7 +114,27 @@ final class SentinelScenario {
                 stop(master);
                 write("during", master);
             }
+            case INTERRUPTED_FAILOVER -> {
+                Node leader = anySentinel();
+                requestFailover(leader);
+                leader.signal("KILL");
+                write("without the leader", null);
+            }
+            case RESET_FAILOVER -> {
+                Node leader = group.sentinels().getFirst();
+                group.serversExcept(master)
+                        .forEach(replica -> TestClient.text(replica.port(), "CLIENT", "PAUSE", "1000", "ALL"));
+                requestFailover(leader);
+                TestClient.text(leader.port(), "SENTINEL", "RESET", Deployment.MASTER);
+                Node current = awaitSettled();
+                stop(current);
+                write("after the reset", current);
+            }
         }
+    }
+
+    static void shortenTimers(Node sentinel) {
+        TestClient.text(sentinel.port(), "SENTINEL", "DEBUG", "info-period", "1000", "publish-period", "500");
     }
 
     private void stopWithStaleReplicas(Node master) throws IOException {
@@ -138,6 +171,7 @@ final class SentinelScenario {
     /** Records the write if a master other than {@code failed} accepts it in time. */
     private void write(String moment, @Nullable Node failed) {
         String key = step + " " + moment;
+        long began = System.nanoTime();
         try {
             Eventually.holds(OUTAGE_MAX, "a master accepts " + key, () -> {
                 Node master = group.announcedMaster();
@@ -145,7 +179,7 @@ final class SentinelScenario {
                 assertEquals("master", master.info("replication", "role"));
                 assertEquals("OK", TestClient.text(master.port(), "SET", key, "v"));
             });
-            accepted.add(key);
+            accepted.put(key, Duration.ofNanos(System.nanoTime() - began));
         } catch (AssertionError outage) {
             System.out.println(group.servers().getFirst().maker() + ": " + outage.getMessage());
         }
