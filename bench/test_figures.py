@@ -13,7 +13,7 @@ from suite.programs import HOME
 
 PUBLISHED = results.load(HOME / "docs/benchmarks/results.json")
 # These commits name versions: Vedette's releases, Redis's test suite, the build that ran it, and the JSONPath compliance suite.
-VERSIONS = {"e6a9a1d", "eb1c6ed", "44afb3a", "ece5beb", "d3358ee", "f9b7fa0a9", "f9883849", "7be7c1f"}
+VERSIONS = {"e6a9a1d", "eb1c6ed", "44afb3a", "ece5beb", "d3358ee", "2b06c35", "f9b7fa0a9", "f9883849", "7be7c1f"}
 COMMIT = re.compile(r"(?<![\w-])(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,12}(?![\w-])")
 AMOUNT = r"\d[\d.,]*(?: to \d[\d.,]*)? ?(?:[mµn]?s\b|[KMG]i?B\b|%)"
 MEASUREMENT = re.compile("|".join([
