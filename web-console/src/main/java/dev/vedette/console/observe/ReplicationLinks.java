@@ -42,6 +42,7 @@ final class ReplicationLinks {
     Map<String, Attached> attachedTo(TrackedNode node) {
         Map<String, Attached> attached = new HashMap<>();
         for (ListedReplica replica : ListedReplica.allIn(node.info).stream()
+                .filter(listed -> !listed.spelledHost().isEmpty())
                 .limit(DeploymentState.NODES_MAX)
                 .toList()) {
             String port = Integer.toString(replica.port());
