@@ -366,7 +366,8 @@ class SentinelRedisIT {
         TestClient.text(replica, "ACL", "SETUSER", "default", "+@all", "-psync", "-config");
         deployed.getFirst().log().await("may not run PSYNC on 127.0.0.1:" + replica);
         String refusals = servers.getLast().info("commandstats", "cmdstat_config|get");
-        assertTrue(refusals.contains("rejected_calls=1,"), refusals);
+        // Neither the query for the passwords nor the one for the save points is repeated.
+        assertTrue(refusals.contains("rejected_calls=2,"), refusals);
 
         TestClient.text(replica, "ACL", "SETUSER", "default", "+@all");
         TestClient.text(replica, "CLIENT", "KILL", "TYPE", "normal");

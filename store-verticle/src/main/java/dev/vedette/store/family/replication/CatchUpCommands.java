@@ -20,7 +20,6 @@ public record CatchUpCommands(
     /** The sentinel's promotion and PINGs wait behind the command. */
     private static final long LIMIT_MILLIS = 400;
 
-    private static final int PORT_MAX = 65535;
     private static final Pattern ADDRESS = Pattern.compile(".+:\\d{1,5}");
 
     /** REPLCONF POSITION cluster: returns the epoch, the replication ID and offset, and the previous ID with its last offset. */
@@ -45,8 +44,8 @@ public record CatchUpCommands(
      */
     void catchUp(Call call) {
         String address = call.args().text(1);
-        HostPort source = ADDRESS.matcher(address).matches() ? HostPort.parse(address) : null;
-        if (source == null || source.port() > PORT_MAX) {
+        HostPort source = ADDRESS.matcher(address).matches() ? HostPort.parseOrNull(address) : null;
+        if (source == null) {
             call.fail("ERR CATCHUP needs an address of the form host:port");
         } else if (!call.mayBlock() || !call.onReplica()) {
             call.fail("ERR CATCHUP is only allowed on a replica and outside a transaction");
