@@ -80,13 +80,14 @@ class OperationsRedisIT {
                         .toList());
     }
 
-    /** Rehearses until the console knows enough to plan a command that contains {@code expected}, then runs the plan. */
+    /** Rehearses until the console knows enough to plan a command that contains {@code expected}, then runs the plan. Only a sentinel's TO needs no step at the favourite. */
     private JsonObject failOver(ConsoleClient console, String expected) throws Exception {
         JsonObject plan = Eventually.match(
                 "the plan",
                 () -> console.post("operations/rehearse", chosen, "operation", "failover"),
                 answer -> answer.encode().contains(expected)
-                        && column(answer, "steps", "node").contains(id(favourite)));
+                        && expected.endsWith("shop TO")
+                                != column(answer, "steps", "node").contains(id(favourite)));
         assertEquals("100", chosen.info("replication", "slave_priority"));
         return console.post("operations/run", chosen, "operation", "failover", "agreed", plan.getString("fingerprint"));
     }
@@ -129,7 +130,7 @@ class OperationsRedisIT {
             FutureTask<Long> writer = new FutureTask<>(() -> writeUntilDeposed(master));
             Thread.ofPlatform().start(writer);
 
-            assertDone(failOver(console, "SENTINEL FAILOVER shop"));
+            assertDone(failOver(console, "SENTINEL FAILOVER shop" + (maker == Maker.VEDETTE ? " TO" : "")));
 
             long acknowledged = writer.get();
             assertTrue(acknowledged > 0);

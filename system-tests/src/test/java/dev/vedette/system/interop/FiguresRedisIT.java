@@ -111,7 +111,7 @@ class FiguresRedisIT {
                     + "|allocator_muzzy|mem_overhead_db_hashtable_rehashing|expired_subkeys|evicted_scripts|acl_access_denied_.*"
                     + "|client_(query|output)_buffer_limit_disconnections|(instantaneous_)?eventloop_.*|db0\\.subexpiry"
                     + "|expired_(sub)?keys_active|master_(current|total)_sync_attempts|total_disconnect_time_sec"
-                    + "|watch|lib-name|lib-ver|tot-net-in|tot-net-out|tot-cmds");
+                    + "|watch|lib-name|lib-ver|tot-net-in|tot-net-out|tot-cmds|search_.*");
 
     @TempDir
     Path folder;
