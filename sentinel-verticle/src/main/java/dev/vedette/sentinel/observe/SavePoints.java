@@ -8,6 +8,7 @@ final class SavePoints {
 
     private boolean absent;
     private boolean queried;
+    private boolean pending;
     private boolean denied;
 
     /** Returns false while it is unknown. */
@@ -17,14 +18,16 @@ final class SavePoints {
 
     /** Returns true if the caller must send {@code CONFIG GET save} now. A denied query is not repeated. */
     boolean beginQuery(boolean periodic) {
-        boolean due = !denied && (periodic || !queried);
+        boolean due = !denied && !pending && (periodic || !queried);
         queried = true;
+        pending |= due;
         return due;
     }
 
     /** Records the reply, and returns true if {@link #areAbsent} has changed. */
     boolean update(Reply reply) {
         boolean before = absent;
+        pending = false;
         List<Reply> pair = reply.elements();
         absent = pair.size() == 2 && "".equals(pair.getLast().text());
         denied = reply instanceof Reply.Error(String error) && (error.startsWith("NOPERM") || error.startsWith("ERR"));
