@@ -130,6 +130,12 @@ public final class ReplicationVerticle extends VerticleBase {
                     follower.acknowledge();
                 }
             }
+            case ToReplication.RequestConfirmation request -> primary.requestConfirmation(request.number());
+            case ToReplication.Confirm confirm -> {
+                if (confirm.term() == term) {
+                    follower.confirm(confirm.number());
+                }
+            }
             case ToReplication.SavedUpTo saved -> {
                 history.savedUpTo(saved.offset());
                 follower.saved();

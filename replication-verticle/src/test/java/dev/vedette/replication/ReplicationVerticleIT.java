@@ -199,6 +199,7 @@ class ReplicationVerticleIT {
                     false,
                     SnapshotContents.ALL,
                     profile,
+                    false,
                     false));
         });
     }

@@ -97,6 +97,7 @@ import dev.vedette.syntax.RandomId;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -204,8 +205,10 @@ public final class StoreServer {
                 new CommandRecorder(instance, clients.monitors, stats, commandLogs, latency),
                 localExpiry);
 
-        ReplicationOutbox records = new ReplicationOutbox(
-                replication, changes, dataset.appendOnly.progress::holdsReplicas, environment::send);
+        // A commit waits for the fsyncs of the master and the replicas alike, so they may overlap.
+        LongPredicate awaitsAof =
+                offset -> !dataset.control.hasWriteQuorum() && dataset.appendOnly.progress.holdsReplicas(offset);
+        ReplicationOutbox records = new ReplicationOutbox(replication, changes, awaitsAof, environment::send);
         replicasFirst = new ReplicasFirst(dataset, records, environment::later);
         dataset.gate.addReader(replicasFirst);
         dataset.appendOnly.progress.onProgress(replicasFirst::diskMoved);

@@ -232,6 +232,11 @@ public final class Primary {
         backlogs.report();
     }
 
+    /** See {@link dev.vedette.bus.local.ToReplication.RequestConfirmation}. */
+    public void requestConfirmation(long number) {
+        stream.requestConfirmation(number);
+    }
+
     /** Disconnects all replicas. */
     public void dropAll() {
         replicas.closeAll();
@@ -317,6 +322,10 @@ public final class Primary {
                 acknowledged(replica, words);
                 return;
             }
+            if (option.equals("confirm")) {
+                confirmed(replica, words.get(2));
+                return;
+            }
             if (option.equals("getack")) {
                 return;
             }
@@ -340,6 +349,15 @@ public final class Primary {
         if (replica.state() == ServedReplica.State.WAIT_ACK) {
             replica.enter(ServedReplica.State.ONLINE);
             stream.send(replica);
+        }
+        replicas.report(replica);
+    }
+
+    private void confirmed(ServedReplica replica, String number) {
+        try {
+            replica.confirmations.replied(Long.parseLong(number));
+        } catch (NumberFormatException e) {
+            return;
         }
         replicas.report(replica);
     }

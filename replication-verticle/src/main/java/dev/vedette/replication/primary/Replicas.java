@@ -145,6 +145,7 @@ final class Replicas {
                         replica.ackOffset,
                         replica.savedOffset,
                         replica.ackMillis,
-                        pending));
+                        pending,
+                        replica.confirmations.confirmed()));
     }
 }

@@ -90,6 +90,7 @@ final class ServedReplica {
     final ReplicaLink link;
     final String name;
     final ReplicaInput input = new ReplicaInput();
+    final ConfirmationRequests confirmations = new ConfirmationRequests();
     private State state = State.WAIT_START;
     /** The replica's position in the backlog; null until its snapshot point or resync offset is known. */
     Backlog.@Nullable Cursor cursor;
@@ -249,6 +250,11 @@ final class ServedReplica {
      */
     void writeStream(ByteBuf slice, long nowMillis, Consumer<@Nullable Throwable> then) {
         write(slice, true, nowMillis, then);
+    }
+
+    /** Like {@link #writeStream}, for bytes that are not part of the stream. */
+    void writeMessage(ByteBuf message, long nowMillis, Consumer<@Nullable Throwable> then) {
+        write(message, false, nowMillis, then);
     }
 
     void flush() {

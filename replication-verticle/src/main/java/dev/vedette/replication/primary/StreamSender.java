@@ -9,6 +9,7 @@ import dev.vedette.wire.rdb.Requirement;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the stream from the backlog to online replicas, and disconnects those that exceed their output limits. */
@@ -27,6 +28,7 @@ final class StreamSender {
     private long limitedEnd;
 
     private long lagLimitBytes;
+    private long newestConfirmation;
 
     StreamSender(NodeServices node, Replicas replicas, Compatibility compatibility, ReplicationConfig config) {
         this.compatibility = compatibility;
@@ -41,6 +43,12 @@ final class StreamSender {
 
     void setLagLimit(long bytes) {
         lagLimitBytes = bytes;
+    }
+
+    /** Sends REPLCONF CONFIRM to the replicas that support it, after the bytes that are in the backlog now. */
+    void requestConfirmation(long number) {
+        newestConfirmation = number;
+        sendToAll();
     }
 
     /** Sends new backlog bytes to all replicas and checks their output limits. */
@@ -109,13 +117,27 @@ final class StreamSender {
     }
 
     private boolean mayQueue(ServedReplica replica, Backlog.Cursor cursor) {
-        return replica.unsentBytes() < WINDOW_BYTES && sendable(replica, cursor) > 0;
+        long beforeRequest = bytesBeforeRequest(replica, cursor);
+        return replica.unsentBytes() < WINDOW_BYTES && (beforeRequest == 0 || sendable(replica, cursor) > 0);
+    }
+
+    /** Returns how many bytes of the stream precede the replica's next REPLCONF CONFIRM, or a huge number if none is due. */
+    private long bytesBeforeRequest(ServedReplica replica, Backlog.Cursor cursor) {
+        long newest = replica.link.confirms() ? newestConfirmation : 0;
+        return replica.confirmations.dueAt(newest, cursor.position() + cursor.remaining()) - cursor.position();
     }
 
     private void queue(ServedReplica replica, Backlog.Cursor cursor) {
-        ByteBuf slice = cursor.next((int) Math.min(SLICE_BYTES_MAX, sendable(replica, cursor)));
+        Consumer<@Nullable Throwable> then = failure -> sent(replica, cursor, failure);
+        long beforeRequest = bytesBeforeRequest(replica, cursor);
+        if (beforeRequest == 0) {
+            replica.writeMessage(replica.confirmations.take(newestConfirmation), node.nowMillis(), then);
+            return;
+        }
+        ByteBuf slice =
+                cursor.next((int) Math.min(Math.min(SLICE_BYTES_MAX, beforeRequest), sendable(replica, cursor)));
         if (slice != null) {
-            replica.writeStream(slice, node.nowMillis(), failure -> sent(replica, cursor, failure));
+            replica.writeStream(slice, node.nowMillis(), then);
         }
     }
 
@@ -125,7 +147,7 @@ final class StreamSender {
             return;
         }
         replica.recordProgress(node.nowMillis());
-        if (cursor.remaining() > 0) {
+        if (cursor.remaining() > 0 || bytesBeforeRequest(replica, cursor) == 0) {
             send(replica);
         }
     }

@@ -161,6 +161,14 @@ public final class Follower {
         }
     }
 
+    /** Replies to REPLCONF CONFIRM, without waiting for the AOF. */
+    public void confirm(long number) {
+        MasterLink current = link;
+        if (current != null) {
+            current.confirm(number);
+        }
+    }
+
     private void sendAck() {
         MasterLink current = link;
         if (current != null) {

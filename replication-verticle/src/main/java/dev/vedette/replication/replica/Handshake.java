@@ -201,7 +201,9 @@ final class Handshake {
                 "capa",
                 ReplicaProfile.MODULES_CAPABILITY,
                 "capa",
-                ReplicaProfile.SEARCH_CAPABILITY));
+                ReplicaProfile.SEARCH_CAPABILITY,
+                "capa",
+                ReplicaProfile.CONFIRM_CAPABILITY));
         words.appendBuffer(command("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION));
         expecting = password == null ? Expecting.PORT : Expecting.AUTH;
         return new Step.Send(words);

@@ -507,6 +507,13 @@ final class MasterLink implements FullSync.Link {
         }
     }
 
+    /** Returns the number of a REPLCONF CONFIRM. The master ignores a number that it has not sent on this link. */
+    void confirm(long number) {
+        if (state == LinkState.CONNECTED && to.fenced()) {
+            socket.send(Handshake.command("REPLCONF", "CONFIRM", Long.toString(number)));
+        }
+    }
+
     /** Checks timeouts and sends the periodic ACK or keepalive. Called once per second, with the current repl-timeout. */
     void tick(long timeoutSeconds) {
         long limitMillis =

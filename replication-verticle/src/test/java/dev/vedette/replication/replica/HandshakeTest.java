@@ -43,7 +43,9 @@ class HandshakeTest {
                         "capa",
                         "vedette-modules-2",
                         "capa",
-                        "vedette-search")
+                        "vedette-search",
+                        "capa",
+                        "vedette-confirm")
                 + resp("REPLCONF", "version", "9.1.0");
     }
 

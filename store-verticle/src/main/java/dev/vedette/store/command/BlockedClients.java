@@ -61,6 +61,7 @@ public final class BlockedClients {
     private final Pauses pauses;
     private final HeldSlots heldSlots;
     private final CommitRounds commits;
+    private final QuorumWaits quorumWaits;
     private final CommandTable<Command> commands;
     private final AccessControl accessControl;
     private final CommandRunner runner;
@@ -82,6 +83,7 @@ public final class BlockedClients {
             CommandTable<Command> commands,
             AccessControl accessControl,
             CommandRunner runner,
+            QuorumWaits quorumWaits,
             CommandRecorder recorder,
             Scripts scripts) {
         this.clock = clock;
@@ -90,6 +92,7 @@ public final class BlockedClients {
         this.pauses = clients.pauses;
         this.heldSlots = clients.heldSlots;
         this.commits = clients.commits;
+        this.quorumWaits = quorumWaits;
         this.commands = commands;
         this.accessControl = accessControl;
         this.runner = runner;
@@ -170,7 +173,10 @@ public final class BlockedClients {
             @Override
             public void timedOut(Session client) {
                 timeoutReply.write(client);
-                commits.await(client); // the reply claims that the keys are still empty
+                if (commits.isEnabled()) {
+                    // The reply claims that the keys are still empty.
+                    commits.joinRead(client, dataset.keyOffsets.ofAll());
+                }
             }
 
             @Override
@@ -203,7 +209,8 @@ public final class BlockedClients {
             if (call.work == DeferredCall.Work.WRITE) {
                 endUnit(session, dataset.changes.sequence());
             } else if (needsCommit) {
-                runner.awaitCommit(session, call.command.flagBits(Objects.requireNonNull(call.args)));
+                Args args = Objects.requireNonNull(call.args);
+                quorumWaits.read(session, call.command, args, call.command.flagBits(args));
             }
             endWait(session);
         }

@@ -303,15 +303,6 @@ public final class CommandRunner {
         }
     }
 
-    /** Makes the client's reply wait for a commit round. Requires quorum mode. */
-    void awaitCommit(Session session, long anyFlags) {
-        if (instance.settings().relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
-            clients.commits.awaitChanges(session, dataset.changes.offset());
-        } else {
-            clients.commits.await(session);
-        }
-    }
-
     private void setExpiryMode(Session session, Command command) {
         ExpiryMode mode = ExpiryMode.DELETE;
         if (session.kind() == Session.Kind.MASTER || instance.settings().accessesExpired) {

@@ -46,6 +46,7 @@ public final class Dispatcher {
     private final CommandChecks checks;
     private final CommandAdmission admission;
     private final CommandRunner runner;
+    private final QuorumWaits quorumWaits;
     private final BlockedClients blocked;
     private final LongRequests longRequests;
     private @Nullable ClientWatch watch;
@@ -76,8 +77,9 @@ public final class Dispatcher {
         longRequests = new LongRequests(instance, dataset, memory, commands, eviction, scripts);
         runner = new CommandRunner(
                 instance, dataset, clients, memory, commands, accessControl, checks, recorder, this::newCall);
+        quorumWaits = new QuorumWaits(instance, dataset, clients.commits);
         blocked = new BlockedClients(
-                instance.clock, dataset, clients, commands, accessControl, runner, recorder, scripts);
+                instance.clock, dataset, clients, commands, accessControl, runner, quorumWaits, recorder, scripts);
     }
 
     private Call newCall(Session session) {
@@ -230,6 +232,7 @@ public final class Dispatcher {
         boolean fromMaster = session.kind() == Session.Kind.MASTER;
         boolean write = CommandFlag.WRITE.isIn(anyFlags);
         long sequence = dataset.changes.sequence();
+        long dataOffset = dataset.keyOffsets.beforeCommand();
         long dirty = dataset.persistence.dirty();
         boolean checksWatches = executed != null && session.watched() != null;
         dataset.changes.setApplyingMaster(fromMaster);
@@ -244,7 +247,11 @@ public final class Dispatcher {
             runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty() != dirty);
         }
         if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(anyFlags))) {
-            runner.awaitCommit(session, anyFlags);
+            if (dataset.changes.sequence() == sequence) {
+                quorumWaits.read(session, command, args, anyFlags);
+            } else {
+                quorumWaits.wrote(session, command, args, dataOffset);
+            }
         }
         dataset.changes.setDeferringLocal(fromMaster);
         blocked.afterCommand();

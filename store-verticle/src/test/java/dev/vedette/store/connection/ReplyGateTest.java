@@ -89,8 +89,8 @@ class ReplyGateTest {
         server.disk.start();
         store.clients.commits.enable();
         client.send("SET k v");
-        store.clients.commits.close(1, 2, 0);
-        store.clients.commits.commit(2);
+        store.clients.commits.close(2, 0);
+        store.clients.commits.commit(2, 0);
         store.clients.commits.disable(true);
         server.syncAll();
         assertEquals(List.of("+OK"), received);

@@ -67,6 +67,7 @@ public sealed interface ToReplication {
      *     {@code eof}
      * @param profile the replica's version, and the features that it needs for a full sync
      * @param counted REPLCONF QUORUM: clients may be waiting for this replica, so nothing is delayed to save bandwidth
+     * @param confirms whether the replica gets each {@link RequestConfirmation}
      */
     record ReplicaLink(
             long clientId,
@@ -82,7 +83,8 @@ public sealed interface ToReplication {
             boolean rdbOnly,
             SnapshotContents contents,
             ReplicaProfile profile,
-            boolean counted)
+            boolean counted,
+            boolean confirms)
             implements ToReplication {}
 
     /**
@@ -136,6 +138,12 @@ public sealed interface ToReplication {
      * the GETACK.
      */
     record AckNow(long term) implements ToReplication {}
+
+    /** Sends REPLCONF CONFIRM to the replicas of a master in quorum mode. The numbers grow, and a later request may replace this one. */
+    record RequestConfirmation(long number) implements ToReplication {}
+
+    /** Replies to REPLCONF CONFIRM, which the store has received as a replica in this term. */
+    record Confirm(long term, long number) implements ToReplication {}
 
     /** Reports the last offset that the AOF has fsynced, for REPLCONF ACK's FACK field; -1 if the AOF is off. */
     record SavedUpTo(long offset) implements ToReplication {}

@@ -203,6 +203,7 @@ public sealed interface ToStore {
      * @param ackOffset the last acknowledged offset; 0 before the first ACK
      * @param savedOffset the offset that the replica's AOF has fsynced, or -1 if it did not report one
      * @param ackMillis the Unix time in milliseconds of the last ACK; before the first ACK, the time it went online
+     * @param confirmation the last {@link ToReplication.RequestConfirmation} that the replica has replied to, or 0
      */
     record ReplicaProgress(
             long clientId,
@@ -212,8 +213,22 @@ public sealed interface ToStore {
             long ackOffset,
             long savedOffset,
             long ackMillis,
-            long outputBytes)
-            implements ToStore {}
+            long outputBytes,
+            long confirmation)
+            implements ToStore {
+        /** Reports a replica that has replied to no confirmation. */
+        public ReplicaProgress(
+                long clientId,
+                String host,
+                int port,
+                ReplicaStatus status,
+                long ackOffset,
+                long savedOffset,
+                long ackMillis,
+                long outputBytes) {
+            this(clientId, host, port, status, ackOffset, savedOffset, ackMillis, outputBytes, 0);
+        }
+    }
 
     /**
      * The response to {@link ToReplication.TailWanted}.

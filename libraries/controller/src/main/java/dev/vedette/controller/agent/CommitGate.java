@@ -12,6 +12,8 @@ public abstract class CommitGate implements Store.Replies {
     private long overdueOffset = -1;
 
     private long overdueSinceMillis;
+    private long requested;
+    private boolean readsOverdue;
 
     protected CommitGate(ReplyRounds rounds) {
         this.rounds = rounds;
@@ -26,17 +28,47 @@ public abstract class CommitGate implements Store.Replies {
     /** Appends REPLCONF GETACK to the change stream. */
     protected abstract void requestAcks();
 
+    /** Sends REPLCONF CONFIRM to the replicas, outside the change stream. */
+    protected abstract void requestConfirmation(long number);
+
     /** Sends the output of committed rounds, and closes the connections with output in discarded rounds. */
     protected abstract void recheckOutput();
 
     protected abstract void warn(String line);
 
-    /** Ends the open round with a request for acknowledgements. Call between commands, with the stream open. */
-    public void closeRound(long nowMillis) {
+    /** Closes the open rounds, and sends their requests to the replicas. Call between commands, with the stream open. */
+    public void closeRounds(long nowMillis) {
         long offset = offset();
-        requestAcks();
-        // Without a new request, older acknowledgements must not commit the round.
-        rounds.close(offset, Math.max(offset + 1, offset()), nowMillis);
+        long number = rounds.closeConfirmation(offset, nowMillis);
+        if (number != 0) {
+            requested = number;
+            requestConfirmation(number);
+        }
+        if (rounds.isCommitDue()) {
+            requestAcks();
+            // Without a new request, older acknowledgements must not commit the round.
+            rounds.close(Math.max(offset + 1, offset()), nowMillis);
+        }
+    }
+
+    @Override
+    public long requestedConfirmation() {
+        return requested;
+    }
+
+    @Override
+    public long awaitedConfirmation() {
+        return rounds.awaitedConfirmation();
+    }
+
+    @Override
+    public boolean awaits(long confirmation) {
+        return rounds.state(0, confirmation) == ReplyRounds.State.WAITING;
+    }
+
+    @Override
+    public void setReplicasConfirm(boolean all) {
+        rounds.setReplicasConfirm(all);
     }
 
     @Override
@@ -51,17 +83,19 @@ public abstract class CommitGate implements Store.Replies {
     }
 
     @Override
-    public void release(long committedOffset) {
+    public void release(long committedOffset, long confirmed) {
         if (committedOffset >= overdueOffset) {
             overdueOffset = -1;
         }
-        if (rounds.commit(committedOffset)) {
+        if (rounds.commit(committedOffset, confirmed)) {
+            readsOverdue = false;
             recheckOutput();
         }
     }
 
     @Override
     public void expire(long nowMillis) {
+        expireReads(nowMillis);
         long offset = rounds.discardUntil(nowMillis - timeoutMs());
         if (offset < 0) {
             return;
@@ -71,6 +105,18 @@ public abstract class CommitGate implements Store.Replies {
             overdueSinceMillis = nowMillis - timeoutMs();
             warn("Offset " + offset + " was not committed within write-quorum-timeout. Closing the clients that"
                     + " wait for it; their commands may or may not take effect.");
+        }
+        recheckOutput();
+    }
+
+    private void expireReads(long nowMillis) {
+        if (!rounds.discardConfirmationsUntil(nowMillis - timeoutMs())) {
+            return;
+        }
+        if (!readsOverdue) {
+            readsOverdue = true;
+            warn("The replicas did not confirm this master's role within write-quorum-timeout. Closing the clients"
+                    + " whose reads wait for that.");
         }
         recheckOutput();
     }

@@ -375,7 +375,7 @@ public final class ControlAgent {
         return platform.nowMs();
     }
 
-    /** Call when a master has added a request for acknowledgements to its stream. */
+    /** Call when a master has closed its {@linkplain ReplyRounds rounds}. */
     public void streamAdvanced() {
         driver.step(new QuorumEvent.Tick());
     }
@@ -385,9 +385,9 @@ public final class ControlAgent {
         driver.advance();
     }
 
-    /** Returns true if this master has no uncommitted change. */
+    /** Returns true if this master has no uncommitted change, and no read that waits for its confirmation. */
     public boolean isCommitted() {
-        return driver.committed() >= store.offset();
+        return driver.committed() >= store.offset() && store.replies().awaitedConfirmation() == 0;
     }
 
     /** Completes between scripts: with true once the replies that are held now have been released, or with false at the timeout. */

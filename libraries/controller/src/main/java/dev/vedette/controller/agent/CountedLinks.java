@@ -6,10 +6,13 @@ import dev.vedette.topology.Leader;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.quorum.Mark;
 import dev.vedette.topology.quorum.QuorumEvent;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A master's replica links whose acknowledgements count, by client id. */
@@ -18,6 +21,9 @@ public final class CountedLinks {
     private final Store store;
     private final Map<Long, Copy> copies = new HashMap<>();
     private final Map<Long, Copy> nonMembers = new HashMap<>();
+
+    /** The members' links that do not reply to confirmations, because the replica runs an older version. */
+    private final Set<Long> unconfirming = new HashSet<>();
 
     CountedLinks(QuorumDriver driver, Store store) {
         this.driver = driver;
@@ -52,15 +58,23 @@ public final class CountedLinks {
      * Records a replica's progress.
      *
      * @param online false during a full sync; a link's first report is online only after a partial resync
-     * @param ackOffset 0 until the first acknowledgement
+     * @param acked the offset is 0 until the first acknowledgement
      */
-    public void progressed(long clientId, CopyIdentity replica, boolean online, long ackOffset) {
+    public void progressed(long clientId, CopyIdentity replica, boolean online, Mark acked) {
         Copy copy = (replica.member() ? copies : nonMembers)
                 .computeIfAbsent(
                         clientId, _ -> new Copy(replica.nodeId(), online ? replica.copyId() : replica.nextCopyId()));
-        if (replica.member() && online && ackOffset > 0 && refusal(replica) == null) {
-            driver.step(new QuorumEvent.Acked(copy, replica.epoch(), ackOffset));
+        if (replica.member() && !acked.confirms() && unconfirming.add(clientId)) {
+            checkAbilities();
         }
+        if (replica.member() && online && acked.offset() > 0 && refusal(replica) == null) {
+            driver.step(new QuorumEvent.Acked(copy, replica.epoch(), acked));
+        }
+    }
+
+    /** Lets reads use confirmations if every member's link supports them. */
+    void checkAbilities() {
+        store.replies().setReplicasConfirm(unconfirming.isEmpty());
     }
 
     /** Returns the connected replicas that have {@code write-quorum-member no}. */
@@ -70,6 +84,8 @@ public final class CountedLinks {
 
     public void closed(long clientId) {
         nonMembers.remove(clientId);
+        unconfirming.remove(clientId);
+        checkAbilities();
         Copy copy = copies.remove(clientId);
         if (copy != null && !copies.containsValue(copy)) {
             driver.step(new QuorumEvent.LinkClosed(copy));
@@ -92,6 +108,7 @@ public final class CountedLinks {
     void closeAll() {
         copies.clear();
         nonMembers.clear();
+        unconfirming.clear();
         store.replication().closeReplicas();
     }
 }

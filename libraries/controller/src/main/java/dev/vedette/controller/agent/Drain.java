@@ -24,19 +24,20 @@ record Drain(Platform platform, Store store, QuorumDriver driver, long deadlineM
             return Future.succeededFuture(true);
         }
         Promise<Boolean> outcome = Promise.promise();
-        await(store.offset(), outcome);
+        await(store.offset(), store.replies().awaitedConfirmation(), outcome);
         return outcome.future();
     }
 
-    private void await(long offset, Promise<Boolean> outcome) {
+    private void await(long offset, long confirmation, Promise<Boolean> outcome) {
         platform.after(
                 CHECK_MS,
                 () -> store.betweenScripts(() -> {
-                    boolean drained = !mayRelease() || driver.committed() >= offset;
+                    boolean drained = !mayRelease()
+                            || (driver.committed() >= offset && !store.replies().awaits(confirmation));
                     if (drained || platform.nowMs() >= deadlineMs) {
                         outcome.complete(drained);
                     } else {
-                        await(offset, outcome);
+                        await(offset, confirmation, outcome);
                     }
                 }));
     }

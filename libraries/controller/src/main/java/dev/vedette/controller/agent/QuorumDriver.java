@@ -8,6 +8,7 @@ import dev.vedette.topology.Leader;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.quorum.Blocker;
+import dev.vedette.topology.quorum.Mark;
 import dev.vedette.topology.quorum.QuorumEvent;
 import dev.vedette.topology.quorum.QuorumRules;
 import dev.vedette.topology.quorum.QuorumState;
@@ -124,8 +125,8 @@ final class QuorumDriver {
     /** Applies an event. One that can change the role must not be applied while a script runs. */
     void step(QuorumEvent event) {
         QuorumState before = state;
-        QuorumRules.Step step =
-                QuorumRules.step(before, event, platform.nowMs(), store.offset(), store.replicaLimits());
+        Mark end = new Mark(store.offset(), replies.requestedConfirmation());
+        QuorumRules.Step step = QuorumRules.step(before, event, platform.nowMs(), end, store.replicaLimits());
         state = step.state();
         ClusterMap map = state.map();
         if (map != null && (step.newMap() || (step.newRole() && !map.released()))) {
@@ -203,6 +204,7 @@ final class QuorumDriver {
             roleSwitch.take(state.role(), map);
             if (state.role() instanceof Role.Leading && hasWriteQuorum() && !replies.areHeld()) {
                 replies.hold();
+                links.checkAbilities();
             }
             // A master that may have been replaced keeps its data unchanged, so that it can resume as a replica.
             replication.freeze(isWaitingMaster());
@@ -270,7 +272,7 @@ final class QuorumDriver {
     /** Releases the replies that the replicas, and this node's own disk if it counts, have confirmed. */
     void advance() {
         if (replies.areHeld()) {
-            replies.release(committed());
+            replies.release(committed(), state.leadership().confirmed());
             updateRefusal();
         }
     }

@@ -1,40 +1,40 @@
 package dev.vedette.controller.agent;
 
-import java.util.ArrayDeque;
-
 /**
- * Groups the output of a master in quorum mode into rounds, and tracks which rounds are committed.
+ * Groups the output of a master in quorum mode into rounds. The open rounds are closed at the end of the event-loop iteration, but never
+ * during a script.
  *
- * <p>Output that depends on data joins the open round. The round is closed at the end of the event-loop iteration, but
- * never during a script, by appending one REPLCONF GETACK to the change stream. Invariant: a round's end offset lies
- * after every change that its output reflects, and after bytes that were sent later than its reads ran. Once that offset
- * is committed, the writes are safe and the reads were not stale.
+ * <ul>
+ *   <li>A <em>commit round</em> appends REPLCONF GETACK to the change stream, and passes when that offset is committed. Its writes are then
+ *       safe, and its reads were not stale, because the replicas have acknowledged bytes that were sent after the reads ran.
+ *   <li>A <em>confirmation</em> is a round of reads. Its number is sent outside the stream, so it costs no disk access. It passes when the
+ *       replicas have returned that number, or have acknowledged bytes that were appended after it was closed.
+ * </ul>
  */
 public class ReplyRounds {
 
-    /** The state of a round, and of the output that has joined it. */
+    /** The state of output that has joined rounds, in order of precedence. */
     public enum State {
-        WAITING,
         COMMITTED,
+        WAITING,
         DISCARDED
     }
 
-    private record Round(long number, long endOffset, long closedMillis) {}
+    /** A client's buffered output. It waits for the highest round of each kind that it has been given. */
+    public interface Output {
+        void awaitRound(long round);
 
-    private final ArrayDeque<Round> uncommitted = new ArrayDeque<>();
+        void awaitConfirmation(long number);
+    }
+
+    private final RoundQueue commits = new RoundQueue();
+    private final RoundQueue confirmations = new RoundQueue();
     private Runnable scheduleClose = () -> {};
     private boolean enabled;
-    private boolean closeDue;
-    private long open = 1;
-    private long committed;
-    private long discarded;
+    private boolean replicasConfirm;
+    private long committedOffset = -1;
 
-    /** The last round that covered a change. */
-    private long lastChange;
-
-    private long lastEndOffset = -1;
-
-    /** Sets the action that runs when a round gets its first output. It must schedule {@link #close}. */
+    /** Sets the action that runs when a round gets its first output. It must schedule {@link CommitGate#closeRounds}. */
     public void onOpened(Runnable action) {
         scheduleClose = action;
     }
@@ -48,80 +48,108 @@ public class ReplyRounds {
         enabled = true;
     }
 
-    /** Adds output to the open round, and returns the round's number. Call only while enabled. */
+    /** Returns the offset up to which the stream is committed in this epoch, or -1. */
+    public long committedOffset() {
+        return committedOffset;
+    }
+
+    /** Sets whether every connected member replies to confirmations. Otherwise reads join commit rounds. */
+    public void setReplicasConfirm(boolean all) {
+        if (replicasConfirm && !all && confirmations.lastWaiting() != 0) {
+            join(); // its GETACK follows the reads that wait, and so confirms them
+        }
+        replicasConfirm = all;
+    }
+
+    /** Adds output to the open commit round, and returns the round's number. Call only while enabled. */
     public long join() {
-        long round = open;
-        if (!closeDue) {
-            closeDue = true;
+        return join(commits);
+    }
+
+    private long join(RoundQueue queue) {
+        boolean first = !queue.isCloseDue();
+        long round = queue.join();
+        if (first) {
             scheduleClose.run();
         }
         return round;
     }
 
-    /** Returns the round that covers the changes up to the stream's current offset, or 0 if they are committed. */
+    /** Returns the commit round that covers the stream up to the offset, or 0 if that is committed. */
     public long joinChanges(long offset) {
-        if (coversChanges(offset)) {
-            return enabled ? join() : 0;
+        if (!enabled || offset <= committedOffset) {
+            return 0;
         }
-        return lastChange > committed ? lastChange : 0;
+        long closed = commits.covering(offset);
+        return closed == 0 ? join() : closed;
     }
 
-    private boolean coversChanges(long offset) {
-        return offset != lastEndOffset || lastChange <= discarded;
+    /**
+     * Makes a read wait until it is known not to be stale, and the changes that it may have seen are committed. Call only while enabled.
+     *
+     * @param seenOffset the end of the last such change
+     */
+    public void joinRead(Output output, long seenOffset) {
+        long round = replicasConfirm ? joinChanges(seenOffset) : join();
+        output.awaitRound(round);
+        if (!commits.isOpen(round)) {
+            output.awaitConfirmation(join(confirmations));
+        }
     }
 
-    /** Returns whether output waits for the open round. */
+    /** Returns whether output waits for an open round. */
     public boolean isCloseDue() {
-        return closeDue;
+        return commits.isCloseDue() || confirmations.isCloseDue();
     }
 
-    /** Closes the open round, given the stream's offsets before and after the round's GETACK. */
-    public void close(long offset, long endOffset, long nowMillis) {
-        if (coversChanges(offset)) {
-            lastChange = open;
-        }
-        lastEndOffset = endOffset;
-        uncommitted.add(new Round(open++, endOffset, nowMillis));
-        closeDue = false;
+    boolean isCommitDue() {
+        return commits.isCloseDue();
     }
 
-    /** Commits the rounds that end at or before the offset. Returns true if there were any. */
-    public boolean commit(long offset) {
-        long before = committed;
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().endOffset <= offset) {
-            committed = uncommitted.removeFirst().number;
-        }
-        return committed != before;
+    /** Closes the open commit round, given the stream's offset after its GETACK. */
+    public void close(long endOffset, long nowMillis) {
+        commits.close(endOffset, nowMillis);
     }
 
-    /** Discards the rounds closed at or before the time. Returns the end offset of the first, or -1 if there is none. */
+    /** Closes the open confirmation at the stream's current offset. Returns the number to send, or 0 if no read has joined. */
+    public long closeConfirmation(long offset, long nowMillis) {
+        return confirmations.isCloseDue() ? confirmations.close(offset + 1, nowMillis) : 0;
+    }
+
+    /** Returns the newest confirmation that reads wait for, or 0. */
+    long awaitedConfirmation() {
+        return confirmations.lastWaiting();
+    }
+
+    /** Passes the rounds that the committed offset and the confirmed number allow. Returns true if there were any. */
+    public boolean commit(long offset, long confirmed) {
+        committedOffset = Math.max(committedOffset, offset);
+        boolean wrote = commits.pass(offset, 0);
+        return confirmations.pass(offset, confirmed) || wrote;
+    }
+
+    /** Discards the commit rounds closed at or before the time. Returns the end offset of the first, or -1 if there is none. */
     public long discardUntil(long millis) {
-        long first = -1;
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().closedMillis <= millis) {
-            Round round = uncommitted.removeFirst();
-            discarded = round.number;
-            first = first < 0 ? round.endOffset : first;
-        }
-        return first;
+        return commits.discardUntil(millis);
+    }
+
+    /** Discards the confirmations closed at or before the time. Returns true if there were any. */
+    public boolean discardConfirmationsUntil(long millis) {
+        return confirmations.discardUntil(millis) >= 0;
     }
 
     /** Stops holding output. The output that still waits is discarded, or else released. */
     public void disable(boolean discard) {
-        // Committed output may still wait for the AOF, and must survive a planned failover.
-        if (discard && (closeDue || !uncommitted.isEmpty())) {
-            discarded = open;
-        }
-        committed = open++;
-        uncommitted.clear();
-        lastEndOffset = -1;
-        closeDue = false;
+        commits.endAll(discard);
+        confirmations.endAll(discard);
+        committedOffset = -1;
         enabled = false;
     }
 
-    public State state(long round) {
-        if (round <= discarded) {
-            return State.DISCARDED;
-        }
-        return round <= committed ? State.COMMITTED : State.WAITING;
+    /** Returns the state of output that waits for a commit round and a confirmation. Either may be 0 for none. */
+    public State state(long round, long confirmation) {
+        State committed = commits.state(round);
+        State confirmed = confirmations.state(confirmation);
+        return committed.compareTo(confirmed) > 0 ? committed : confirmed;
     }
 }

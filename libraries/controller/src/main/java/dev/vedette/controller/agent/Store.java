@@ -86,8 +86,20 @@ public interface Store {
         /** Holds every reply that depends on data from now on. */
         void hold();
 
-        /** Sends the replies up to this offset. */
-        void release(long committedOffset);
+        /** Sends the replies up to this offset, and the reads up to this {@linkplain ReplyRounds confirmation}. */
+        void release(long committedOffset, long confirmed);
+
+        /** Returns the last confirmation that was requested from the replicas, or 0. The numbers grow across epochs. */
+        long requestedConfirmation();
+
+        /** Returns the newest confirmation that reads wait for, even if it has not been requested yet, or 0. */
+        long awaitedConfirmation();
+
+        /** Returns whether the confirmation has neither passed nor timed out. */
+        boolean awaits(long confirmation);
+
+        /** See {@link ReplyRounds#setReplicasConfirm}. */
+        void setReplicasConfirm(boolean all);
 
         /** Stops holding replies. Those that still wait are discarded with their connections, or else sent. */
         void stop(boolean discard);

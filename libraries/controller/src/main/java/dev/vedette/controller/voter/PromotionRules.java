@@ -227,11 +227,14 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         return new FitnessRules(this, master).fault(shardAgeMs, downAfterMs);
     }
 
+    /** Replicas can be ahead of a crashed master's disk. One of them then takes over, which saves them a full sync. */
     private boolean mayResume(NodeReport master) {
         ToLongFunction<NodeReport> offset = isEnforced() ? NodeReport::offset : new CopyRanking(this)::provenOffset;
         return isComplete(master)
                 && reports.stream()
-                        .filter(other -> !shard.ledBy(other.nodeId()) && isComplete(other) && other.priority() != 0)
+                        .filter(other -> !shard.ledBy(other.nodeId()) && other.priority() != 0)
+                        .filter(other ->
+                                isComplete(other) || (hasClaim(other) && isRegistered(other) && !other.loading()))
                         .noneMatch(other -> offset.applyAsLong(other) > offset.applyAsLong(master));
     }
 

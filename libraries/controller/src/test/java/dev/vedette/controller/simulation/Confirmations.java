@@ -1,19 +1,107 @@
 package dev.vedette.controller.simulation;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
 /** Scenarios for the conditions of a reply whose absence random faults rarely expose. */
 final class Confirmations {
+    private static final long QUICK_MS = 100;
+
     private Confirmations() {}
 
     /** Even with its whole stream committed, the master cannot know whether it has been replaced. */
     static void isolatedMasterServesNoRead(Deployment deployment) {
         World world = deployment.world;
+        Machine master = idleMaster(deployment);
+        world.require("a read gets its reply", read(master));
+        List<Machine> others = new ArrayList<>(world.machines);
+        if (deployment.replicas(0).size() > 1 && world.chance(50)) {
+            // One replica's confirmation is not enough, because another can be promoted.
+            Machine companion = world.any(deployment.replicas(0));
+            others.remove(companion);
+            others.remove(master);
+            new Faults(deployment).isolate(companion, others);
+        }
+        new Faults(deployment).isolate(master, others);
+        if (world.await(5000, read(master))) {
+            world.violated("Safety: an isolated master has replied to a read");
+        }
+    }
+
+    /** The replicas may have been promoted since they sent a confirmation that is still on its way. */
+    static void readNeedsItsOwnConfirmation(Deployment deployment) {
+        World world = deployment.world;
+        Machine master = idleMaster(deployment);
+        master.lagMs = 300;
+        BooleanSupplier first = read(master);
+        world.run(150);
+        master.unreachable.addAll(world.machines);
+        BooleanSupplier second = read(master);
+        world.require("the first read gets its reply", first);
+        if (world.await(5000, second)) {
+            world.violated("Safety: a read has used a confirmation that was requested before it arrived");
+        }
+    }
+
+    /** Reads of committed data add nothing to the stream, and do not wait for the fsyncs of writes to other keys. */
+    static void readsTouchNoDisk(Deployment deployment) {
+        World world = deployment.world;
+        world.olderVersions = false;
+        Observer observer = new Observer(world, deployment);
+        Machine master = idleMaster(deployment);
+        observer.expect(observer.writeFor(100) > 0, "a write succeeds");
+        deployment.servers.forEach(server -> server.fsyncMs = 400);
+        long offset = master.store().offset();
+        for (int i = 0; i < 20; i++) {
+            observer.expect(world.await(QUICK_MS, read(master)), "a read waits for no fsync");
+        }
+        observer.expect(master.store().offset() == offset, "reads add nothing to the stream");
+        master.store().append(master.store().data.next(), () -> {});
+        world.run(1);
+        observer.expect(world.await(QUICK_MS, read(master)), "a read does not wait for a write to another key");
+    }
+
+    /** Without writes, only the confirmations show that a replica has failed. */
+    static void readsOutliveAReplica(Deployment deployment) {
+        World world = deployment.world;
+        Machine master = idleMaster(deployment);
+        world.any(deployment.replicas(0)).lagMs = 60_000;
+        new Observer(world, deployment).expect(world.await(1900, read(master)), "a read gets its reply in time");
+    }
+
+    private static Machine idleMaster(Deployment deployment) {
         deployment.create();
         deployment.requireAllInSync();
-        world.run(1000);
-        Machine master = deployment.master(0);
-        new Faults(deployment).isolate(master, world.machines);
-        master.store().replies().reply(() -> world.violated("Safety: an isolated master has replied to a read"));
-        world.run(5000);
+        deployment.world.run(1000);
+        return deployment.master(0);
+    }
+
+    /** Starts a read, and returns whether it has got its reply. */
+    private static BooleanSupplier read(Machine master) {
+        AtomicBoolean replied = new AtomicBoolean();
+        master.store().replies().replyToRead(0, () -> replied.set(true));
+        return replied::get;
+    }
+
+    /** The power fails when the replicas have fsynced a write, and the master has not. The {@link Ledger} checks the outcome. */
+    static void replicasAheadOfTheMastersDisk(Observer observer) {
+        World world = observer.world();
+        Machine master = observer.master();
+        master.fsyncMs = 1000;
+        master.store().serve(0, true);
+        History sent = master.store().data;
+        world.run(100);
+        observer.expect(
+                observer.replicas().stream().anyMatch(replica -> replica.volume.data.startsWith(sent))
+                        && !master.volume.data.startsWith(sent),
+                "a replica is ahead of the master's disk");
+        List<Machine> stopped = new ArrayList<>(world.chance(50) ? observer.replicas() : List.of());
+        stopped.add(master);
+        stopped.forEach(Machine::cutPower);
+        world.run(world.random.nextInt(3000));
+        observer.heal();
     }
 
     /** After a power cut, the master's claim states that its AOF has every confirmed write. */

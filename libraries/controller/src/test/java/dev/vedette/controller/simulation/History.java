@@ -6,28 +6,37 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 final class History {
     static final int SLOTS = 4;
-    static final History EMPTY = new History(null, new History[SLOTS]);
+    static final History EMPTY = new History(null, new History[SLOTS], new long[SLOTS]);
 
     final long length;
 
     private final History before;
     private final History[] slots;
+    private final long[] changedAt;
 
-    private History(History before, History[] slots) {
+    private History(History before, History[] slots, long[] changedAt) {
         this.before = before;
         this.slots = slots;
+        this.changedAt = changedAt;
         length = before == null ? 0 : before.length + 1;
     }
 
     /** Appends an entry that changes no slot. */
     History next() {
-        return new History(this, slots);
+        return new History(this, slots, changedAt);
     }
 
     History with(int slot, History writes) {
         History[] changed = slots.clone();
         changed[slot] = writes;
-        return new History(this, changed);
+        long[] offsets = changedAt.clone();
+        offsets[slot] = length + 1;
+        return new History(this, changed, offsets);
+    }
+
+    /** Returns the offset after the slot's last change. */
+    long changedAt(int slot) {
+        return changedAt[slot];
     }
 
     History slot(int slot) {

@@ -43,6 +43,13 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
         running("operators act on both sides of a partition", SPARE_COPY, SplitOperators::run),
         running("the master is overloaded", SPARE_COPY, LastingFaults::overloadedMaster),
         running("all servers are overloaded", _ -> true, LastingFaults::allOverloaded),
+        new Scenario("a confirmation is on its way", _ -> true, Confirmations::readNeedsItsOwnConfirmation),
+        new Scenario("reads on slow disks", Setup::fsyncAlways, Confirmations::readsTouchNoDisk),
+        new Scenario("a replica fails under reads alone", SPARE_COPY, Confirmations::readsOutliveAReplica),
+        running(
+                "replicas are ahead of the master's disk",
+                SPARE_COPY.and(Setup::fsyncAlways).and(setup -> setup.featureLevel() > 0),
+                Confirmations::replicasAheadOfTheMastersDisk),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */

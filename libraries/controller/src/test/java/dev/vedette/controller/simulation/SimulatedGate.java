@@ -2,13 +2,33 @@ package dev.vedette.controller.simulation;
 
 import dev.vedette.controller.agent.CommitGate;
 import dev.vedette.controller.agent.ReplyRounds;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullUnmarked;
 
 /** The production {@link CommitGate} on a simulated stream. Each reply has a connection of its own. */
 @NullUnmarked
 final class SimulatedGate extends CommitGate {
-    private record Output(long round, Runnable send) {}
+    private static final class Output implements ReplyRounds.Output {
+        final Runnable send;
+        long round;
+        long confirmation;
+
+        Output(Runnable send) {
+            this.send = send;
+        }
+
+        @Override
+        public void awaitRound(long number) {
+            round = number;
+        }
+
+        @Override
+        public void awaitConfirmation(long number) {
+            confirmation = number;
+        }
+    }
 
     /** The number of commands that ran, but whose connection was closed without a reply. */
     long unknownOutcomes;
@@ -18,7 +38,8 @@ final class SimulatedGate extends CommitGate {
 
     private final SimulatedStore store;
     private final ReplyRounds rounds;
-    private final ArrayDeque<Output> held = new ArrayDeque<>();
+    private final List<Output> held = new ArrayList<>();
+    private long epochStart;
 
     SimulatedGate(SimulatedStore store, ReplyRounds rounds) {
         super(rounds);
@@ -27,10 +48,24 @@ final class SimulatedGate extends CommitGate {
         rounds.onOpened(() -> store.process.after(0, () -> store.betweenScripts(this::endIteration)));
     }
 
-    /** Sends a reply that depends on data, as soon as the gate allows it. */
+    /** Sends the reply to a write, as soon as the gate allows it. */
     void reply(Runnable send) {
+        hold(send, output -> output.awaitRound(rounds.join()));
+    }
+
+    /** Sends the reply to a read of a slot, as soon as the gate allows it. */
+    void replyToRead(int slot, Runnable send) {
+        hold(send, output -> rounds.joinRead(output, Math.max(epochStart, store.data.changedAt(slot))));
+    }
+
+    private void hold(Runnable send, Consumer<Output> join) {
         if (areHeld()) {
-            held.add(new Output(rounds.join(), send));
+            Output output = new Output(send);
+            join.accept(output);
+            held.add(output);
+            if (rounds.state(output.round, output.confirmation) != ReplyRounds.State.WAITING) {
+                recheckOutput();
+            }
         } else {
             send.run();
         }
@@ -38,7 +73,7 @@ final class SimulatedGate extends CommitGate {
 
     private void endIteration() {
         if (rounds.isCloseDue()) {
-            closeRound(store.agent.nowMs());
+            closeRounds(store.agent.nowMs());
             store.agent.streamAdvanced();
         }
     }
@@ -52,6 +87,7 @@ final class SimulatedGate extends CommitGate {
     protected void keepStream() {
         store.positionLost = false;
         store.apply(store.data.next());
+        epochStart = store.offset();
     }
 
     @Override
@@ -61,10 +97,18 @@ final class SimulatedGate extends CommitGate {
     }
 
     @Override
+    protected void requestConfirmation(long number) {
+        store.replication().requestConfirmation();
+    }
+
+    @Override
     protected void recheckOutput() {
-        while (store.process.alive && !held.isEmpty() && rounds.state(held.peek().round) != ReplyRounds.State.WAITING) {
-            Output output = held.poll();
-            if (rounds.state(output.round) == ReplyRounds.State.COMMITTED) {
+        for (Output output : List.copyOf(held)) {
+            ReplyRounds.State state = rounds.state(output.round, output.confirmation);
+            if (state == ReplyRounds.State.WAITING || !store.process.alive || !held.remove(output)) {
+                continue;
+            }
+            if (state == ReplyRounds.State.COMMITTED) {
                 output.send.run();
             } else {
                 unknownOutcomes++;

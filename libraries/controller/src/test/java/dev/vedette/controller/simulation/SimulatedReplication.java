@@ -8,6 +8,7 @@ import dev.vedette.net.HostPort;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
+import dev.vedette.topology.quorum.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullUnmarked;
@@ -29,6 +30,11 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
         History received;
 
         long acknowledged;
+
+        /** The last confirmation that the replica has returned, or {@link Mark#UNSUPPORTED}. */
+        long confirmed;
+
+        long masterAckOffset;
     }
 
     /** True while this replica loads a snapshot. */
@@ -88,6 +94,7 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
             link.master = target.store().replication();
             link.replica = this;
             link.identity = fenced ? identity : null;
+            link.confirmed = fenced && process.machine.confirms() ? 0 : Mark.UNSUPPORTED;
             link.up = new Pipe(process.machine, target.process);
             link.down = new Pipe(target, process);
             upstream = link;
@@ -113,9 +120,10 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
         link.replid = store.replid;
         replicas.add(link);
         if (link.identity != null) {
-            store.agent.links().progressed(link.id, link.identity, partial, 0);
+            store.agent.links().progressed(link.id, link.identity, partial, new Mark(0, link.confirmed));
         }
         link.down.send(partial ? () -> link.replica.receive(link, data) : () -> link.replica.load(link, data));
+        requestConfirmation(link);
     }
 
     /** A snapshot that has arrived is loaded even if the link closes, but not after a role change. */
@@ -149,6 +157,37 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
         }
     }
 
+    void requestConfirmation() {
+        replicas.forEach(this::requestConfirmation);
+    }
+
+    private void requestConfirmation(Link link) {
+        long number = store.replies().requestedConfirmation();
+        if (number > 0 && link.confirmed != Mark.UNSUPPORTED) {
+            link.down.send(() -> link.replica.confirm(link, number));
+        }
+    }
+
+    /** The request waits behind a snapshot that is being loaded. */
+    private void confirm(Link link, long number) {
+        if (link.equals(upstream) && syncing) {
+            process.after(100, () -> confirm(link, number));
+        } else if (link.equals(upstream)) {
+            link.up.send(() -> {
+                link.confirmed = Math.max(link.confirmed, number);
+                link.master.report(link);
+            });
+        }
+    }
+
+    private void report(Link link) {
+        if (replicas.contains(link) && link.identity != null) {
+            store.agent
+                    .links()
+                    .progressed(link.id, link.identity, true, new Mark(link.masterAckOffset, link.confirmed));
+        }
+    }
+
     private void receive(Link link, History data) {
         link.received = data;
         if (link.equals(upstream) && !syncing) {
@@ -174,11 +213,8 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
         if (isLinked() && offset > link.acknowledged) {
             link.acknowledged = offset;
             link.up.send(() -> {
-                if (link.master.replicas.contains(link)) {
-                    if (link.identity != null) {
-                        link.master.store.agent.links().progressed(link.id, link.identity, true, offset);
-                    }
-                }
+                link.masterAckOffset = offset;
+                link.master.report(link);
             });
         }
     }

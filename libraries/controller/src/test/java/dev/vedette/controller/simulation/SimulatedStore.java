@@ -135,7 +135,7 @@ final class SimulatedStore implements Store, Store.Resources {
             if (write) {
                 append(data.with(slot, shown), reply);
             } else {
-                gate.reply(reply);
+                gate.replyToRead(slot, reply);
             }
         }
     }

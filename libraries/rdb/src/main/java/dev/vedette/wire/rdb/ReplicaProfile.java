@@ -34,6 +34,9 @@ public record ReplicaProfile(
     /** The REPLCONF capa value for having {@link BundledModule#SEARCH}. */
     public static final String SEARCH_CAPABILITY = "vedette-search";
 
+    /** The REPLCONF capa value for replying to REPLCONF CONFIRM, and not counting it as part of the stream. */
+    public static final String CONFIRM_CAPABILITY = "vedette-confirm";
+
     /** The REPLCONF version that Vedette announces, so that a Valkey master sends its current format. */
     public static final String VALKEY_VERSION = "9.1.0";
 }

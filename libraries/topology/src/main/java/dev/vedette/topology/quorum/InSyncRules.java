@@ -26,15 +26,15 @@ final class InSyncRules {
 
     private InSyncRules() {}
 
-    static Leadership step(Leadership before, Deadlines deadlines, QuorumEvent event, long nowMs, long streamEnd) {
+    static Leadership step(Leadership before, Deadlines deadlines, QuorumEvent event, long nowMs, Mark end) {
         Shard shard = deadlines.shard();
         MapChange.SetInSync proposal = before.proposal();
         if (proposal != null && proposal.shardVersion() != shard.version()) {
             proposal = null;
         }
         Map<Copy, Progress> replicas = new TreeMap<>(before.replicas());
-        record(replicas, deadlines, event, nowMs, streamEnd);
-        replicas.replaceAll((_, progress) -> progress.at(nowMs, streamEnd));
+        record(replicas, deadlines, event, nowMs, end);
+        replicas.replaceAll((_, progress) -> progress.at(nowMs, end));
         long timeoutMs = deadlines.timeoutMs(replicas);
         Predicate<Progress> responsive = progress -> progress.responsive(nowMs, timeoutMs);
         int spare = responsiveMembers(replicas, shard, responsive) - deadlines.copies();
@@ -44,22 +44,24 @@ final class InSyncRules {
                 shard,
                 proposal,
                 responsive.and(progress -> spare < 0 || !progress.latency().slow()),
-                streamEnd);
+                end.offset());
         if (proposal == null) {
             proposal = propose(
                     replicas,
                     shard,
-                    (copy, progress) -> !responsive.test(progress)
-                            && !progress.responsive(nowMs, deadlines.removeAfterMs(replicas, copy)),
+                    (copy, progress) -> !progress.responsive(nowMs, deadlines.removeAfterMs(replicas, copy)),
                     spare);
         }
 
-        long lowest = streamEnd;
+        long lowest = end.offset();
+        long lowestConfirmation = end.confirmation();
         boolean late = false;
         for (Map.Entry<Copy, Progress> replica : replicas.entrySet()) {
             Progress progress = replica.getValue();
             if (progress.candidate() || listed(replica.getKey(), shard, proposal)) {
                 lowest = Math.min(lowest, progress.acked());
+                lowestConfirmation =
+                        Math.min(lowestConfirmation, progress.reached().confirmation());
                 late |= !responsive.test(progress);
             }
         }
@@ -69,8 +71,10 @@ final class InSyncRules {
                 ? Blocker.TOO_FEW_COPIES
                 : !late ? null : proposal == null ? Blocker.REPLICAS_UNRESPONSIVE : Blocker.WAITING_FOR_VOTERS;
         long committed = tooFew ? before.committed() : Math.max(before.committed(), lowest);
+        long confirmed = tooFew ? before.confirmed() : Math.max(before.confirmed(), lowestConfirmation);
         boolean stuck = before.blocker() != null && committed == before.committed();
-        return new Leadership(replicas, proposal, committed, blocker, stuck ? before.blockedSinceMs() : nowMs);
+        return new Leadership(
+                replicas, proposal, committed, confirmed, blocker, stuck ? before.blockedSinceMs() : nowMs);
     }
 
     private static int responsiveMembers(Map<Copy, Progress> replicas, Shard shard, Predicate<Progress> responsive) {
@@ -83,15 +87,18 @@ final class InSyncRules {
     }
 
     private static void record(
-            Map<Copy, Progress> replicas, Deadlines deadlines, QuorumEvent event, long nowMs, long streamEnd) {
+            Map<Copy, Progress> replicas, Deadlines deadlines, QuorumEvent event, long nowMs, Mark end) {
         Shard shard = deadlines.shard();
         for (Copy member : shard.inSync()) {
             if (!member.equals(shard.leader().copy())) {
-                replicas.computeIfAbsent(member, _ -> Progress.unknown(nowMs, streamEnd));
+                replicas.computeIfAbsent(member, _ -> Progress.unknown(nowMs, end));
             }
         }
-        if (event instanceof QuorumEvent.Acked(Copy copy, long epoch, long offset)) {
-            if (epoch != shard.epoch() || shard.ledBy(copy.nodeId()) || offset > streamEnd) {
+        if (event instanceof QuorumEvent.Acked(Copy copy, long epoch, Mark mark)) {
+            if (epoch != shard.epoch()
+                    || shard.ledBy(copy.nodeId())
+                    || mark.offset() > end.offset()
+                    || mark.confirmation() > end.confirmation()) {
                 return;
             }
             // A node has one copy at a time, so its other copies no longer exist.
@@ -99,8 +106,8 @@ final class InSyncRules {
                     other.nodeId().equals(copy.nodeId()) && !other.equals(copy) ? progress.disconnected() : progress);
             replicas.put(
                     copy,
-                    replicas.getOrDefault(copy, Progress.unknown(nowMs, streamEnd))
-                            .acknowledged(offset, nowMs, deadlines.slowAfterMs(replicas, copy, nowMs)));
+                    replicas.getOrDefault(copy, Progress.unknown(nowMs, end))
+                            .acknowledged(mark, nowMs, deadlines.slowAfterMs(replicas, copy, nowMs)));
         } else if (event instanceof QuorumEvent.LinkClosed(Copy copy)) {
             replicas.computeIfPresent(copy, (_, progress) -> progress.disconnected());
         }

@@ -21,6 +21,11 @@ public record Latency(long lastMs, long usualMs, long penaltyMs, boolean slow) {
         return with(elapsedMs, Math.min(lastMs, elapsedMs), tooSlow ? Math.min(elapsedMs, MAX_STEP_MS) : -elapsedMs);
     }
 
+    /** Keeps the earlier times where they are longer. */
+    Latency atLeast(Latency earlier) {
+        return new Latency(Math.max(lastMs, earlier.lastMs), Math.max(usualMs, earlier.usualMs), penaltyMs, slow);
+    }
+
     /** Accounts for time in which the replica had nothing to acknowledge. */
     Latency idle(long elapsedMs) {
         return penaltyMs == 0 ? this : with(lastMs, usualMs, -elapsedMs);

@@ -11,16 +11,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param proposal the change of the in-sync set whose outcome is unknown, if any
  * @param committed the highest offset that every awaited copy has acknowledged, or -1
+ * @param confirmed the highest confirmation that every awaited copy has returned, or 0
  * @param blockedSinceMs when {@code blocker} last changed from null, or {@code committed} last grew
  */
 public record Leadership(
         Map<Copy, Progress> replicas,
         MapChange.@Nullable SetInSync proposal,
         long committed,
+        long confirmed,
         @Nullable Blocker blocker,
         long blockedSinceMs) {
 
-    static final Leadership NEW = new Leadership(Map.of(), null, -1, null, 0);
+    static final Leadership NEW = new Leadership(Map.of(), null, -1, 0, null, 0);
 
     /** Returns the replicas that are slow or on probation. */
     public List<Copy> slowReplicas() {

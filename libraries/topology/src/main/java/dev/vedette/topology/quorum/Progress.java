@@ -3,13 +3,25 @@ package dev.vedette.topology.quorum;
 /**
  * A master's view of one replica's copy during one epoch.
  *
- * @param acked the highest offset acknowledged in this epoch, or -1
- * @param dueOffset the end of the stream at {@code dueSinceMs}; the replica is late if it does not reach it in time
+ * @param reached the highest offset and confirmation acknowledged in this epoch; the offset is -1 at first
+ * @param due what the master had sent at {@code dueSinceMs}; the replica is late if it does not reach that in time
+ * @param dueHasBytes false if only a confirmation is due, which does not wait for the replica's disk
  * @param joinOffset for a candidate, the offset to reach before the master proposes adding it; otherwise -1
  */
-public record Progress(long acked, boolean closed, long dueOffset, long dueSinceMs, long joinOffset, Latency latency) {
-    static Progress unknown(long nowMs, long streamEnd) {
-        return new Progress(-1, false, streamEnd, nowMs, -1, Latency.UNKNOWN);
+public record Progress(
+        Mark reached,
+        boolean closed,
+        Mark due,
+        boolean dueHasBytes,
+        long dueSinceMs,
+        long joinOffset,
+        Latency latency) {
+    static Progress unknown(long nowMs, Mark end) {
+        return new Progress(Mark.NONE, false, end, true, nowMs, -1, Latency.UNKNOWN);
+    }
+
+    public long acked() {
+        return reached.offset();
     }
 
     boolean responsive(long nowMs, long timeoutMs) {
@@ -22,31 +34,41 @@ public record Progress(long acked, boolean closed, long dueOffset, long dueSince
 
     /** Returns the time that the last acknowledgement took, or that the pending one has taken if that is longer. */
     long delayMs(long nowMs) {
-        return Math.max(latency.lastMs(), acked < dueOffset ? nowMs - dueSinceMs : 0);
+        return Math.max(latency.lastMs(), reached.reaches(due) ? 0 : nowMs - dueSinceMs);
     }
 
-    /** @param slowAfterMs the time beyond which reaching the due offset counts as slow */
-    Progress acknowledged(long offset, long nowMs, long slowAfterMs) {
-        if (acked >= dueOffset || offset < dueOffset) {
-            return new Progress(Math.max(acked, offset), false, dueOffset, dueSinceMs, joinOffset, latency);
+    /** @param slowAfterMs the time beyond which reaching the due mark counts as slow */
+    Progress acknowledged(Mark mark, long nowMs, long slowAfterMs) {
+        Mark next = reached.plus(mark);
+        if (reached.reaches(due) || !next.reaches(due)) {
+            return new Progress(next, false, due, dueHasBytes, dueSinceMs, joinOffset, latency);
         }
         long elapsedMs = nowMs - dueSinceMs;
+        Latency measured = latency.measured(elapsedMs, elapsedMs > slowAfterMs);
+        // Quick confirmations must not hide how long the replica's disk takes.
         return new Progress(
-                offset, false, dueOffset, nowMs, joinOffset, latency.measured(elapsedMs, elapsedMs > slowAfterMs));
+                next, false, due, dueHasBytes, nowMs, joinOffset, dueHasBytes ? measured : measured.atLeast(latency));
     }
 
     Progress disconnected() {
-        return new Progress(acked, true, dueOffset, dueSinceMs, joinOffset, latency);
+        return new Progress(reached, true, due, dueHasBytes, dueSinceMs, joinOffset, latency);
     }
 
-    /** Sets the next offset to reach, once the replica has reached the last one. */
-    Progress at(long nowMs, long streamEnd) {
-        return acked >= dueOffset
-                ? new Progress(acked, closed, streamEnd, nowMs, joinOffset, latency.idle(nowMs - dueSinceMs))
+    /** Sets the next mark to reach, once the replica has reached the last one. */
+    Progress at(long nowMs, Mark end) {
+        return reached.reaches(due)
+                ? new Progress(
+                        reached,
+                        closed,
+                        end,
+                        end.offset() > acked(),
+                        nowMs,
+                        joinOffset,
+                        latency.idle(nowMs - dueSinceMs))
                 : this;
     }
 
     Progress joiningAt(long offset) {
-        return new Progress(acked, closed, dueOffset, dueSinceMs, offset, latency);
+        return new Progress(reached, closed, due, dueHasBytes, dueSinceMs, offset, latency);
     }
 }

@@ -13,8 +13,13 @@ public sealed interface QuorumEvent {
     /** Replaces the map without any check, when a lone node joins a cluster or is reset. */
     record MapAdopted(ClusterMap map) implements QuorumEvent {}
 
-    /** A direct replica has acknowledged this offset, on a link that it opened in this epoch. */
-    record Acked(Copy copy, long epoch, long offset) implements QuorumEvent {}
+    /** A direct replica has sent an acknowledgement, on a link that it opened in this epoch. */
+    record Acked(Copy copy, long epoch, Mark mark) implements QuorumEvent {
+        /** Acknowledges an offset, and no confirmation. */
+        public Acked(Copy copy, long epoch, long offset) {
+            this(copy, epoch, new Mark(offset, 0));
+        }
+    }
 
     record LinkClosed(Copy copy) implements QuorumEvent {}
 

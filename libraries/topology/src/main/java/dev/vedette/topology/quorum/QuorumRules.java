@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <tr><td>names another node<td>Following
  * </table>
  *
- * <p>The caller holds replies until their offset is committed, and gives each read an offset that was added to the stream
- * after the read arrived.
+ * <p>The caller holds replies until their offset is committed. A read also waits for an offset or a confirmation that was sent after it ran.
  */
 public final class QuorumRules {
 
@@ -35,18 +34,18 @@ public final class QuorumRules {
 
     private QuorumRules() {}
 
-    /** Handles one event with the default limits. */
+    /** Handles one event with the default limits, for a node that has requested no confirmation. */
     public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd) {
-        return step(state, event, nowMs, streamEnd, ReplicaLimits.DEFAULT);
+        return step(state, event, nowMs, new Mark(streamEnd, 0), ReplicaLimits.DEFAULT);
     }
 
     /**
      * Handles one event.
      *
      * @param nowMs a monotonic clock; it affects only how soon a replica is removed, never safety
-     * @param streamEnd the node's replication offset, including every change that it has made or applied
+     * @param end the node's replication offset, including every change that it has made or applied, and its last requested confirmation
      */
-    public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd, ReplicaLimits limits) {
+    public static Step step(QuorumState state, QuorumEvent event, long nowMs, Mark end, ReplicaLimits limits) {
         boolean newMap = false;
         Leader self = state.self();
         Endpoint endpoint = state.endpoint();
@@ -78,10 +77,8 @@ public final class QuorumRules {
         Leadership leadership = newRole ? Leadership.NEW : state.leadership();
         Shard shard = map == null ? null : map.shardOf(self.nodeId());
         if (role instanceof Role.Leading && map != null && shard != null && shard.phase() != Shard.Phase.OFF) {
-
             int copies = Math.max(shard.minInSync(), map.writeQuorum().copies());
-            leadership = InSyncRules.step(leadership, new Deadlines(limits, shard, copies), event, nowMs, streamEnd);
-
+            leadership = InSyncRules.step(leadership, new Deadlines(limits, shard, copies), event, nowMs, end);
         } else {
             leadership = Leadership.NEW;
         }

@@ -31,10 +31,12 @@ class QuorumRulesTest {
     private long nowMs;
     private ReplicaLimits limits = ReplicaLimits.DEFAULT;
     private long streamEnd = 100;
+    private long requested;
     private final Map<Long, List<QuorumEvent>> inFlight = new HashMap<>();
 
     private void handle(QuorumEvent event) {
-        state = QuorumRules.step(state, event, nowMs, streamEnd, limits).state();
+        state = QuorumRules.step(state, event, nowMs, new Mark(streamEnd, requested), limits)
+                .state();
     }
 
     private void commitProposals() {
@@ -53,6 +55,25 @@ class QuorumRulesTest {
         assertEquals(100, state.committed());
         streamEnd = 200;
         handle(new QuorumEvent.Tick());
+    }
+
+    @Test
+    void quickConfirmationsDoNotShortenTheDeadlineOfEquallySlowDisks() {
+        leadThreeCopies();
+        for (int write = 0; write < 4; write++) {
+            nowMs += 1200;
+            handle(new QuorumEvent.Acked(P, 5, new Mark(streamEnd, requested)));
+            requested++;
+            handle(new QuorumEvent.Tick());
+            handle(new QuorumEvent.Acked(P, 5, new Mark(streamEnd, requested)));
+            nowMs += 20;
+            handle(new QuorumEvent.Tick());
+            assertEquals(List.of(), state.proposals());
+            handle(new QuorumEvent.Acked(Q, 5, new Mark(streamEnd, requested)));
+            assertEquals(requested, state.leadership().confirmed());
+            streamEnd += 100;
+            handle(new QuorumEvent.Tick());
+        }
     }
 
     @Test

@@ -122,6 +122,11 @@ public abstract class CommandFeed implements SessionTransport {
     /** Like {@link #ran}, for a long command or transaction of {@code count} bytes. For a file, the queue is empty. */
     protected abstract void ranLong(ByteQueue bytes, long count);
 
+    /** Handles a message that is not part of the stream, and returns true. Returns false for a command. Not called inside a transaction. */
+    protected boolean takesMessage(Args args) {
+        return false;
+    }
+
     /** Returns the error with which the feed stops before this command, or null to run it. */
     protected @Nullable String refusal(Args args) {
         return null;
@@ -212,6 +217,10 @@ public abstract class CommandFeed implements SessionTransport {
     /** Returns false if the command has to wait, or if it failed with a fatal error. */
     private boolean runAndRelease(Args args) {
         try {
+            if (!session().inTransaction() && takesMessage(args)) {
+                ranUpTo = parsed;
+                return true;
+            }
             if (run(RedisIndexCommands.translate(args))) {
                 passOn();
                 return true;

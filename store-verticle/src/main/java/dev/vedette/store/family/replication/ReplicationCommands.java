@@ -420,7 +420,8 @@ public final class ReplicationCommands {
                 details.rdbOnly(),
                 contents,
                 profile,
-                details.identity() != null));
+                details.identity() != null,
+                details.confirms()));
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */

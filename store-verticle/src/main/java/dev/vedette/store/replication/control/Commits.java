@@ -1,6 +1,8 @@
 package dev.vedette.store.replication.control;
 
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.controller.agent.CommitGate;
+import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.gate.CommitRounds;
@@ -13,12 +15,14 @@ final class Commits extends CommitGate {
     private final Instance instance;
     private final Dataset dataset;
     private final Roles roles;
+    private final ReplicationOutbox outbox;
 
-    Commits(Instance instance, Dataset dataset, CommitRounds rounds, Roles roles) {
+    Commits(Instance instance, Dataset dataset, CommitRounds rounds, Roles roles, ReplicationOutbox outbox) {
         super(rounds);
         this.instance = instance;
         this.dataset = dataset;
         this.roles = roles;
+        this.outbox = outbox;
     }
 
     @Override
@@ -29,11 +33,17 @@ final class Commits extends CommitGate {
     @Override
     protected void keepStream() {
         roles.keepStream();
+        dataset.keyOffsets.reset();
     }
 
     @Override
     protected void requestAcks() {
         dataset.ackRequests.askAgain();
+    }
+
+    @Override
+    protected void requestConfirmation(long number) {
+        outbox.tellAtOnce(new ToReplication.RequestConfirmation(number));
     }
 
     @Override

@@ -85,7 +85,7 @@ public final class ControlledStore implements Store {
         directive = new QuorumDirective(instance, roles);
         role = new ControlledRole(
                 instance, dataset, clients, dispatcher, roles, siblings, directive::rewriteConfigSoon);
-        commits = new Commits(instance, dataset, clients.commits, roles);
+        commits = new Commits(instance, dataset, clients.commits, roles, outbox);
         resources = new ServerResources(instance, dataset, dispatcher, memory, environment);
         replicaLimits = readReplicaLimits(config);
         Clock clock = new LoopClock(instance, time);
@@ -143,12 +143,14 @@ public final class ControlledStore implements Store {
             if (clients.commits.isCloseDue()) {
                 dispatcher.scripts().afterwards(again); // the script's changes are not in the stream yet
             }
-        } else if (clients.commits.isCloseDue()) {
-            commits.closeRound(agent.nowMs());
+            return;
+        }
+        boolean due = clients.commits.isCloseDue();
+        commits.closeRounds(agent.nowMs());
+        // No reply waits for a PING or an expiry, but a replica's periodic ACK would come too late to stay in sync.
+        dataset.ackRequests.ask();
+        if (due) {
             agent.streamAdvanced();
-        } else {
-            // No reply waits for a PING or an expiry, but a replica's periodic ACK would come too late to stay in sync.
-            dataset.ackRequests.ask();
         }
     }
 
@@ -270,6 +272,7 @@ public final class ControlledStore implements Store {
 
     @Override
     public void acknowledgeFsynced(boolean required) {
+        clients.commits.setAwaitsFsync(required);
         outbox.tell(new ToReplication.AckFsynced(required));
     }
 

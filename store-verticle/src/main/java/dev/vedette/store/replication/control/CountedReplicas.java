@@ -7,6 +7,7 @@ import dev.vedette.store.replication.role.ReplicationReports;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.MapChange;
+import dev.vedette.topology.quorum.Mark;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,9 @@ record CountedReplicas(ControlAgent agent, ClientRegistry registry)
         Session session = registry.get(progress.clientId());
         if (session != null && session.replica.identity() != null) {
             boolean online = progress.status() == ToStore.ReplicaStatus.ONLINE;
-            agent.links().progressed(progress.clientId(), session.replica.identity(), online, progress.ackOffset());
+            Mark acked = new Mark(
+                    progress.ackOffset(), session.replica.confirms() ? progress.confirmation() : Mark.UNSUPPORTED);
+            agent.links().progressed(progress.clientId(), session.replica.identity(), online, acked);
         }
     }
 

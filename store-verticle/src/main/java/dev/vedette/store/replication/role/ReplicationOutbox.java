@@ -82,6 +82,11 @@ public final class ReplicationOutbox {
         release();
     }
 
+    /** Sends a record ahead of the pending changes, which stay one batch for the AOF. */
+    public void tellAtOnce(ToReplication record) {
+        out.accept(record);
+    }
+
     /** Returns the current replication IDs and offset. */
     public StreamIdentity identity() {
         return replication.identity(changes.offset());

@@ -101,8 +101,7 @@ public final class ReplicationReports {
             }
             case ToStore.AppendToStream append -> {
                 if (!state.isReplica() && !pauseGuard.holds() && !failover.awaitsMap()) {
-                    byte[] bytes = append.bytes().getBytes();
-                    dataset.changes.append(bytes, 0, bytes.length);
+                    dataset.changes.appendSignal(append.bytes().getBytes());
                 }
             }
             case ToStore.CloseStream close -> roles.closeStream();

@@ -1,6 +1,8 @@
 package dev.vedette.store.replication.sync;
 
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Dispatcher;
@@ -97,6 +99,15 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
             dataset.replication.receivedUpTo(dataset.changes.offset() + waitingBytes());
         }
         outbox.acknowledgeIfWanted();
+    }
+
+    @Override
+    protected boolean takesMessage(Args args) {
+        boolean confirm = args.count() == 3 && args.is(0, "replconf") && args.is(1, "confirm") && args.isInteger(2);
+        if (confirm) {
+            outbox.tellAtOnce(new ToReplication.Confirm(dataset.replication.term(), args.integer(2)));
+        }
+        return confirm;
     }
 
     @Override

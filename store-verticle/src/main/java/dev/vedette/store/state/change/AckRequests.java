@@ -34,7 +34,7 @@ public final class AckRequests {
     /** Like {@link #ask}, but also if nothing has changed. The reply proves that a replica still follows this master. */
     public void askAgain() {
         if (!replication.isReplica() && replication.isStreamKept() && changes.isOpen()) {
-            changes.append(GETACK, 0, GETACK.length);
+            changes.appendSignal(GETACK);
             endOfLast = changes.offset();
         }
     }

@@ -49,6 +49,11 @@ public final class ChangeStream {
     private long offset;
     private int selected = -1;
 
+    /** The last run of {@linkplain #appendSignal signals}. */
+    private long signalsStart;
+
+    private long signalsEnd = -1;
+
     private final ByteQueue batch = new ByteQueue();
     private final Runnable onFirst;
     private @Nullable Recorder recorder;
@@ -151,6 +156,7 @@ public final class ChangeStream {
     public void open(long atOffset) {
         sequenceShift += offset - atOffset;
         offset = atOffset;
+        signalsEnd = -1;
         open = true;
         selected = -1;
         batch.clear();
@@ -168,6 +174,16 @@ public final class ChangeStream {
     /** Returns the offset after the last change. */
     public long offset() {
         return offset;
+    }
+
+    /** Returns the offset without any trailing {@linkplain #appendSignal signals}. */
+    public long dataOffset() {
+        return offset == signalsEnd ? signalsStart : offset;
+    }
+
+    /** Returns whether changes have been made that are not in the stream yet. */
+    public boolean hasOpenUnit() {
+        return count > 0;
     }
 
     /** Forces a SELECT before the next change, for a reader that starts at this offset. */
@@ -400,7 +416,14 @@ public final class ChangeStream {
 
     // ------------------------------------------------------------------ batch
 
-    /** Appends raw bytes: the master's stream on a replica, or a PING for replicas. */
+    /** Appends a command for the replicas that changes no data, such as PING. */
+    public void appendSignal(byte[] command) {
+        signalsStart = dataOffset();
+        append(command, 0, command.length);
+        signalsEnd = offset;
+    }
+
+    /** Appends raw bytes: the master's stream on a replica, or that of a slot import. */
     public void append(byte[] bytes, int from, int length) {
         if (!isOpen() || length == 0) {
             return;

@@ -4,6 +4,7 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.change.AckRequests;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ControlState;
+import dev.vedette.store.state.change.KeyOffsets;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.disk.AppendOnlyState;
@@ -22,6 +23,7 @@ public final class Dataset {
     public final ReplicationState replication = new ReplicationState();
     public final ControlState control = new ControlState();
     public final AckRequests ackRequests;
+    public final KeyOffsets keyOffsets;
     public final ReplyGate gate;
     /** The state of RDB saving and of loading. */
     public final PersistenceState persistence = new PersistenceState();
@@ -35,6 +37,7 @@ public final class Dataset {
         gate = new ReplyGate(changes, clients.commits);
         gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
+        keyOffsets = new KeyOffsets(changes);
         keyChanges = new KeyChanges(clients, changes, instance, stats);
         keyspace.setListener(keyChanges);
         extensions = new ExtensionStates(instance, keyspace.database(0), clients.pauses, persistence::isLoading);

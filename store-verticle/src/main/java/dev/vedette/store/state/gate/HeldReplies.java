@@ -120,13 +120,13 @@ public final class HeldReplies {
 
     /** Returns true if a message from the running command may be sent without a check at the end of that command. */
     public boolean isOpen() {
-        return !closed && isEmpty() && client.commitRound() == 0 && !client.isOutputHeld() && gate.isOpen();
+        return !closed && isEmpty() && !client.awaitsQuorum() && !client.isOutputHeld() && gate.isOpen();
     }
 
     private Position position() {
         begin();
         checkedWrite = client.changedSequence();
-        return gate.end(epoch, checkedWrite, Math.max(joinedRound, client.commitRound()));
+        return gate.end(epoch, checkedWrite, Math.max(joinedRound, client.commitRound()), client.confirmation());
     }
 
     /**

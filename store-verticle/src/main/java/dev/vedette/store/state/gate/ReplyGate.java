@@ -21,14 +21,16 @@ public final class ReplyGate {
      * The end of the change stream at the time of a reply.
      *
      * @param offset the replication offset in {@code epoch}
-     * @param sequence the same point as a {@link ChangeStream#sequence}, which is comparable across epochs
+     * @param sequence the same point as a {@link ChangeStream#sequence}, which is comparable across epochs; only the client's own
+     *     last write if the rounds cover the changes that it has seen
      * @param writeSequence the sequence number after the client's own last write
      * @param round the {@linkplain CommitRounds round} that must be committed first, or 0 for none
+     * @param confirmation the confirmation that the reads wait for, or 0 for none
      */
-    public record Position(long epoch, long offset, long sequence, long writeSequence, long round) {
+    public record Position(long epoch, long offset, long sequence, long writeSequence, long round, long confirmation) {
         /** Creates a position that waits for no commit. */
         public Position(long epoch, long offset, long sequence, long writeSequence) {
-            this(epoch, offset, sequence, writeSequence, 0);
+            this(epoch, offset, sequence, writeSequence, 0, 0);
         }
     }
 
@@ -102,16 +104,17 @@ public final class ReplyGate {
 
     /** Returns the verdict on output that waits only for this round. */
     public Verdict checkRound(long round) {
-        return round == 0 ? Verdict.PASS : commits.check(round);
+        return commits.check(round, 0);
     }
 
-    Position end(long replyEpoch, long writeSequence, long round) {
-        return new Position(replyEpoch, changes.offset(), changes.sequence(), writeSequence, round);
+    Position end(long replyEpoch, long writeSequence, long round, long confirmation) {
+        long seen = commits.coverFsync() ? writeSequence : changes.sequence();
+        return new Position(replyEpoch, changes.offset(), seen, writeSequence, round, confirmation);
     }
 
     /** Returns the verdict of all readers. */
     Verdict check(Position position) {
-        Verdict strictest = checkRound(position.round);
+        Verdict strictest = commits.check(position.round, position.confirmation);
         for (int i = 0; i < readers.size(); i++) {
             Verdict verdict = check(position, readers.get(i));
             strictest = verdict.compareTo(strictest) > 0 ? verdict : strictest;

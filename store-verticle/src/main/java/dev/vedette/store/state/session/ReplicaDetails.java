@@ -33,6 +33,7 @@ public final class ReplicaDetails {
 
     private boolean allModules;
     private boolean search;
+    private boolean confirms;
     /** The value of REPLCONF version, which only Valkey and Vedette send. */
     private @Nullable ServerVersion valkeyVersion;
 
@@ -59,6 +60,7 @@ public final class ReplicaDetails {
                 vedette |= args.is(i + 1, ReplicaProfile.CAPABILITY);
                 allModules |= args.is(i + 1, ReplicaProfile.MODULES_CAPABILITY);
                 search |= args.is(i + 1, ReplicaProfile.SEARCH_CAPABILITY);
+                confirms |= args.is(i + 1, ReplicaProfile.CONFIRM_CAPABILITY);
             }
             case "version" -> {
                 Matcher parts = VERSION.matcher(value);
@@ -125,6 +127,11 @@ public final class ReplicaDetails {
     /** Returns whether the client announced {@link ReplicaProfile#SEARCH_CAPABILITY}. */
     public boolean search() {
         return search;
+    }
+
+    /** Returns whether the client sent REPLCONF QUORUM and announced {@link ReplicaProfile#CONFIRM_CAPABILITY}. */
+    public boolean confirms() {
+        return confirms && identity != null;
     }
 
     public int listeningPort() {

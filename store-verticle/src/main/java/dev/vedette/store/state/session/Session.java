@@ -2,6 +2,7 @@ package dev.vedette.store.state.session;
 
 import dev.vedette.acl.User;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.controller.agent.ReplyRounds;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the event loop. All output goes through the reply buffer.
  */
-public final class Session {
+public final class Session implements ReplyRounds.Output {
     private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\S{8}-(cmd|pubsub)");
 
     /** The client type, as used by CLIENT LIST and CLIENT KILL TYPE. */
@@ -45,6 +46,7 @@ public final class Session {
     private long writeOffset;
     private long changedSequence;
     private long commitRound;
+    private long confirmation;
     /** The number of uncommitted changes of the map for which the client's output waits. */
     private int outputHolds;
 
@@ -236,6 +238,15 @@ public final class Session {
     /** In quorum mode, the round that must be committed before the client's buffered output is sent; 0 for none. */
     public long commitRound() {
         return commitRound;
+    }
+
+    /** In quorum mode, the confirmation of the master's role that the client's buffered reads wait for; 0 for none. */
+    public long confirmation() {
+        return confirmation;
+    }
+
+    public boolean awaitsQuorum() {
+        return commitRound != 0 || confirmation != 0;
     }
 
     /** Whether the client's next command is waiting for CLIENT PAUSE to end. */
@@ -431,12 +442,18 @@ public final class Session {
         }
     }
 
-    /** Makes the buffered output wait for a round, unless it already waits for a later one. */
+    @Override
     public void awaitRound(long round) {
         commitRound = Math.max(commitRound, round);
     }
 
+    @Override
+    public void awaitConfirmation(long number) {
+        confirmation = Math.max(confirmation, number);
+    }
+
     public void forgetRound() {
+        confirmation = 0;
         commitRound = 0;
     }
 

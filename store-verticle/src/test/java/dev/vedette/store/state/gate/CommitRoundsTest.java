@@ -21,8 +21,11 @@ class CommitRoundsTest {
             new Class<?>[] {SessionTransport.class},
             (self, method, args) -> null);
 
-    /** Output that may be sent once {@code safeOffset} of its epoch is committed. */
-    private record Output(long round, int epoch, long safeOffset) {}
+    /**
+     * Output that may be sent once {@code safeOffset} of its epoch is committed. A linearizable read also needs the reply to a request that was
+     * sent after it ran: a confirmation above {@code requested}, or an offset above {@code streamEnd}.
+     */
+    private record Output(Session client, int epoch, long safeOffset, long streamEnd, long requested) {}
 
     @Test
     void oneRequestServesAllOutputOfAnIteration() {
@@ -37,11 +40,35 @@ class CommitRoundsTest {
         rounds.await(client);
         rounds.await(new Session(2, UNUSED, 0));
         assertEquals(1, scheduled[0]);
-        assertFalse(rounds.commit(Long.MAX_VALUE)); // the round is still open, as during a script
-        rounds.close(100, 100 + GETACK_BYTES, 0);
-        assertFalse(rounds.commit(100));
-        assertTrue(rounds.commit(100 + GETACK_BYTES));
-        assertEquals(Verdict.PASS, rounds.check(client.commitRound()));
+        assertFalse(rounds.commit(100, 0)); // the round is still open, as during a script
+        rounds.close(100 + GETACK_BYTES, 0);
+        assertFalse(rounds.commit(100, 0));
+        assertTrue(rounds.commit(100 + GETACK_BYTES, 0));
+        assertEquals(Verdict.PASS, rounds.check(client.commitRound(), 0));
+    }
+
+    @Test
+    void readsShareAConfirmationAndPassBeforeAnEarlierWrite() {
+        CommitRounds rounds = new CommitRounds();
+        rounds.enable();
+        rounds.setReplicasConfirm(true);
+        rounds.commit(100, 0);
+        Session writer = new Session(1, UNUSED, 0);
+        rounds.await(writer);
+        rounds.close(200, 0);
+        Session first = new Session(2, UNUSED, 0);
+        Session second = new Session(3, UNUSED, 0);
+        rounds.joinRead(first, 100);
+        rounds.joinRead(second, 150);
+
+        long number = rounds.closeConfirmation(200, 0);
+        assertTrue(rounds.commit(100, number));
+
+        assertEquals(List.of(number, number), List.of(first.confirmation(), second.confirmation()));
+        assertEquals(Verdict.PASS, rounds.check(first.commitRound(), number));
+        assertEquals(Verdict.DELAY, rounds.check(second.commitRound(), number));
+        assertEquals(writer.commitRound(), second.commitRound());
+        assertFalse(rounds.isCloseDue());
     }
 
     /** Epochs reuse offsets, as the histories of different masters do. */
@@ -61,35 +88,44 @@ class CommitRoundsTest {
         long offset = 0;
         long written = 0;
         long committed = 0;
+        long requested = 0;
+        long confirmed = 0;
         for (int now = 0; now < 200; now++) {
             Session client = new Session(now, UNUSED, 0);
-            int action = now >= 198 ? now - 195 : random.nextInt(7);
+            int action = now >= 198 ? now - 195 : random.nextInt(8);
             switch (action) {
                 case 0 -> {
                     offset += 1 + random.nextInt(50);
                     written = offset;
                     rounds.await(client);
-                    held.add(new Output(client.commitRound(), epoch, written));
+                    held.add(new Output(client, epoch, written, -1, -1));
                 }
                 case 1 -> {
-                    rounds.await(client);
-                    held.add(new Output(client.commitRound(), epoch, offset + 1));
+                    long seen = random.nextLong(written + 1);
+                    rounds.joinRead(client, seen);
+                    held.add(new Output(client, epoch, seen, offset, requested));
                 }
                 case 2 -> {
-                    rounds.awaitChanges(client, offset);
-                    held.add(new Output(client.commitRound(), epoch, written));
+                    rounds.awaitChanges(client, written);
+                    held.add(new Output(client, epoch, written, -1, -1));
                 }
                 case 3 -> {
+                    requested = Math.max(requested, rounds.closeConfirmation(offset, now));
                     if (rounds.isCloseDue()) {
-                        rounds.close(offset, offset + GETACK_BYTES, now);
                         offset += GETACK_BYTES;
+                        rounds.close(offset, now);
                     }
                 }
                 case 4 -> {
                     committed = now == 199 ? offset : random.nextLong(committed, offset + 1);
-                    rounds.commit(committed);
+                    confirmed = now == 199 ? requested : random.nextLong(confirmed, requested + 1);
+                    rounds.commit(committed, confirmed);
                 }
-                case 5 -> rounds.discardUntil(now - 20);
+                case 5 -> {
+                    rounds.discardUntil(now - 20);
+                    rounds.discardConfirmationsUntil(now - 20);
+                }
+                case 6 -> rounds.setReplicasConfirm(random.nextInt(4) != 0);
                 default -> {
                     if (random.nextInt(8) == 0) {
                         rounds.disable(true);
@@ -102,8 +138,9 @@ class CommitRoundsTest {
                 }
             }
             for (Output output : List.copyOf(held)) {
-                Verdict verdict = output.round == 0 ? Verdict.PASS : rounds.check(output.round);
-                boolean safe = output.epoch == epoch && output.safeOffset <= committed;
+                Verdict verdict = rounds.check(output.client.commitRound(), output.client.confirmation());
+                boolean current = output.streamEnd < committed || output.requested < confirmed;
+                boolean safe = output.epoch == epoch && output.safeOffset <= committed && current;
                 assertTrue(verdict != Verdict.PASS || safe, "seed " + seed + ": " + output);
                 if (verdict != Verdict.DELAY) {
                     held.remove(output);
