@@ -48,6 +48,9 @@ final class Housekeeping {
     private boolean defragmenting;
     private long cycles;
     private long commandsCounted;
+    private long dataAccesses;
+    private long accessedCycle = -CYCLES_PER_SECOND;
+    private volatile boolean dataInUse;
 
     Housekeeping(StoreServer server, CompactionPolicy garbage, Consumer<Session> connectionCheck) {
         this.server = server;
@@ -60,6 +63,7 @@ final class Housekeeping {
         server.instance.clock.tick();
         server.instance.clock.alive();
         server.stats.sample(server.instance.clock.nowMillis());
+        server.memory.clients.settle();
         clients.tick(this::checkClient);
         server.memory.clients.evict();
         server.clients.tracking.forgetKeysBeyondLimit();
@@ -74,6 +78,7 @@ final class Housekeeping {
         if (!defragmenting) {
             defragment();
         }
+        noteDataUse();
         long commands = countCommands();
         if (++cycles % CYCLES_PER_SECOND == 0
                 && !server.dataset.keyspace.isSnapshotActive()
@@ -106,6 +111,20 @@ final class Housekeeping {
                 && !server.memory.headroom.hasRoomForCopy(0)) {
             server.dataset.keyspace.abortSnapshots();
         }
+    }
+
+    private void noteDataUse() {
+        long accesses = server.stats.get(Counter.KEYSPACE_HITS)
+                + server.stats.get(Counter.KEYSPACE_MISSES)
+                + server.dataset.persistence.dirty();
+        accessedCycle = accesses == dataAccesses ? accessedCycle : cycles;
+        dataAccesses = accesses;
+        dataInUse = cycles - accessedCycle < CYCLES_PER_SECOND;
+    }
+
+    /** Returns whether a key was read or written within about a second. Thread-safe. */
+    boolean isDataInUse() {
+        return dataInUse;
     }
 
     private long countCommands() {

@@ -48,6 +48,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ public final class StoreVerticle extends VerticleBase {
     private @Nullable CurrentEncryption encryption;
     private @Nullable MessageConsumer<ToStore> consumer;
     private @Nullable Promise<Void> shutdownAsked;
+    private volatile BooleanSupplier dataInUse = () -> false;
 
     /**
      * @param node the event-bus addresses of this node
@@ -141,6 +143,7 @@ public final class StoreVerticle extends VerticleBase {
                 environment::afterIo);
         clients = serving;
         Housekeeping housekeeping = new Housekeeping(made, garbage, serving::check);
+        dataInUse = housekeeping::isDataInUse;
         made.scripting.connect(this::later, NestedIteration.of(VertxInternals.eventLoop(context)));
         // Addresses are bound one by one, so clients can connect before the load starts.
         made.loader.announce();
@@ -407,6 +410,12 @@ public final class StoreVerticle extends VerticleBase {
             // Exit in the next iteration, so that the client's socket is closed first.
             context.runOnContext(turn -> process.exit(0));
         }
+    }
+
+    /** Returns whether a client or the master has read or written a key within about a second. Thread-safe. */
+    @ApiStatus.Internal
+    public boolean isDataInUse() {
+        return dataInUse.getAsBoolean();
     }
 
     /** Initializes Lua ahead of the first script. Thread-safe. */

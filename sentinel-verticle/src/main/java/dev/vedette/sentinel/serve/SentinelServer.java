@@ -204,7 +204,7 @@ public final class SentinelServer {
             });
         }
         counters.connections++;
-        if (closed || context.clients().size() >= access.config().maxClients()) {
+        if (closed || context.clientCount() >= access.config().maxClients()) {
             counters.rejectedConnections++;
             client.push(new Reply.Error("ERR max number of clients reached"));
             client.close();

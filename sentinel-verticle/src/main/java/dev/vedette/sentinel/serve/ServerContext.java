@@ -68,6 +68,10 @@ final class ServerContext {
         return counters;
     }
 
+    int clientCount() {
+        return clients.size();
+    }
+
     /** Returns a copy of the connected clients, oldest first. */
     Collection<Client> clients() {
         return List.copyOf(clients.values());

@@ -192,7 +192,7 @@ final class ServerFamily {
 
     private void clients(StringBuilder text) {
         text.append("# Clients\r\n");
-        line(text, "connected_clients", server.clients().size());
+        line(text, "connected_clients", server.clientCount());
         line(text, "cluster_connections", 0);
         line(text, "maxclients", access.config().maxClients());
         line(text, "blocked_clients", 0);

@@ -20,6 +20,9 @@ import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.change.LinkHistory;
 import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientBytes;
+import dev.vedette.store.state.client.ClientCensus;
+import dev.vedette.store.state.client.ClientCensus.State;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.AppendOnlyState;
@@ -28,8 +31,6 @@ import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.instance.Endpoints;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryUse;
-import dev.vedette.store.state.session.ClientOptions.Flag;
-import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.store.state.stats.CommandLog;
 import dev.vedette.store.state.stats.CommandLogs;
@@ -234,41 +235,23 @@ public final class InfoReport {
     // ------------------------------------------------------------------ clients
 
     private void clients() {
-        long connected = 0;
-        long blocked = 0;
-        long withDeadline = 0;
-        long subscribed = 0;
-        long watching = 0;
-        long maxInput = 0;
-        long maxOutput = 0;
-        for (Session session : clients.registry.all()) {
-            if (session.kind() != Session.Kind.REPLICA) {
-                connected++;
-            }
-            subscribed += session.isSubscribed() ? 1 : 0;
-            watching += session.watched() == null ? 0 : 1;
-            Session.Wait wait = session.waiting();
-            blocked += session.isPostponed() ? 1 : 0;
-            if (wait != null && !session.options.has(Flag.VOTER)) {
-                blocked++;
-                withDeadline += wait.deadlineMillis() == Long.MAX_VALUE ? 0 : 1;
-            }
-            maxInput = Math.max(maxInput, session.connection().pendingInputBytes());
-            maxOutput = Math.max(
-                    maxOutput,
-                    session.connection().pendingOutputBytes()
-                            + session.replies().length());
-        }
-        field("connected_clients", connected);
+        ClientBytes totals = memoryUse.currentClients();
+        ClientCensus census = totals.census;
+        field("connected_clients", clients.registry.count() - census.count(State.REPLICA));
         field("cluster_connections", 0);
         field("maxclients", instance.config.getLong("maxclients"));
-        field("client_recent_max_input_buffer", maxInput);
-        field("client_recent_max_output_buffer", maxOutput);
-        field("blocked_clients", blocked);
+        field(
+                "client_recent_max_input_buffer",
+                totals.largest(client -> client.connection().pendingInputBytes()));
+        field(
+                "client_recent_max_output_buffer",
+                totals.largest(client -> client.connection().pendingOutputBytes()
+                        + client.replies().length()));
+        field("blocked_clients", census.count(State.BLOCKED) + census.count(State.POSTPONED));
         field("tracking_clients", clients.tracking.clients());
-        field("pubsub_clients", subscribed);
-        field("watching_clients", watching);
-        field("clients_in_timeout_table", withDeadline);
+        field("pubsub_clients", census.count(State.SUBSCRIBED));
+        field("watching_clients", census.count(State.WATCHING));
+        field("clients_in_timeout_table", census.count(State.BLOCKED_WITH_DEADLINE));
         field("total_watched_keys", clients.watches.keys());
         field("total_blocking_keys", clients.keyWaits.keys());
         field("total_blocking_keys_on_nokey", clients.keyWaits.keysThatFailOnLoss());

@@ -5,13 +5,14 @@ import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.CountedBytes;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
+import java.util.function.ToLongFunction;
 
 /**
  * The account of the bytes in transit: requests, replies, and removed values that readers still need. Shared bytes count
  * once.
  *
- * <p>All clients are measured periodically, and one that has grown in
- * between is recounted after its commands. Thread: the event loop.
+ * <p>The sums are running totals. A client is recounted while it is <em>unsettled</em>: from its commands or output until its buffers are empty
+ * again. A slow rotation also measures the others. Thread: the event loop.
  */
 public final class ClientBytes {
 
@@ -23,6 +24,8 @@ public final class ClientBytes {
 
     /** A client's peak reply size is reset after it has been idle for this long. */
     private static final long PEAK_MILLIS = 5000;
+
+    public final ClientCensus census = new ClientCensus();
 
     private final ClientRegistry clients;
     private final ServerClock clock;
@@ -72,21 +75,47 @@ public final class ClientBytes {
     /** Records whose commands are about to run. */
     public void setActive(Session session) {
         activeId = session.id();
+        session.unsettle();
     }
 
     /**
-     * Remeasures all clients, at most once per millisecond. The active client is always recounted, because its last count
+     * Calls {@link #settle}, at most once per millisecond. The active client is always recounted, because its last count
      * may include the request that is now running.
      */
     public void refresh() {
         if (measuredMillis != clock.nowMillis()) {
-            measure();
+            settle();
             return;
         }
         Session active = clients.get(activeId);
         if (active != null) {
             count(active);
         }
+    }
+
+    /** Recounts the unsettled clients. */
+    public void settle() {
+        measuredMillis = clock.nowMillis();
+        clients.unsettled().removeIf(session -> {
+            count(session);
+            boolean busy = session.id() == activeId
+                    || outputOf(session) > 0
+                    || session.connection().pendingInputBytes() > 0;
+            if (busy && clients.get(session.id()) != null) {
+                return false;
+            }
+            session.settle();
+            return true;
+        });
+    }
+
+    /** Returns the largest value among the clients that have requests or replies in their buffers. Call after {@link #settle}. */
+    public long largest(ToLongFunction<Session> bufferBytes) {
+        long largest = 0;
+        for (Session session : clients.unsettled()) {
+            largest = Math.max(largest, bufferBytes.applyAsLong(session));
+        }
+        return largest;
     }
 
     /** Remeasures all clients. */
@@ -111,7 +140,8 @@ public final class ClientBytes {
         long output = outputOf(session);
         long shared = Math.min(output, session.replies().output().sharedBytes());
         long copied = output - shared;
-        forget(session);
+        census.record(session);
+        sum.add(session.counted, -1);
         session.counted.set(
                 of(session),
                 shared,
@@ -125,6 +155,7 @@ public final class ClientBytes {
 
     /** Removes a client from the totals. */
     public void forget(Session session) {
+        census.forget(session);
         sum.add(session.counted, -1);
         session.counted.set(0, 0, 0, 0, 0);
     }

@@ -3,7 +3,6 @@ package dev.vedette.store.state.client;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.instance.Timers;
 import dev.vedette.store.state.session.Session;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -94,7 +93,7 @@ public final class Pauses {
         return pauses.size() == 1 && pauses.containsKey(purpose);
     }
 
-    /** Returns whether a pause needs the change stream to stand still. In quorum mode, even reads add to it. */
+    /** Returns whether a pause needs the change stream to stand still. In quorum mode, reads wait too: they may add to it, and a change of role would discard their replies. */
     public boolean freezesStream() {
         return untilMillis != 0
                 && (pauses.containsKey(Purpose.SHUTDOWN)
@@ -162,13 +161,8 @@ public final class Pauses {
 
     /** Resumes all postponed clients. Those whose command still cannot run are postponed again. */
     public void resumeClients() {
-        List<Session> resumed = new ArrayList<>();
-        for (Session session : clients.all()) {
-            if (session.isPostponed()) {
-                session.endPostponement();
-                resumed.add(session);
-            }
-        }
+        List<Session> resumed = clients.postponed();
+        resumed.forEach(Session::endPostponement);
         resumed.forEach(session -> session.connection().resume());
     }
 }

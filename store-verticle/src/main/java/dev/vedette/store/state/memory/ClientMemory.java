@@ -72,6 +72,11 @@ public final class ClientMemory {
         bytes.setActive(session);
     }
 
+    /** See {@link ClientBytes#settle}. */
+    public void settle() {
+        bytes.settle();
+    }
+
     /** Remeasures one client. */
     public void measure(Session session) {
         bytes.measure(session);
@@ -84,6 +89,7 @@ public final class ClientMemory {
 
     /** Updates the client's usage and evicts clients if a limit is exceeded. Must not be called during a command. */
     public void check(Session session) {
+        session.unsettle();
         long more = ClientBytes.of(session) - session.counted.total();
         if (more > RECOUNT_BYTES_MIN || more < -RECOUNT_BYTES_MIN || evictionDue) {
             evictionDue = false;

@@ -118,6 +118,12 @@ public final class MemoryUse {
         return STARTUP_BYTES;
     }
 
+    /** Returns the totals of the clients, after bringing them up to date. */
+    public ClientBytes currentClients() {
+        clients.settle();
+        return clients;
+    }
+
     /** Returns the memory held by clients, as last measured. */
     public long clientBytes() {
         return clients.total();

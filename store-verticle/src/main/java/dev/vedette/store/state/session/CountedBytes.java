@@ -7,6 +7,7 @@ public final class CountedBytes {
     private long offHeapOutput;
     private long trackedOutput;
     private long pagedInput;
+    private int states;
 
     public void set(
             long totalBytes, long sharedBytes, long offHeapOutputBytes, long trackedOutputBytes, long pagedInputBytes) {
@@ -15,6 +16,13 @@ public final class CountedBytes {
         offHeapOutput = offHeapOutputBytes;
         trackedOutput = trackedOutputBytes;
         pagedInput = pagedInputBytes;
+    }
+
+    /** Stores the states in which {@code ClientCensus} counts the client, and returns the former ones. */
+    public int replaceStates(int next) {
+        int former = states;
+        states = next;
+        return former;
     }
 
     /** Adds another count, or subtracts it if {@code sign} is -1. */

@@ -50,6 +50,8 @@ public final class Session implements ReplyRounds.Output {
     /** The number of uncommitted changes of the map for which the client's output waits. */
     private int outputHolds;
 
+    private SessionObserver observer = SessionObserver.NONE;
+    private boolean settled = true;
     private boolean postponed;
     private @Nullable Object progress;
     private @Nullable TrackingMode tracking;
@@ -120,6 +122,7 @@ public final class Session implements ReplyRounds.Output {
      * command.
      */
     public void push() {
+        unsettle();
         connection.flushSoon();
     }
 
@@ -296,6 +299,27 @@ public final class Session implements ReplyRounds.Output {
                 + (tracking == null ? 0 : tracking.heldBytes());
     }
 
+    // ------------------------------------------------------------------ accounting
+
+    public void observe(SessionObserver next) {
+        observer = next;
+        settled = true;
+        unsettle();
+    }
+
+    /** Notes that {@link #counted} may be outdated. */
+    public void unsettle() {
+        if (settled) {
+            settled = false;
+            observer.unsettled(this);
+        }
+    }
+
+    /** Notes that {@link #counted} is current, and stays so until the client is used again. */
+    public void settle() {
+        settled = true;
+    }
+
     // ------------------------------------------------------------------ identity
 
     public void assignUser(User user, boolean loggedIn) {
@@ -316,6 +340,7 @@ public final class Session implements ReplyRounds.Output {
 
     public void becomeReplica() {
         kind = Kind.REPLICA;
+        unsettle();
     }
 
     /** Gives a script's internal session the identity and database of the client that runs the script. */
@@ -358,7 +383,7 @@ public final class Session implements ReplyRounds.Output {
     }
 
     public void postpone() {
-        postponed = true;
+        setPostponed(true);
     }
 
     /** The state of a command that runs in slices, or null. */
@@ -371,15 +396,25 @@ public final class Session implements ReplyRounds.Output {
     }
 
     public void endPostponement() {
-        postponed = false;
+        setPostponed(false);
+    }
+
+    private void setPostponed(boolean value) {
+        if (postponed != value) {
+            postponed = value;
+            observer.postponementChanged(this);
+            unsettle();
+        }
     }
 
     public void block(Wait wait) {
         waiting = wait;
+        unsettle();
     }
 
     public void unblock() {
         waiting = null;
+        unsettle();
     }
 
     public void beginTransaction() {
@@ -397,12 +432,14 @@ public final class Session implements ReplyRounds.Output {
     public WatchList beginWatching() {
         if (watched == null) {
             watched = new WatchList();
+            unsettle();
         }
         return watched;
     }
 
     public void endWatching() {
         watched = null;
+        unsettle();
     }
 
     /** Replaces the CLIENT TRACKING settings. Null turns tracking off. */
@@ -414,6 +451,7 @@ public final class Session implements ReplyRounds.Output {
     public boolean subscribe(Subscriptions.Kind type, ByteKey name) {
         if (subscriptions == null) {
             subscriptions = new Subscriptions();
+            unsettle();
         }
         return subscriptions.add(type, name);
     }
@@ -425,6 +463,7 @@ public final class Session implements ReplyRounds.Output {
         }
         if (subscriptions.heldBytes() == 0) {
             subscriptions = null;
+            unsettle();
         }
         return true;
     }
