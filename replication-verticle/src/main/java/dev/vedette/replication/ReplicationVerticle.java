@@ -55,7 +55,7 @@ public final class ReplicationVerticle extends VerticleBase {
         LocalCodec.register(vertx.eventBus());
         StoreClient store = new StoreClient(vertx.eventBus(), node.store());
         ReplicationHistory newHistory = new ReplicationHistory(initialConfig.backlogSizeBytes());
-        TrafficCounter traffic = new TrafficCounter(store);
+        TrafficCounter traffic = new TrafficCounter(vertx, store);
         NodeServices services =
                 new NodeServices(vertx, context, store, traffic, newHistory, log, System::currentTimeMillis);
         Primary newPrimary = Primary.create(services, initialConfig);
@@ -66,7 +66,6 @@ public final class ReplicationVerticle extends VerticleBase {
         consumer = vertx.eventBus()
                 .localConsumer(
                         node.replication(), message -> take(newHistory, newPrimary, newFollower, message.body()));
-        vertx.setPeriodic(TrafficCounter.REPORT_MILLIS, id -> traffic.report());
         vertx.setPeriodic(TICK_MILLIS, id -> {
             newPrimary.tick();
             newFollower.tick();
@@ -109,6 +108,12 @@ public final class ReplicationVerticle extends VerticleBase {
             case ToReplication.AckFsynced fsynced -> {
                 history.requireFsync(fsynced.required());
                 follower.acknowledge();
+            }
+            case ToReplication.Promotable promotable -> {
+                history.setPromotable(promotable.allowed());
+                if (history.isFsyncRequired()) {
+                    follower.acknowledge();
+                }
             }
             case ToReplication.DropMasterLink drop -> {
                 if (drop.term() == term) {

@@ -205,9 +205,8 @@ public final class StoreServer {
                 new CommandRecorder(instance, clients.monitors, stats, commandLogs, latency),
                 localExpiry);
 
-        // A commit waits for the fsyncs of the master and the replicas alike, so they may overlap.
         LongPredicate awaitsAof =
-                offset -> !dataset.control.hasWriteQuorum() && dataset.appendOnly.progress.holdsReplicas(offset);
+                offset -> !dataset.control.mayReplicasGetAhead() && dataset.appendOnly.progress.holdsReplicas(offset);
         ReplicationOutbox records = new ReplicationOutbox(replication, changes, awaitsAof, environment::send);
         replicasFirst = new ReplicasFirst(dataset, records, environment::later);
         dataset.gate.addReader(replicasFirst);

@@ -29,6 +29,7 @@ public final class ReplicationHistory {
     private boolean everOpen;
     private boolean fsyncRequired;
     private boolean quorumMember;
+    private boolean promotable;
     private @Nullable Backlog backlog;
 
     public ReplicationHistory(long backlogSizeBytes) {
@@ -200,6 +201,14 @@ public final class ReplicationHistory {
 
     public boolean isFsyncRequired() {
         return fsyncRequired;
+    }
+
+    public void setPromotable(boolean allowed) {
+        promotable = allowed;
+    }
+
+    public boolean isPromotable() {
+        return promotable;
     }
 
     public void setQuorumMember(boolean member) {

@@ -333,12 +333,13 @@ public final class Primary {
         node.store().tell(new ToStore.ReplicaSaid(replica.link.clientId(), words));
     }
 
-    /** Handles {@code REPLCONF ACK offset [FACK offset]}. Replicas with an AOF add FACK with their fsynced offset. */
+    /** Handles {@code REPLCONF ACK offset [FACK offset [PROMOTABLE]]}. Replicas with an AOF add FACK with their fsynced offset. */
     private void acknowledged(ServedReplica replica, List<String> words) {
         try {
             replica.ackOffset = Math.max(replica.ackOffset, Long.parseLong(words.get(2)));
             boolean saves = words.size() > 4 && words.get(3).equalsIgnoreCase("fack");
             replica.savedOffset = saves ? Long.parseLong(words.get(4)) : -1;
+            replica.promotable = saves && words.size() > 5 && words.get(5).equalsIgnoreCase("promotable");
         } catch (NumberFormatException e) {
             return; // like Redis, ignore a non-numeric offset
         }

@@ -146,6 +146,7 @@ final class Replicas {
                         replica.savedOffset,
                         replica.ackMillis,
                         pending,
-                        replica.confirmations.confirmed()));
+                        replica.confirmations.confirmed(),
+                        replica.promotable));
     }
 }

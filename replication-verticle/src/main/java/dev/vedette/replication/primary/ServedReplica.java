@@ -113,6 +113,8 @@ final class ServedReplica {
 
     final long sinceMillis;
     long ackOffset;
+
+    boolean promotable;
     /** The offset that the replica's AOF has fsynced, or -1 if it did not report one. */
     long savedOffset = -1;
 

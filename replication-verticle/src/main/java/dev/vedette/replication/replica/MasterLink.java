@@ -500,10 +500,13 @@ final class MasterLink implements FullSync.Link {
         if (state == LinkState.CONNECTED && !bareSync) {
             String offset = Long.toString(node.history().acknowledgeableOffset());
             long saved = node.history().savedOffset();
-            socket.send(
-                    saved < 0
-                            ? Handshake.command("REPLCONF", "ACK", offset)
-                            : Handshake.command("REPLCONF", "ACK", offset, "FACK", Long.toString(saved)));
+            if (saved < 0) {
+                socket.send(Handshake.command("REPLCONF", "ACK", offset));
+            } else if (to.fenced() && node.history().isPromotable()) {
+                socket.send(Handshake.command("REPLCONF", "ACK", offset, "FACK", Long.toString(saved), "PROMOTABLE"));
+            } else {
+                socket.send(Handshake.command("REPLCONF", "ACK", offset, "FACK", Long.toString(saved)));
+            }
         }
     }
 

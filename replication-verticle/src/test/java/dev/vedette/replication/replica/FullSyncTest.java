@@ -64,7 +64,7 @@ class FullSyncTest {
                 vertx,
                 context,
                 store,
-                new TrafficCounter(store),
+                new TrafficCounter(vertx, store),
                 new ReplicationHistory(1024),
                 System.getLogger("test"),
                 () -> 1_700_000_000_000L);

@@ -54,8 +54,8 @@ record QuorumWaits(Instance instance, Dataset dataset, CommitRounds commits) {
         }
         List<KeySpec> specs = command.keySpecs();
         for (int i = 0; i < specs.size(); i++) {
-            // The patterns of SORT have such a specification.
-            if (!(specs.get(i).find() instanceof KeySpec.Range || specs.get(i).find() instanceof KeySpec.KeyNum)) {
+            // SORT's patterns have no known positions, and a repeated keyword hides the key that GEORADIUS writes.
+            if (specs.get(i).find() instanceof KeySpec.Unknown || specs.get(i).begin() == 0) {
                 return null;
             }
         }

@@ -9,14 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real stores and voters whose directories are moved or rolled back, and whose copies are all interrupted at once. */
 class QuorumDisksIT {
@@ -121,6 +126,80 @@ class QuorumDisksIT {
             group.start(intact);
             group.start(master);
             assertNotEquals(rolledBack, group.write());
+        }
+    }
+
+    /**
+     * The power fails after the master has sent a write, but before its disk has it.
+     *
+     * @param aheadReturnsLate whether the others first write different data at the same offsets
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaThatIsAheadOfTheMastersDiskEndsWithTheSameData(boolean aheadReturnsLate) throws IOException {
+        String durable = AOF + "\nappendfsync always\nenable-debug-command yes\nwrite-quorum-timeout 600000";
+        try (QuorumDeployment group = new QuorumDeployment(directory, durable, "")) {
+            awaitClaims(group);
+            DeployedNode ahead = replicas(group).getFirst();
+            DeployedNode behind = replicas(group).getLast();
+            DeployedNode master = group.write();
+            Map<Path, byte[]> disk = new HashMap<>();
+            assertEquals("OK", send(master, "DEBUG AOF-FLUSH-SLEEP 2000000"));
+            try (Socket writer = new Socket(InetAddress.getLoopbackAddress(), master.port())) {
+                for (Path file : QuorumDeployment.files(master.directory().resolve("appendonlydir"))) {
+                    if (Files.isRegularFile(file)) {
+                        disk.put(file, Files.readAllBytes(file));
+                    }
+                }
+                group.partitions.separate(master.port(), behind.port());
+                new TestClient(writer).send("SET", "key0", "unconfirmed");
+                group.await("the write is sent", () -> assertEquals("unconfirmed", send(ahead, "GET key0")));
+                assertEquals(0, writer.getInputStream().available());
+                group.kill(master, ahead, behind);
+            }
+            for (Map.Entry<Path, byte[]> file : disk.entrySet()) {
+                Files.write(file.getKey(), file.getValue());
+            }
+            group.partitions.heal(master.port());
+
+            if (!aheadReturnsLate) {
+                group.start(ahead);
+            }
+            group.start(behind);
+            group.start(master);
+            for (int i = 0; i < 3; i++) {
+                group.write();
+            }
+            if (aheadReturnsLate) {
+                group.start(ahead);
+            }
+            DeployedNode successor = group.awaitHealthy(3);
+            assertEquals(aheadReturnsLate ? "value" : "unconfirmed", send(successor, "GET key0"), group::log);
+            for (DeployedNode server : group.servers) {
+                assertEquals(send(successor, "DEBUG DIGEST"), send(server, "DEBUG DIGEST"), group::log);
+            }
+        }
+    }
+
+    /** A master that is behind a replica cannot resume after a crash, and this replica could not take over. */
+    @Test
+    void aReplicaWithPriorityZeroGetsAWriteOnlyAfterTheMastersDisk() throws IOException {
+        String durable = AOF + "\nappendfsync always\nenable-debug-command yes";
+        try (QuorumDeployment group = new QuorumDeployment(directory, durable, "")) {
+            awaitClaims(group);
+            DeployedNode standby = replicas(group).getFirst();
+            assertEquals("OK", send(standby, "CONFIG SET replica-priority 0"));
+            DeployedNode master = group.write();
+            assertEquals("OK", send(master, "DEBUG AOF-FLUSH-SLEEP 300000"));
+            try (TestClient writer = new TestClient(master.port())) {
+                writer.send("SET", "key0", "ordered");
+                group.await("the write is sent", () -> assertEquals("ordered", send(standby, "GET key0")));
+            }
+            StringBuilder disk = new StringBuilder();
+            for (Path file : QuorumDeployment.files(master.directory().resolve("appendonlydir"))) {
+                disk.append(Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+            }
+            assertTrue(disk.toString().contains("ordered"));
         }
     }
 

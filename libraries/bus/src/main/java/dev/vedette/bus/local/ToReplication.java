@@ -139,6 +139,9 @@ public sealed interface ToReplication {
      */
     record AckNow(long term) implements ToReplication {}
 
+    /** Sets whether this node, as a replica in quorum mode, tells its master that the voters may promote it. */
+    record Promotable(boolean allowed) implements ToReplication {}
+
     /** Sends REPLCONF CONFIRM to the replicas of a master in quorum mode. The numbers grow, and a later request may replace this one. */
     record RequestConfirmation(long number) implements ToReplication {}
 

@@ -204,6 +204,7 @@ public sealed interface ToStore {
      * @param savedOffset the offset that the replica's AOF has fsynced, or -1 if it did not report one
      * @param ackMillis the Unix time in milliseconds of the last ACK; before the first ACK, the time it went online
      * @param confirmation the last {@link ToReplication.RequestConfirmation} that the replica has replied to, or 0
+     * @param promotable whether the replica's last ACK stated that the voters may promote it
      */
     record ReplicaProgress(
             long clientId,
@@ -214,9 +215,10 @@ public sealed interface ToStore {
             long savedOffset,
             long ackMillis,
             long outputBytes,
-            long confirmation)
+            long confirmation,
+            boolean promotable)
             implements ToStore {
-        /** Reports a replica that has replied to no confirmation. */
+        /** Reports a replica that takes no part in quorum mode. */
         public ReplicaProgress(
                 long clientId,
                 String host,
@@ -226,7 +228,7 @@ public sealed interface ToStore {
                 long savedOffset,
                 long ackMillis,
                 long outputBytes) {
-            this(clientId, host, port, status, ackOffset, savedOffset, ackMillis, outputBytes, 0);
+            this(clientId, host, port, status, ackOffset, savedOffset, ackMillis, outputBytes, 0, false);
         }
     }
 

@@ -25,6 +25,9 @@ public final class CountedLinks {
     /** The members' links that do not reply to confirmations, because the replica runs an older version. */
     private final Set<Long> unconfirming = new HashSet<>();
 
+    /** The members' links whose replicas cannot take over, as with {@code replica-priority 0}, or have not said that they can. */
+    private final Set<Long> unpromotable = new HashSet<>();
+
     CountedLinks(QuorumDriver driver, Store store) {
         this.driver = driver;
         this.store = store;
@@ -72,6 +75,23 @@ public final class CountedLinks {
         }
     }
 
+    /** Records whether the voters may promote a member. */
+    public void setPromotable(long clientId, boolean promotable) {
+        if (!promotable) {
+            unpromotable.add(clientId);
+        } else if (!unpromotable.isEmpty()) {
+            unpromotable.remove(clientId);
+        }
+    }
+
+    /**
+     * Returns whether replicas may get changes before this master's disk has them. After a crash, a master that is behind a replica looks
+     * rolled back and cannot resume, so each member must be able to take over.
+     */
+    public boolean mayGetAhead() {
+        return unpromotable.isEmpty() && store.replies().areHeld();
+    }
+
     /** Lets reads use confirmations if every member's link supports them. */
     void checkAbilities() {
         store.replies().setReplicasConfirm(unconfirming.isEmpty());
@@ -85,6 +105,7 @@ public final class CountedLinks {
     public void closed(long clientId) {
         nonMembers.remove(clientId);
         unconfirming.remove(clientId);
+        unpromotable.remove(clientId);
         checkAbilities();
         Copy copy = copies.remove(clientId);
         if (copy != null && !copies.containsValue(copy)) {
@@ -109,6 +130,7 @@ public final class CountedLinks {
         copies.clear();
         nonMembers.clear();
         unconfirming.clear();
+        unpromotable.clear();
         store.replication().closeReplicas();
     }
 }

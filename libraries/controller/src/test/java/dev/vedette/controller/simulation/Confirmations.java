@@ -26,7 +26,26 @@ final class Confirmations {
         }
         new Faults(deployment).isolate(master, others);
         if (world.await(5000, read(master))) {
-            world.violated("Safety: an isolated master has replied to a read");
+            throw new AssertionError("Safety: an isolated master has replied to a read");
+        }
+    }
+
+    /** The old master hears nothing of the promotion of its only in-sync replica, but can still reach it. */
+    static void promotedReplicaConfirmsNothing(Deployment deployment) {
+        World world = deployment.world;
+        Machine master = idleMaster(deployment);
+        Machine successor = deployment.replicas(0).getFirst();
+        Machine lost = deployment.replicas(0).getLast();
+        lost.crash();
+        world.require("a read gets its reply without the crashed replica", read(master));
+        List<Machine> others = new ArrayList<>(world.machines);
+        others.remove(successor);
+        new Faults(deployment).isolate(master, others);
+        world.require(
+                "the replica is promoted",
+                () -> !successor.store().replication().isReplica());
+        if (world.await(5000, read(master))) {
+            throw new AssertionError("Safety: a replaced master has replied to a read");
         }
     }
 
@@ -41,7 +60,7 @@ final class Confirmations {
         BooleanSupplier second = read(master);
         world.require("the first read gets its reply", first);
         if (world.await(5000, second)) {
-            world.violated("Safety: a read has used a confirmation that was requested before it arrived");
+            throw new AssertionError("Safety: a read has used a confirmation that was requested before it arrived");
         }
     }
 

@@ -50,6 +50,10 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
                 "replicas are ahead of the master's disk",
                 SPARE_COPY.and(Setup::fsyncAlways).and(setup -> setup.featureLevel() > 0),
                 Confirmations::replicasAheadOfTheMastersDisk),
+        new Scenario(
+                "a replaced master reaches its successor",
+                setup -> !setup.sharded() && setup.serversPerShard() == 3,
+                Confirmations::promotedReplicaConfirmsNothing),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */

@@ -65,7 +65,7 @@ final class World {
 
     World(long seed) {
         random = new SplittableRandom(seed);
-        olderVersions = Math.floorMod(seed, 4) == 3;
+        olderVersions = Math.floorMod(seed, 3) == 2;
         timerSlackMs = chance(5) ? 50 : 240;
     }
 

@@ -111,14 +111,25 @@ public final class ControlledStore implements Store {
         outbox.onRejected(agent::streamRejected);
         agent.onMap(map -> failover.mapChanged());
         dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
-        dataset.control.attachAgent(() -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0));
+        dataset.control.attachAgent(
+                () -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0),
+                agent.links()::mayGetAhead);
         config.onChange(changed -> directive.changed(agent, dataset.control), "write-quorum");
         config.afterChange(
                 () -> replicaLimits = readReplicaLimits(config),
                 "write-quorum-replica-timeout",
                 "write-quorum-slow-replica-lag");
+        config.afterChange(this::announcePriority, "replica-priority", "cluster-replica-no-failover");
         config.onChange(changed -> reconfigured(false), OwnEndpoint.DIRECTIVES.toArray(String[]::new));
         config.onChange(changed -> reconfigured(agent.map() != null), "dir", "port", "tls-port");
+    }
+
+    private void announcePriority() {
+        outbox.tell(new ToReplication.Promotable(priority() != 0));
+    }
+
+    private int priority() {
+        return isSharded() && config.getBool("cluster-replica-no-failover") ? 0 : config.getInt("replica-priority");
     }
 
     private static ReplicaLimits readReplicaLimits(ServerConfig config) {
@@ -218,14 +229,13 @@ public final class ControlledStore implements Store {
     public Condition condition() {
         ReplicationState replication = dataset.replication;
         boolean rejected = replication.rejectedCommand() != null;
-        boolean excluded = rejected || (isSharded() && config.getBool("cluster-replica-no-failover"));
         boolean linked = replication.isReplica() && replication.isLinkUp();
         boolean cannotSave =
                 dataset.persistence.isSavingBroken(instance.config) && config.getBool("stop-writes-on-bgsave-error");
         return new Condition(
                 rejected || replication.isEmptied() ? 0 : offset(),
                 dataset.keyspace.size(),
-                excluded ? 0 : config.getInt("replica-priority"),
+                rejected ? 0 : priority(),
                 dataset.persistence.isLoading(),
                 linked,
                 isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis()),
@@ -273,6 +283,7 @@ public final class ControlledStore implements Store {
     @Override
     public void acknowledgeFsynced(boolean required) {
         clients.commits.setAwaitsFsync(required);
+        announcePriority();
         outbox.tell(new ToReplication.AckFsynced(required));
     }
 

@@ -21,6 +21,9 @@ record CountedReplicas(ControlAgent agent, ClientRegistry registry)
             boolean online = progress.status() == ToStore.ReplicaStatus.ONLINE;
             Mark acked = new Mark(
                     progress.ackOffset(), session.replica.confirms() ? progress.confirmation() : Mark.UNSUPPORTED);
+            if (session.replica.identity().member()) {
+                agent.links().setPromotable(progress.clientId(), progress.promotable());
+            }
             agent.links().progressed(progress.clientId(), session.replica.identity(), online, acked);
         }
     }

@@ -17,6 +17,7 @@ public final class ControlState {
     private Future<Void> quorumChange = Future.succeededFuture();
     private Supplier<Map<String, String>> info = Map::of;
     private Supplier<Map<String, Object>> clusterInfo = Map::of;
+    private BooleanSupplier replicasMayGetAhead = () -> false;
     private BooleanSupplier joined = () -> true;
 
     public void obey(@Nullable ClusterMap map) {
@@ -34,13 +35,19 @@ public final class ControlState {
         quorumChange = commit;
     }
 
-    public void attachAgent(Supplier<Map<String, String>> fields) {
+    public void attachAgent(Supplier<Map<String, String>> fields, BooleanSupplier mayGetAhead) {
         info = fields;
+        replicasMayGetAhead = mayGetAhead;
     }
 
     public void attachCluster(BooleanSupplier hasJoined, Supplier<Map<String, Object>> fields) {
         joined = hasJoined;
         clusterInfo = fields;
+    }
+
+    /** Whether this is a master in quorum mode that sends changes before its AOF has them, so that all fsyncs overlap. */
+    public boolean mayReplicasGetAhead() {
+        return replicasMayGetAhead.getAsBoolean();
     }
 
     /** The quorum fields of INFO replication. */

@@ -1,0 +1,77 @@
+package dev.vedette.store.state.change;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.commands.Args;
+import dev.vedette.commands.KeyPositions;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class KeyOffsetsTest {
+
+    private static final List<KeyPositions.Key> FIRST = List.of(new KeyPositions.Key(1, List.of()));
+    private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII);
+
+    private final ChangeStream changes = new ChangeStream(() -> {});
+    private final KeyOffsets offsets = new KeyOffsets(changes);
+
+    KeyOffsetsTest() {
+        changes.open(100);
+        offsets.reset();
+    }
+
+    private long write(String key) {
+        long before = offsets.beforeCommand();
+        Args args = Args.of("SET", key, "v");
+        changes.add(0, args);
+        changes.endUnit(false);
+        offsets.attribute(before, args, FIRST);
+        return changes.offset();
+    }
+
+    private long boundOf(String key) {
+        return offsets.of(Args.of("GET", key), FIRST);
+    }
+
+    @Test
+    void otherKeysAndSignalsDoNotRaiseABound() {
+        long first = write("a");
+        long second = write("b");
+        changes.appendSignal(PING);
+        assertEquals(List.of(first, second, 100L), List.of(boundOf("a"), boundOf("b"), boundOf("c")));
+        assertEquals(second, offsets.ofAll());
+    }
+
+    @Test
+    void aBoundIsNeverBelowTheKeysLastChange() {
+        Map<String, Long> lastChange = new HashMap<>();
+        Random random = new Random(1);
+        for (int step = 0; step < 20_000; step++) {
+            String key = "k".repeat(random.nextInt(10) == 0 ? 300 : 1) + random.nextInt(20);
+            switch (random.nextInt(20)) {
+                case 0 -> { // an eviction by a timer
+                    changes.add(0, Args.of("DEL", key));
+                    changes.endUnit(false);
+                    lastChange.put(key, changes.offset());
+                }
+                case 1 -> { // an eviction that joins the next command's unit
+                    changes.add(0, Args.of("DEL", key));
+                    lastChange.put(key, write("other"));
+                }
+                case 2 -> offsets.reset();
+                case 3, 4, 5 -> changes.appendSignal(PING);
+                case 6, 7, 8, 9, 10, 11 -> lastChange.put(key, write(key));
+                default -> {
+                    long last = lastChange.getOrDefault(key, 0L);
+                    assertTrue(last <= boundOf(key) && last <= offsets.ofAll(), "step " + step);
+                    assertTrue(boundOf(key) <= changes.offset(), "step " + step);
+                }
+            }
+        }
+    }
+}
