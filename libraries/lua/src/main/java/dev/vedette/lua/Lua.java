@@ -91,7 +91,7 @@ public final class Lua {
             LuaLibrary.critical("lua_rawgeti", FunctionDescriptor.ofVoid(LONG, INT, INT));
     private static final MethodHandle RAWSET = LuaLibrary.function("lua_rawset", FunctionDescriptor.ofVoid(LONG, INT));
     private static final MethodHandle RAWSETI =
-            LuaLibrary.function("lua_rawseti", FunctionDescriptor.ofVoid(LONG, INT, INT));
+            LuaLibrary.critical("lua_rawseti", FunctionDescriptor.ofVoid(LONG, INT, INT));
     private static final MethodHandle CREATETABLE =
             LuaLibrary.function("lua_createtable", FunctionDescriptor.ofVoid(LONG, INT, INT));
     private static final MethodHandle GETMETATABLE =
@@ -100,7 +100,7 @@ public final class Lua {
             LuaLibrary.function("lua_setmetatable", FunctionDescriptor.of(INT, LONG, INT));
     private static final MethodHandle NEXT = LuaLibrary.critical("lua_next", FunctionDescriptor.of(INT, LONG, INT));
     private static final MethodHandle CHECKSTACK =
-            LuaLibrary.function("lua_checkstack", FunctionDescriptor.of(INT, LONG, INT));
+            LuaLibrary.critical("lua_checkstack", FunctionDescriptor.of(INT, LONG, INT));
     private static final MethodHandle TOPOINTER =
             LuaLibrary.critical("lua_topointer", FunctionDescriptor.of(LONG, LONG, INT));
     private static final MethodHandle STATUS = LuaLibrary.critical("lua_status", FunctionDescriptor.of(INT, LONG));
@@ -113,6 +113,9 @@ public final class Lua {
     private static final MethodHandle UNREF =
             LuaLibrary.function("luaL_unref", FunctionDescriptor.ofVoid(LONG, INT, INT));
     private static final MethodHandle GC = LuaLibrary.function("lua_gc", FunctionDescriptor.of(INT, LONG, INT, INT));
+    /** Only for {@link #GC_COUNT}, which does not collect. */
+    private static final MethodHandle COUNT = LuaLibrary.critical("lua_gc", FunctionDescriptor.of(INT, LONG, INT, INT));
+
     private static final MethodHandle CLOSE = LuaLibrary.function("lua_close", FunctionDescriptor.ofVoid(LONG));
     private static final MethodHandle WHERE = LuaLibrary.function("luaL_where", FunctionDescriptor.ofVoid(LONG, INT));
     private static final MethodHandle SETHOOK =
@@ -159,7 +162,11 @@ public final class Lua {
     /** Per-Java-thread native buffers for passing arguments to C. */
     private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(Scratch::new);
 
+    /** The buffers that were used last. Usually one thread runs all scripts, and the lookup costs as much as a call to C. */
+    private static volatile @Nullable Scratch recentScratch;
+
     private static final class Scratch {
+        private final long ownerId = Thread.currentThread().threadId();
         private final Arena arena = Arena.ofAuto();
         private final MemorySegment bytes = arena.allocate(SCRATCH_BYTES, 16);
         private final MemorySegment length = arena.allocate(ValueLayout.JAVA_LONG);
@@ -168,6 +175,15 @@ public final class Lua {
     }
 
     private Lua() {}
+
+    private static Scratch scratch() {
+        Scratch scratch = recentScratch;
+        if (scratch == null || scratch.ownerId != Thread.currentThread().threadId()) {
+            scratch = SCRATCH.get();
+            recentScratch = scratch;
+        }
+        return scratch;
+    }
 
     private static IllegalStateException unexpected(Throwable impossible) {
         if (impossible instanceof StackOverflowError deep) {
@@ -232,7 +248,7 @@ public final class Lua {
     /** Pushes a string. */
     public static void push(long thread, byte[] array, int offset, int length) {
         if (length <= SCRATCH_BYTES) {
-            MemorySegment scratch = SCRATCH.get().bytes;
+            MemorySegment scratch = scratch().bytes;
             MemorySegment.copy(array, offset, scratch, ValueLayout.JAVA_BYTE, 0, length);
             cPushString(thread, scratch.address(), length);
             return;
@@ -255,8 +271,7 @@ public final class Lua {
     /** Pushes a string whose pieces the writer copies into a temporary native buffer. The writer must not call this class. */
     public static void pushGathered(long thread, int length, Consumer<MemorySegment> writer) {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment whole =
-                    length <= SCRATCH_BYTES ? SCRATCH.get().bytes.asSlice(0, length) : arena.allocate(length);
+            MemorySegment whole = length <= SCRATCH_BYTES ? scratch().bytes.asSlice(0, length) : arena.allocate(length);
             writer.accept(whole);
             cPushString(thread, whole.address(), length);
         }
@@ -271,7 +286,7 @@ public final class Lua {
      * Returns a copy of a string, or null for other types. A number is first converted to a string in its stack slot.
      */
     public static byte @Nullable [] bytes(long thread, int index) {
-        MemorySegment length = SCRATCH.get().length;
+        MemorySegment length = scratch().length;
         long address = cToString(thread, index, length.address());
         if (address == 0) {
             return null;
@@ -286,7 +301,7 @@ public final class Lua {
      * not fit.
      */
     public static int copyString(long thread, int index, byte[] array, int offset) {
-        MemorySegment lengthCell = SCRATCH.get().length;
+        MemorySegment lengthCell = scratch().length;
         long address = cStringAddress(thread, index, lengthCell.address());
         long length = lengthCell.get(ValueLayout.JAVA_LONG, 0);
         if (length > array.length - offset) {
@@ -301,7 +316,7 @@ public final class Lua {
      * number. The view is valid only while the string remains on the stack.
      */
     public static @Nullable MemorySegment view(long thread, int index) {
-        MemorySegment length = SCRATCH.get().length;
+        MemorySegment length = scratch().length;
         long address = cToString(thread, index, length.address());
         return address == 0 ? null : MEMORY.asSlice(address, length.get(ValueLayout.JAVA_LONG, 0));
     }
@@ -319,7 +334,11 @@ public final class Lua {
 
     /** Returns the memory that a state has allocated, rounded down to whole KiB. */
     static long usedBytes(long thread) {
-        return collect(thread, GC_COUNT, 0) * 1024L;
+        try {
+            return (int) COUNT.invokeExact(thread, GC_COUNT, 0) * 1024L;
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Like {@link #bytes}, with one character per byte. */
@@ -406,7 +425,7 @@ public final class Lua {
      * frame.
      */
     public static @Nullable Frame frame(long thread, int level) {
-        Scratch scratch = SCRATCH.get();
+        Scratch scratch = scratch();
         long record = scratch.debug.address();
         if (cGetStack(thread, level, record) == 0) {
             return null;

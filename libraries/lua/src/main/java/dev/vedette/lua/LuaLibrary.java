@@ -51,8 +51,8 @@ final class LuaLibrary {
     }
 
     /**
-     * Returns a critical downcall handle, which skips the thread state transition. The function must return quickly and must
-     * not allocate, because the allocator can be an upcall.
+     * Returns a critical downcall handle, which skips the thread state transition. The function must return quickly, so it
+     * must not run Lua's collector. It may allocate only while the default allocator is installed, because the other is an upcall.
      */
     static MethodHandle critical(String name, FunctionDescriptor type) {
         return LINKER.downcallHandle(require().findOrThrow(name), type, Linker.Option.critical(false));

@@ -27,6 +27,9 @@ public final class Doubles {
         if (value == Math.rint(value) && Math.abs(value) <= INTEGER_MAX) {
             return Long.toString((long) value);
         }
+        if (Math.abs(value) >= 1e-3 && Math.abs(value) < 1e4) {
+            return Double.toString(value); // has no exponent in this range, and neither has Redis's form
+        }
         BigDecimal shortest = BigDecimal.valueOf(value).stripTrailingZeros();
         int decimals = shortest.scale();
         int exponent = shortest.precision() - decimals - 1;

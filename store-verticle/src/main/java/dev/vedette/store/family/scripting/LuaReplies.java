@@ -251,6 +251,8 @@ final class LuaReplies {
     /** Walks nested tables iteratively, because the script controls their depth. */
     private static final class Writer {
         private static final int MAX_MOVES_PER_BYTE = 16;
+        private static final int SHORT_LIST_LENGTH = 8;
+        private static final int SCANNED_TABLES_MAX = 8;
 
         private enum Kind {
             ARRAY,
@@ -271,6 +273,7 @@ final class LuaReplies {
         private final TraversalBudget budget;
         private final long maxBytes;
         private long stringBytes;
+        private int scannedTables;
         /** Closing an aggregate inserts its header, which moves all bytes of its elements. */
         private long movedBytes;
 
@@ -425,8 +428,27 @@ final class LuaReplies {
             return false;
         }
 
+        /** Returns whether the top table is short and has only numeric keys. That takes fewer calls than looking up each special field. */
+        private boolean isShortList() {
+            Lua.pushNil(thread);
+            for (int i = 0; i <= SHORT_LIST_LENGTH; i++) {
+                if (!Lua.next(thread, -2)) {
+                    return true;
+                }
+                pop(1);
+                if (Lua.type(thread, -1) != Lua.NUMBER) {
+                    break;
+                }
+            }
+            pop(1);
+            return false;
+        }
+
         private void table() {
-            if (field(ERROR, Lua.STRING)) {
+            // A scan also visits the empty slots of a table that was large, so only a reply's first tables get one.
+            if (scannedTables++ < SCANNED_TABLES_MAX && isShortList()) {
+                open(Kind.ARRAY);
+            } else if (field(ERROR, Lua.STRING)) {
                 String text = new String(text(), StandardCharsets.ISO_8859_1);
                 pop(1);
                 boolean counted = field(COUNTED, Lua.BOOLEAN);
