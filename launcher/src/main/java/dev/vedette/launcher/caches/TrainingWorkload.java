@@ -221,10 +221,18 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
                 kind == Kind.CLUSTERED_SERVER ? serverArguments(port) : sentinelArguments(port, masterPort));
         List<String> cluster = clusterArguments(kind);
         arguments.addAll(cluster);
+        if (kind == Kind.CLUSTERED_SERVER) {
+            arguments.addAll(List.of("--warm-up", "no"));
+        }
         return new Training(kind, arguments, process -> {
             TrainingClient.awaitPong(process, port);
             if (kind == Kind.CLUSTERED_SERVER) {
                 exerciseServer(port);
+                // Nodes use this cache, so its warm-up gets their configuration.
+                TrainingClient.send(
+                        port,
+                        "CONFIG SET appendonly yes appendfsync always write-quorum majority",
+                        "CONFIG SET warm-up yes");
                 TrainingClient.awaitWarmUp(port);
             } else {
                 exerciseSentinel(port);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets background work wait while the server has clients to serve, or other processes keep the machine busy. Without
@@ -32,6 +33,7 @@ final class SpareCpu {
 
     private final Path proc;
     private final Path loop;
+    private final BooleanSupplier hasClients;
     private long budgetMillis;
     private long otherTicks;
     private long loopTicks;
@@ -40,8 +42,10 @@ final class SpareCpu {
     /**
      * @param loop the {@code /proc} directory of the server's event loop
      * @param budget the total time that calls of {@link #await} may wait for other processes
+     * @param hasClients tests whether clients are using the server's data
      */
-    SpareCpu(Path proc, Path loop, Duration budget) {
+    SpareCpu(Path proc, Path loop, Duration budget, BooleanSupplier hasClients) {
+        this.hasClients = hasClients;
         this.proc = proc;
         this.loop = loop;
         this.budgetMillis = budget.toMillis();
@@ -68,6 +72,15 @@ final class SpareCpu {
                 budgetMillis -= POLL_MILLIS;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Returns when the server has no clients, or after the given time. */
+    void yieldToClients(Duration longest) throws InterruptedException {
+        for (long leftMillis = longest.toMillis();
+                leftMillis > 0 && hasClients.getAsBoolean();
+                leftMillis -= POLL_MILLIS) {
+            TimeUnit.MILLISECONDS.sleep(Math.min(leftMillis, POLL_MILLIS));
         }
     }
 

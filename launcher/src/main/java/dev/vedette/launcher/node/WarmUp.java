@@ -3,12 +3,10 @@ package dev.vedette.launcher.node;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.machine.ProcessLimits;
 import dev.vedette.net.LocalPorts;
-import dev.vedette.socket.Frame;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.RandomId;
-import dev.vedette.syntax.Words;
+import dev.vedette.topology.WriteQuorum;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -20,13 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,11 +34,11 @@ import java.util.regex.Pattern;
  *
  * <p>There are three servers: a master, its replica and one that runs {@link EveryCommand}. They use their own Vert.x
  * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. The warm-up works a
- * third of the time and sleeps for the rest, and it pauses while the real server or other processes are busy. A failure stops only
+ * third of the time and sleeps for the rest. It works far less while the real server has clients, and pauses while that or other processes are busy. A failure stops only
  * the warm-up.
  *
  * <p>The master writes an AOF if the real server does. Replies then wait for the disk, and compiled code that has never seen
- * them wait would be discarded at the first real write.
+ * them wait would be discarded at the first real write. For the same reason, a real server in quorum mode adds a {@link QuorumWorkload}.
  */
 final class WarmUp {
 
@@ -60,6 +57,15 @@ final class WarmUp {
         }
     }
 
+    /** The code paths of the real server that depend on its configuration. */
+    record Profile(Aof aof, boolean quorum) {
+        static Profile of(ServerConfig config) {
+            return new Profile(
+                    Aof.of(config),
+                    WriteQuorum.parse(config.getString("write-quorum")).enabled());
+        }
+    }
+
     /** True during an AOT cache training run, which needs no delay or throttling. */
     private static final boolean TRAINING = Boolean.getBoolean("vedette.training");
 
@@ -68,6 +74,9 @@ final class WarmUp {
 
     /** The warm-up needs about 80 file descriptors, and is skipped if the limit is below this value. */
     private static final int DESCRIPTORS_MIN = 1024;
+
+    /** Starting the servers is the longest step, so it waits for a pause in the clients' commands. */
+    private static final Duration START_WAIT_MAX = Duration.ofSeconds(TRAINING ? 0 : 60);
 
     private static final Path PROC = Path.of("/proc");
     static final int ROUNDS = 30;
@@ -83,10 +92,10 @@ final class WarmUp {
     /** The master fsyncs each write only in every n-th round, because the real server may use the same disk. */
     private static final int ROUNDS_PER_FSYNC_ALWAYS = 3;
 
+    private static final int QUORUM_STEPS = 2;
     private static final int KEYS = 3000;
     private static final int VALUE_BYTES = 100;
     private static final int PIPELINE = 16;
-    private static final int POOL_SIZE = 16;
     private static final int POOL_ROUNDS = 30;
     private static final int SCRIPT_PIPELINES = 24;
     private static final int ROUNDS_PER_OFF_HEAP = 3;
@@ -98,6 +107,9 @@ final class WarmUp {
     private static final Pattern USED_MEMORY = Pattern.compile("used_memory:(\\d+)");
     /** After each step, sleep for this multiple of the step's duration. */
     private static final int SLEEP_FACTOR = TRAINING ? 0 : 2;
+
+    /** The same while the real server has clients, whose commands would wait for the CPU, the disk and the GC. */
+    private static final int YIELDING_SLEEP_FACTOR = TRAINING ? 0 : 50;
 
     /** Command templates; {@code k} is replaced by a random key number. */
     private static final List<String> COMMANDS = List.of(
@@ -120,12 +132,14 @@ final class WarmUp {
     private final Path directory;
     private final SpareCpu cpu;
     private final Aof aof;
+    private final boolean quorum;
     private final Vertx vertx;
     private final List<ServerNode> nodes = new ArrayList<>();
 
-    private WarmUp(Path directory, SpareCpu cpu, Aof aof) {
+    private WarmUp(Path directory, SpareCpu cpu, Profile profile) {
         this.cpu = cpu;
-        this.aof = aof;
+        this.aof = profile.aof;
+        this.quorum = profile.quorum;
         this.directory = directory;
         log.writeTo(directory.resolve("log"));
         this.password = RandomId.next();
@@ -135,17 +149,18 @@ final class WarmUp {
     /**
      * Starts the warm-up on its own thread. Call it on the real server's event loop.
      *
-     * @param aof the real server's use of the AOF
+     * @param hasClients tests whether clients are using the real server's data; thread-safe
      * @param progress receives the state: pending, running, then done or failed; or off if skipped
      * @param outcomeLog receives the outcome at DEBUG level
      * @return the thread; interrupt it to stop the warm-up
      */
-    static Thread begin(Aof aof, Consumer<String> progress, System.Logger outcomeLog) {
+    static Thread begin(
+            Profile profile, BooleanSupplier hasClients, Consumer<String> progress, System.Logger outcomeLog) {
         progress.accept("pending");
         Path loop = SpareCpu.currentThread(PROC);
         return Thread.ofPlatform().daemon().name("vedette-warm-up").start(() -> {
             try {
-                SpareCpu cpu = new SpareCpu(PROC, loop, BUSY_WAIT_MAX);
+                SpareCpu cpu = new SpareCpu(PROC, loop, BUSY_WAIT_MAX, hasClients);
                 TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
                 if (ProcessLimits.descriptors() < DESCRIPTORS_MIN) {
                     progress.accept("off");
@@ -154,7 +169,7 @@ final class WarmUp {
                 }
                 progress.accept("running");
                 long began = System.nanoTime();
-                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, aof, ROUNDS);
+                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, profile, ROUNDS);
                 progress.accept("done");
                 outcomeLog.log(
                         Level.DEBUG,
@@ -169,11 +184,12 @@ final class WarmUp {
     }
 
     /** Runs a complete warm-up. Blocks until its servers and files are gone. */
-    static void runOnce(Path temporary, SpareCpu cpu, Aof aof, int rounds)
+    static void runOnce(Path temporary, SpareCpu cpu, Profile profile, int rounds)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         try (WarmUpDirectory directory = WarmUpDirectory.create(temporary)) {
+            cpu.yieldToClients(START_WAIT_MAX);
             cpu.await();
-            WarmUp warmUp = new WarmUp(directory.path(), cpu, aof);
+            WarmUp warmUp = new WarmUp(directory.path(), cpu, profile);
             try {
                 warmUp.play(rounds);
             } catch (IOException failure) {
@@ -188,7 +204,7 @@ final class WarmUp {
         }
     }
 
-    private int start(String name, boolean appendOnly)
+    private int start(String name, boolean appendOnly, String... more)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         int port = LocalPorts.probe(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         String directives = String.join(
@@ -207,7 +223,8 @@ final class WarmUp {
                 // Force a full sync on each reconnect, and start it without delay.
                 "repl-backlog-size 16kb",
                 "repl-backlog-max-size 16kb",
-                "repl-diskless-sync-delay 0");
+                "repl-diskless-sync-delay 0",
+                String.join("\n", more));
         Path file = Files.writeString(directory.resolve(name + ".conf"), directives);
         ServerConfig config = ServerConfig.parse(file, "", directory, false);
         ServerNode node = ServerNode.of(vertx, config, log, status -> {});
@@ -225,13 +242,17 @@ final class WarmUp {
         List<String> rows = EveryCommand.rows();
         RareRequests ofMaster = new RareRequests(masterPort, TIMEOUT, password);
         RareRequests ofReplica = new RareRequests(replicaPort, TIMEOUT, password);
-        try (ClientPool master = new ClientPool(masterPort);
-                ClientPool replica = new ClientPool(replicaPort)) {
-            fill(master);
+        try (ClientPool master = connect(masterPort);
+                ClientPool replica = connect(replicaPort);
+                QuorumWorkload group = quorum ? startGroup() : null) {
+            throttled(() -> fill(master));
             for (int round = 0; round < rounds; round++) {
+                boolean fsyncs = aof == Aof.FSYNC_ALWAYS && round % ROUNDS_PER_FSYNC_ALWAYS == 0;
                 if (aof == Aof.FSYNC_ALWAYS) {
-                    master.ask(
-                            "CONFIG SET appendfsync " + (round % ROUNDS_PER_FSYNC_ALWAYS == 0 ? "always" : "everysec"));
+                    master.ask("CONFIG SET appendfsync " + (fsyncs ? "always" : "everysec"));
+                }
+                for (int i = 0; group != null && i < (fsyncs ? 1 : QUORUM_STEPS); i++) {
+                    throttled(() -> group.play(fsyncs));
                 }
                 throttled(() -> {
                     replica.ask("REPLICAOF NO ONE");
@@ -266,6 +287,21 @@ final class WarmUp {
             replica.ask("REPLICAOF NO ONE");
             replica.ask("FLUSHALL");
         }
+    }
+
+    private ClientPool connect(int port) throws IOException {
+        return new ClientPool(port, TIMEOUT, password);
+    }
+
+    private QuorumWorkload startGroup()
+            throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
+        // The two share an event loop, and must not time out while that runs the other servers' steps.
+        String patient =
+                "write-quorum-timeout " + TIMEOUT.toMillis() + "\nwrite-quorum-replica-timeout " + TIMEOUT.toMillis();
+        int masterPort = start("quorum-master", aof != Aof.NONE, patient);
+        // A change of role would disconnect the clients.
+        int replicaPort = start("quorum-replica", aof != Aof.NONE, "replicaof 127.0.0.1 " + masterPort);
+        return new QuorumWorkload(connect(masterPort), connect(replicaPort), TIMEOUT);
     }
 
     /** Writes the data that each full sync saves and loads. */
@@ -376,7 +412,9 @@ final class WarmUp {
         cpu.await();
         long began = System.nanoTime();
         work.run();
-        TimeUnit.NANOSECONDS.sleep(SLEEP_FACTOR * (System.nanoTime() - began));
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        Thread.sleep(took.multipliedBy(SLEEP_FACTOR));
+        cpu.yieldToClients(took.multipliedBy(YIELDING_SLEEP_FACTOR));
     }
 
     private void end() throws ExecutionException, TimeoutException, InterruptedException {
@@ -391,55 +429,5 @@ final class WarmUp {
 
     private static <T> T await(Future<T> future) throws ExecutionException, TimeoutException, InterruptedException {
         return future.toCompletionStage().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-
-    /** A pool of clients for one server. Single commands use the first client. Any error reply throws. */
-    private final class ClientPool implements AutoCloseable {
-        private final List<RawConnection> clients = new ArrayList<>();
-
-        ClientPool(int port) throws IOException {
-            for (int i = 0; i < POOL_SIZE; i++) {
-                clients.add(RawConnection.loopback(port, TIMEOUT));
-            }
-            askAll(() -> "AUTH " + password);
-        }
-
-        Frame ask(String command) throws IOException {
-            clients.getFirst().send(arguments(command));
-            return requireSuccess(clients.getFirst().reply());
-        }
-
-        void ask(List<String> commands) throws IOException {
-            RawConnection client = clients.getFirst();
-            client.sendAll(commands.stream().map(ClientPool::arguments).toList());
-            for (int i = 0; i < commands.size(); i++) {
-                requireSuccess(client.reply());
-            }
-        }
-
-        void askAll(Supplier<String> command) throws IOException {
-            for (RawConnection client : clients) {
-                client.send(arguments(command.get()));
-            }
-            for (RawConnection client : clients) {
-                requireSuccess(client.reply());
-            }
-        }
-
-        private static List<String> arguments(String command) {
-            return Objects.requireNonNull(Words.split(command), "unbalanced quotes");
-        }
-
-        private static Frame requireSuccess(Frame reply) throws IOException {
-            if (reply.isError()) {
-                throw new IOException(reply.text());
-            }
-            return reply;
-        }
-
-        @Override
-        public void close() {
-            clients.forEach(RawConnection::close);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.store.config.ServerConfig;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,17 +12,19 @@ import org.jspecify.annotations.Nullable;
 public final class WarmUpSwitch {
 
     private final Consumer<String> progress;
+    private final BooleanSupplier hasClients;
     private final System.Logger log;
     private @Nullable Thread thread;
 
-    private WarmUpSwitch(Consumer<String> progress, System.Logger log) {
+    private WarmUpSwitch(Consumer<String> progress, BooleanSupplier hasClients, System.Logger log) {
+        this.hasClients = hasClients;
         this.progress = progress;
         this.log = log;
     }
 
     /** Applies the directive now and after each CONFIG SET. */
     public static void install(ServerConfig config, ServerNode node, System.Logger log) {
-        WarmUpSwitch warmUp = new WarmUpSwitch(node::warmUp, log);
+        WarmUpSwitch warmUp = new WarmUpSwitch(node::warmUp, node.store()::isDataInUse, log);
         warmUp.apply(config);
         config.afterChange(() -> warmUp.apply(config), "warm-up");
     }
@@ -30,7 +33,7 @@ public final class WarmUpSwitch {
         boolean on = config.getBool("warm-up");
         Thread begun = thread;
         if (on && begun == null) {
-            thread = WarmUp.begin(WarmUp.Aof.of(config), progress, log);
+            thread = WarmUp.begin(WarmUp.Profile.of(config), hasClients, progress, log);
         } else if (!on && begun != null && begun.isAlive()) {
             begun.interrupt();
             thread = null;

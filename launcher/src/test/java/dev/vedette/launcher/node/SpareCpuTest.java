@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +27,7 @@ class SpareCpuTest {
 
     @Test
     void judgesOnlyTheTimeSinceThePreviousSample() throws IOException {
-        SpareCpu cpu = new SpareCpu(ticks(0, 1_000_000, 0), loop(0), Duration.ZERO);
+        SpareCpu cpu = new SpareCpu(ticks(0, 1_000_000, 0), loop(0), Duration.ZERO, () -> false);
         ticks(50, 1_000_050, 0);
         assertEquals(SpareCpu.Load.OTHER_PROCESSES, cpu.sample());
         ticks(80, 1_000_120, 0);
@@ -39,21 +40,23 @@ class SpareCpuTest {
 
     @Test
     void ignoresItsOwnProcess() throws IOException {
-        SpareCpu cpu = new SpareCpu(ticks(0, 100, 0), loop(0), Duration.ZERO);
+        SpareCpu cpu = new SpareCpu(ticks(0, 100, 0), loop(0), Duration.ZERO, () -> false);
         ticks(100, 100, 90);
         assertEquals(SpareCpu.Load.NONE, cpu.sample());
     }
 
     @Test
     void anUnknownMachineIsNeverBusy() throws IOException {
-        assertEquals(SpareCpu.Load.NONE, new SpareCpu(directory.resolve("missing"), loop(0), Duration.ZERO).sample());
+        assertEquals(
+                SpareCpu.Load.NONE,
+                new SpareCpu(directory.resolve("missing"), loop(0), Duration.ZERO, () -> false).sample());
         Files.writeString(ticks(100, 0, 0).resolve("stat"), "");
-        assertEquals(SpareCpu.Load.NONE, new SpareCpu(directory, loop(0), Duration.ZERO).sample());
+        assertEquals(SpareCpu.Load.NONE, new SpareCpu(directory, loop(0), Duration.ZERO, () -> false).sample());
     }
 
     @Test
     void waitsForABusyServerWithoutABudget() throws IOException {
-        SpareCpu cpu = new SpareCpu(ticks(0, 100, 0), loop(0), Duration.ZERO);
+        SpareCpu cpu = new SpareCpu(ticks(0, 100, 0), loop(0), Duration.ZERO, () -> false);
         ticks(30, 270, 30);
         loop(30);
         assertEquals(SpareCpu.Load.NONE, cpu.sample());
@@ -65,6 +68,20 @@ class SpareCpuTest {
         Thread.currentThread().interrupt();
         try {
             assertThrows(InterruptedException.class, cpu::await);
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    @Test
+    void yieldsOnlyWhileTheServerHasClients() throws IOException, InterruptedException {
+        AtomicBoolean hasClients = new AtomicBoolean();
+        SpareCpu cpu = new SpareCpu(ticks(0, 100, 0), loop(0), Duration.ZERO, hasClients::get);
+        Thread.currentThread().interrupt(); // any wait now throws
+        try {
+            cpu.yieldToClients(Duration.ofHours(1));
+            hasClients.set(true);
+            assertThrows(InterruptedException.class, () -> cpu.yieldToClients(Duration.ofHours(1)));
         } finally {
             Thread.interrupted();
         }

@@ -31,7 +31,10 @@ class WarmUpIT {
         Files.writeString(forgotten.resolve("log"), "of a process that was killed");
         Files.setLastModifiedTime(forgotten, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
         WarmUp.runOnce(
-                temporary, new SpareCpu(temporary, temporary, Duration.ZERO), aof, Round.choose(2, WarmUp.ROUNDS));
+                temporary,
+                new SpareCpu(temporary, temporary, Duration.ZERO, () -> false),
+                new WarmUp.Profile(aof, aof != WarmUp.Aof.NONE),
+                Round.choose(2, WarmUp.ROUNDS));
         assertEquals(List.of(), files());
     }
 
