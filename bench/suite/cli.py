@@ -12,7 +12,7 @@ from typing import Any
 
 from fixture.network import interrupt_on_signals
 
-from . import checkout, options, partitions, programs, publishing, results, session
+from . import checkout, options, partitions, production_page, programs, publishing, results, session
 from .catalog import BENCHMARKS, JAVA_PROGRAMS, Benchmark
 from .plan import SUMMARY, Plan, select
 
@@ -138,7 +138,9 @@ def run_benchmark(name: str, arguments: Sequence[str]) -> None:
     finally:
         if "write" in given:
             session.write_report(measured, OUTPUT / f"{name}.md")
-    if plan.publishes:
+    if plan.publishes and plan.name == "production":
+        production_page.publish(measured)
+    elif plan.publishes:
         publishing.publish([measured], skipped=given["skip"])
 
 

@@ -141,9 +141,9 @@ BLOCKS: dict[str, tuple[str, Callable[[Results], str]]] = {
     "docs/operating/memory.md": ("Sizing figures", sizing)}
 
 
-def with_block(path: str, document: str, text: str) -> str:
-    """Replaces the generated block of the page at this path."""
-    begin, end = (f"<!-- {BLOCKS[path][0]}: {edge} -->" for edge in ("begin", "end"))
+def with_block(path: str, document: str, text: str, name: str = "") -> str:
+    """Replaces a generated block of the page at this path, by default the one in BLOCKS."""
+    begin, end = (f"<!-- {name or BLOCKS[path][0]}: {edge} -->" for edge in ("begin", "end"))
     before, _, rest = document.partition(begin)
     _, found, after = rest.partition(end)
     if not found:

@@ -29,6 +29,7 @@ class Plan:
     least_ratios: Mapping[int, float] = field(default_factory=dict)  # of Vedette's rate to each peer's, by pipeline depth
     value_sizes: Sequence[int] = (3,)
     io_threads: int = 0
+    idle_connections: int = 0
     dimensions: int = 384
     search_module: str = "/usr/lib/redis/modules/redisearch.so"
     command_size: int = 10_000

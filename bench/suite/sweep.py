@@ -28,7 +28,7 @@ RECEIVED = bytearray(usage.MIB)
 def method(plan: Plan) -> str:
     return (f"One client repeats each operation for {plan.rounds} rounds of {plan.round_seconds:g} s, on one server after the other. CPU is"
             " the process's time per operation, with GC and without JIT compilation. Memory is the growth of `used_memory` and of the peak"
-            f" resident set during the case. {jit.METHOD}")
+            f" resident set during the case. Further idle connections: {plan.idle_connections:,}. {jit.METHOD}")
 
 
 def parse(commands: str) -> list[list[str]]:
@@ -106,6 +106,10 @@ def run(server: Node, case: Case, plan: Plan) -> list[dict[str, float]]:
     used, resident = probes.used_mib(server), usage.resident_mib(server)
     with contextlib.ExitStack() as stack:
         clients = Clients(server, case, stack)
+        if case.cache_mib:
+            limit = int((probes.used_mib(server) + case.cache_mib) * usage.MIB)
+            clients.sender.call("CONFIG", "SET", "maxmemory", limit, "maxmemory-policy", "allkeys-lru")
+            stack.callback(clients.sender.call, "CONFIG", "SET", "maxmemory", 0, "maxmemory-policy", "noeviction")
         for fill in case.data:
             clients.run(pipelines(fill.commands, fill.times, case.depth))
         numbers = case.depth if "@" not in case.operation else case.numbers // 100 if case.once else case.numbers
@@ -127,12 +131,14 @@ def run(server: Node, case: Case, plan: Plan) -> list[dict[str, float]]:
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
-    clients_max = 1000 + max(case.idle_clients for case in CASES.values())
+    clients_max = 1000 + plan.idle_connections + max(case.idle_clients for case in CASES.values())
     for cluster_mode, names in itertools.groupby(cases, lambda name: CASES[name].cluster_mode):
         directives = [f"maxclients {clients_max}", f"cluster-enabled {'yes' if cluster_mode else 'no'}"]
-        with Deployment() as deployment:
+        with Deployment() as deployment, contextlib.ExitStack() as idle:
             running = [deployment.server(program, *directives, warm_up=plan.warm_up and not cluster_mode).warmed_up()
                        for program in pool.programs]
+            for server in running * plan.idle_connections:
+                idle.enter_context(server.connect()).call("PING")
             for name in names:
                 print(name, end=": ", flush=True)
                 for server in running:

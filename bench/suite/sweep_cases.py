@@ -23,6 +23,7 @@ class Case(NamedTuple):
     once: bool = False  # measures one pass over the numbers, into an empty database
     subscribers: int = 0
     idle_clients: int = 0
+    cache_mib: int = 0  # the room for data, beyond which keys are evicted
     pause_seconds: float = 0  # after each pipeline
     cluster_mode: bool = False
 
@@ -162,6 +163,9 @@ CASES = {
 
     # These come last, because they enlarge the processes.
     "connection/idle": Case("PING", depth=1, idle_clients=10_000, pause_seconds=0.5),
+    "connection/idle-set": Case("SET k@ v; GET k@", depth=1, idle_clients=9000),
+    "connection/idle-evict": Case(f"SET k@ {value(KB)}", numbers=50_000, idle_clients=9000, cache_mib=16),
+    "connection/idle-info": Case("INFO", depth=1, idle_clients=9000),
     "hash/field-ttls": Case(f"HSET k@ {many(5, 'f% ' + value(20))}; HEXPIRE k@ 3600 FIELDS 2 f0 f1", numbers=800_000, once=True),
     "json/documents": Case(f"JSON.SET k@ $ {DOCUMENT}", numbers=2_000_000, once=True),
     "cluster/small": Case("CLUSTER KEYSLOT k@; CLUSTER COUNTKEYSINSLOT 1", cluster_mode=True),

@@ -1,11 +1,15 @@
-/* For LD_PRELOAD. While the file FLAG exists, each flush to disk takes 300 ms longer. */
+/* For LD_PRELOAD. While the file FLAG exists, each flush to disk takes MILLIS longer. */
 #define _GNU_SOURCE
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
+#ifndef MILLIS
+#define MILLIS 300
+#endif
+
 static int flush(long call, int descriptor) {
-    struct timespec rest = {.tv_nsec = 300 * 1000 * 1000};
+    struct timespec rest = {.tv_nsec = MILLIS * 1000 * 1000};
     if (access(FLAG, F_OK) == 0) {
         while (nanosleep(&rest, &rest) != 0) {}
     }
