@@ -22,7 +22,7 @@ final class Decider {
     private final RuntimeState runtime;
     private final Logger log;
     private final Map<Long, Consumer<Effect>> requests = new HashMap<>();
-    private Runnable stepListener = () -> {};
+    private Consumer<Boolean> stepListener = _ -> {};
     private long lastRequestId;
     private @Nullable EffectQueue effectQueue;
 
@@ -36,8 +36,8 @@ final class Decider {
         effectQueue = queue;
     }
 
-    /** Sets the listener that runs after each step. It must not submit an event before it returns. */
-    void afterStep(Runnable listener) {
+    /** Sets the listener that runs after each step, with true after routine monitoring that has found nothing. It must not submit an event before it returns. */
+    void afterStep(Consumer<Boolean> listener) {
         stepListener = listener;
     }
 
@@ -64,8 +64,19 @@ final class Decider {
             return;
         }
         runtime.use(decision.state());
-        stepListener.run();
+        stepListener.accept(isRoutine(happened, decision));
         present.perform(decision);
+    }
+
+    private static boolean isRoutine(Event event, Decision decision) {
+        boolean periodic = switch (event) {
+            case Event.Tick _, Event.Ponged _, Event.HelloPublished _, Event.HelloReceived _, Event.OpinionReceived _ ->
+                true;
+            default -> false;
+        };
+        return periodic
+                && decision.effects().stream()
+                        .noneMatch(effect -> effect instanceof Effect.Report || effect instanceof Effect.Persist);
     }
 
     /** Processes a request. Its reply effect is delivered to {@code outcome} through {@link #answer}. */

@@ -48,6 +48,12 @@ public final class ConsoleVerticle extends VerticleBase {
     /** The interval at which sentinels are queried for the members of each replication group. */
     private static final long SENTINEL_POLL_MILLIS = 2000;
 
+    /** The interval instead while the console is not {@linkplain #isAlert alert}. */
+    private static final long UNATTENDED_POLL_MILLIS = 20_000;
+
+    /** The finest resolution of the history. A console that is not alert takes one sample per row. */
+    private static final long FINEST_ROW_MILLIS = 2000;
+
     private final ConsoleOptions options;
     private final ConsoleTls tls;
     private final int tlsReloadSeconds;
@@ -56,6 +62,9 @@ public final class ConsoleVerticle extends VerticleBase {
     private @Nullable NodePoller poller;
     private volatile int port;
     private boolean showing;
+    private long recordedRow;
+    private long eventMillis = System.currentTimeMillis();
+    private long sentinelsPolledMillis;
     private Supplier<Future<Void>> saveEvents = Future::succeededFuture;
 
     /** Creates a console without TLS. */
@@ -108,7 +117,8 @@ public final class ConsoleVerticle extends VerticleBase {
                 },
                 event -> {
                     if (!cluster.isOnBus(event.sentinel(), System.currentTimeMillis())) {
-                        cluster.recordEvent(event, System.currentTimeMillis());
+                        eventMillis = System.currentTimeMillis();
+                        cluster.recordEvent(event, eventMillis);
                         showSoon();
                     }
                 },
@@ -144,7 +154,8 @@ public final class ConsoleVerticle extends VerticleBase {
             showSoon();
         });
         ClusterBus.Subscription events = bus.subscribe(SentinelEvent.ADDRESS, SentinelEvent.class, event -> {
-            cluster.recordBusEvent(event, System.currentTimeMillis());
+            eventMillis = System.currentTimeMillis();
+            cluster.recordBusEvent(event, eventMillis);
             showSoon();
         });
         ClusterBus.Subscription switches = bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, news -> {
@@ -172,23 +183,46 @@ public final class ConsoleVerticle extends VerticleBase {
                 .onSuccess(ready -> {
                     vertx.setPeriodic(TICK_MILLIS, fired -> {
                         cluster.tick(System.currentTimeMillis());
+                        long row = System.currentTimeMillis() / FINEST_ROW_MILLIS;
+                        if (row == recordedRow
+                                && !isAlert(http, recorder)
+                                && cluster.silentOnBus(System.currentTimeMillis())
+                                        .isEmpty()) {
+                            return;
+                        }
+                        recordedRow = row;
                         ClusterView view = cluster.view(System.currentTimeMillis());
                         file.keep(view.failovers());
                         recorder.record(view);
                         stateProbe.run(view);
                         pauseProbe.run(view);
                         shell.tick();
-                        polling.pollAdditionally(extraNodesToPoll(cluster, System.currentTimeMillis()));
+                        polling.pollAdditionally(extraNodesToPoll(cluster, view));
                         http.show();
                     });
                     vertx.setPeriodic(
                             SENTINEL_POLL_MILLIS / 4,
                             SENTINEL_POLL_MILLIS,
-                            fired -> sentinelPoller.call(cluster.view(System.currentTimeMillis())));
-                    polling.start();
+                            fired -> pollSentinels(sentinelPoller, cluster, isAlert(http, recorder)));
+                    polling.start(address -> cluster.isOnBus(address, System.currentTimeMillis()));
                     bus.askStatus();
                     announce();
                 });
+    }
+
+    /** Returns false while nobody uses the console, the deployment is healthy, and no sentinel has recently reported an event. */
+    private boolean isAlert(ConsoleServer http, Recorder recorder) {
+        return http.isAttended()
+                || recorder.hasProblems()
+                || System.currentTimeMillis() - eventMillis < UNATTENDED_POLL_MILLIS;
+    }
+
+    private void pollSentinels(SentinelPoller sentinels, DeploymentState cluster, boolean alert) {
+        long nowMillis = System.currentTimeMillis();
+        if (alert || Math.abs(nowMillis - sentinelsPolledMillis) >= UNATTENDED_POLL_MILLIS) {
+            sentinelsPolledMillis = nowMillis;
+            sentinels.call(cluster.view(nowMillis));
+        }
     }
 
     private void announce() {
@@ -227,10 +261,11 @@ public final class ConsoleVerticle extends VerticleBase {
      * Returns the additional nodes to poll: members that stopped reporting on the event bus, plus the nodes discovered
      * through configured sentinels or in cluster mode.
      */
-    private List<String> extraNodesToPoll(DeploymentState cluster, long nowMillis) {
+    private List<String> extraNodesToPoll(DeploymentState cluster, ClusterView view) {
+        long nowMillis = view.nowMillis();
         Stream<List<String>> throughSentinels = options.sentinels().isEmpty()
                 ? Stream.empty()
-                : Stream.of(cluster.listedBySentinels(nowMillis), replicasOffBus(cluster.view(nowMillis)));
+                : Stream.of(cluster.listedBySentinels(nowMillis), replicasOffBus(view));
         return Stream.concat(
                         Stream.of(cluster.silentOnBus(nowMillis), cluster.listedByShardMaps(nowMillis)),
                         throughSentinels)
@@ -251,7 +286,7 @@ public final class ConsoleVerticle extends VerticleBase {
     }
 
     private void showSoon() {
-        if (!showing) {
+        if (!showing && server != null && server.isAttended()) {
             showing = true;
             vertx.setTimer(BATCH_MILLIS, fired -> {
                 showing = false;

@@ -1,6 +1,7 @@
 package dev.vedette.launcher.membership;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.config.MetricsConfig;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -10,6 +11,7 @@ final class ClusterDefaults {
     private static final String HEARTBEAT_TIMEOUT = "hazelcast.max.no.heartbeat.seconds";
     private static final int CALL_SECONDS_MIN = 10;
     private static final int CALL_SECONDS_MAX = 60;
+    private static final int METRICS_SECONDS = 60;
 
     /** The property for the number of ports to probe on a host that is listed without a port. */
     private static final String PORTS_TO_TRY = "hazelcast.tcp.join.port.try.count";
@@ -36,6 +38,8 @@ final class ClusterDefaults {
             Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
             // Vert.x would keep a stale list of an address's subscribers until their next change.
             Map.entry("hazelcast.partition.migration.stale.read.disabled", "true"),
+            // Its thread wakes every second, and Vedette runs no code of its own in operations.
+            Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
             Map.entry("hazelcast.operation.thread.count", "2"),
             Map.entry("hazelcast.operation.generic.thread.count", "2"),
             Map.entry("hazelcast.io.thread.count", "1"),
@@ -49,6 +53,11 @@ final class ClusterDefaults {
                 config,
                 PORTS_TO_TRY,
                 Math.min(PORTS_TO_TRY_MAX, config.getNetworkConfig().getPortCount()));
+
+        MetricsConfig metrics = config.getMetricsConfig();
+        if (metrics.getCollectionFrequencySeconds() == new MetricsConfig().getCollectionFrequencySeconds()) {
+            metrics.setCollectionFrequencySeconds(METRICS_SECONDS);
+        }
 
         // A lost operation blocks the event bus until it times out. One to a dead member should last until its removal.
         int seconds = Math.clamp(heartbeatSeconds(config), CALL_SECONDS_MIN, CALL_SECONDS_MAX);

@@ -96,7 +96,8 @@ final class HostWatch {
             members.merge(member.getAddress().getInetAddress(), problem, (one, other) -> one.isEmpty() ? other : one);
         }
         Map<InetAddress, Map<Integer, Answer>> ports = new HashMap<>();
-        for (Map.Entry<Address, Answer> asked : search.probe().entrySet()) {
+        Map<Address, Answer> answers = hasMembersOnAllHosts(members.keySet()) ? Map.of() : search.probe();
+        for (Map.Entry<Address, Answer> asked : answers.entrySet()) {
             ports.computeIfAbsent(asked.getKey().getInetAddress(), host -> new TreeMap<>())
                     .put(asked.getKey().getPort(), asked.getValue());
         }
@@ -112,6 +113,19 @@ final class HostWatch {
             }
         }
         return problems;
+    }
+
+    private boolean hasMembersOnAllHosts(Set<InetAddress> members) {
+        try {
+            for (String host : listed()) {
+                if (!members.containsAll(List.of(InetAddress.getAllByName(host)))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (UnknownHostException e) {
+            return false;
+        }
     }
 
     private static String problem(

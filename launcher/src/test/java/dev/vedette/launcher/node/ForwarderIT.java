@@ -238,6 +238,33 @@ class ForwarderIT {
     }
 
     @Test
+    void restsWhileItIsSubscribedAndFollowsAnEventAtOnce() throws Exception {
+        sentinel.announces = true;
+        start("");
+        MockNode clock = new MockNode();
+        resources.add(clock);
+        List<Endpoint> seeds = List.of(Endpoint.of("127.0.0.1", clock.port));
+        // This one may not subscribe, so it keeps polling.
+        Forwarder polling = new Forwarder(
+                vertx, new ForwarderOptions("m", seeds, () -> Login.NONE, () -> Login.NONE, null, 3, 1, 1), log);
+        try {
+            Eventually.holds("the forwarder rests", () -> {
+                int before = sentinel.polls.get();
+                awaitPolls(clock, 5);
+                assertTrue(before > 0 && sentinel.polls.get() == before);
+            });
+            int before = sentinel.polls.get();
+            sentinel.view = new View(second, 2);
+            sentinel.announce("+switch-master");
+            awaitPolls(clock, 15);
+            assertTrue(sentinel.polls.get() > before + 2, "the next poll at rest is seconds away");
+            awaitField("master:127.0.0.1:" + second.port);
+        } finally {
+            polling.close().await();
+        }
+    }
+
+    @Test
     void theWaitIsBounded() throws Exception {
         waitMillis = 100;
         sentinel.close();

@@ -25,11 +25,14 @@ final class MockNode implements AutoCloseable {
     final AtomicInteger polls = new AtomicInteger();
     volatile String info = "role:master";
     volatile String refusal = "";
+    volatile boolean announces;
     volatile View view = new View(this, 0);
     volatile List<MockNode> sentinels = List.of();
 
     private final ServerSocket listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+
+    private final List<TestClient> subscribers = new CopyOnWriteArrayList<>();
 
     interface Work {
         void run() throws IOException;
@@ -55,6 +58,12 @@ final class MockNode implements AutoCloseable {
         });
     }
 
+    void announce(String event) throws IOException {
+        for (TestClient subscriber : subscribers) {
+            subscriber.send("pmessage", "*", event, "m");
+        }
+    }
+
     private void serve(Socket socket) throws IOException {
         TestClient peer = new TestClient(socket);
         View polled = view;
@@ -66,6 +75,14 @@ final class MockNode implements AutoCloseable {
                 case "TAKE" -> {
                     taken.add(socket);
                     return;
+                }
+                case "PSUBSCRIBE" -> {
+                    if (announces) {
+                        writeLine(peer, "*3\r\n$10\r\npsubscribe\r\n$1\r\n*\r\n:1");
+                        subscribers.add(peer);
+                    } else {
+                        writeLine(peer, "-NOPERM no channels");
+                    }
                 }
                 case "MASTER" -> {
                     polls.incrementAndGet();

@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConsensusMember implements Log {
 
     private static final long TICK_MS = 100;
-    private static final long SPARE_TICK_MS = 500;
+    private static final long REST_TICK_MS = 500;
+
+    /** The time without an election or a change of status after which the group counts as steady. */
+    private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long MAINTENANCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -59,6 +62,11 @@ public final class ConsensusMember implements Log {
     private boolean closed;
     private long maintainedNs = System.nanoTime();
     private long contactNs = System.nanoTime();
+    private long changedNs = System.nanoTime();
+
+    /** The term in which a follower has missed this leader's heartbeats. */
+    private long challengedTerm = -1;
+
     private @Nullable Voter lastContact;
     private boolean restarting;
     private boolean recordingVoters;
@@ -237,6 +245,8 @@ public final class ConsensusMember implements Log {
             default -> {
                 if (request.kind() != Kind.REQUEST_VOTE) {
                     contacted(request.from());
+                } else if (status.role() == Role.LEADER) {
+                    challengedTerm = status.term();
                 }
                 yield slowRequests.run(
                         request, () -> workers.call(() -> replica.handle(request.kind(), request.payload())));
@@ -356,6 +366,7 @@ public final class ConsensusMember implements Log {
         map = newest;
         status = now;
         if (mapChanged || statusChanged) {
+            changedNs = System.nanoTime();
             changed.run();
         }
         if (replica != null && newest != null && now.role() == Role.LEADER) {
@@ -398,17 +409,28 @@ public final class ConsensusMember implements Log {
     }
 
     private void scheduleTick() {
-        timer = context.owner().setTimer(status.role() == Role.SPARE ? SPARE_TICK_MS : TICK_MS, id -> {
+        timer = context.owner().setTimer(status.role() == Role.SPARE || isSteady() ? REST_TICK_MS : TICK_MS, id -> {
             scheduleTick();
             tick();
         });
+    }
+
+    /** Returns whether Ratis's own heartbeats, at half the election timeout, have been enough for every voter. */
+    private boolean isSteady() {
+        RaftReplica replica = lifecycle.state().replica();
+        return replica != null
+                && status.leader() != null
+                && status.unresponsive().isEmpty()
+                && status.term() != challengedTerm
+                && replica.timeout.toleratesHalfPeriod()
+                && System.nanoTime() - changedNs > STEADY_NS;
     }
 
     private void tick() {
         refresh();
         Lifecycle.State state = lifecycle.state();
         RaftReplica replica = state.replica();
-        if (replica != null && status.role() == Role.LEADER) {
+        if (replica != null && status.role() == Role.LEADER && !isSteady()) {
             // Ratis's own heartbeat period follows the leader's timeout, which a follower may not share.
             replica.transport.announceCommit();
         }

@@ -16,6 +16,9 @@ final class ElectionTimeout {
     private static final int WINDOW_SECONDS = 30;
     private static final int IGNORED_GAPS = 2;
 
+    /** The default. A leader with a longer timeout must assume that its followers have this one. */
+    private static final long SHORT_MS = 500;
+
     private final long configuredMs;
     private final LongSupplier clockMs;
     private final Map<String, Long> lastHeartbeatMs = new HashMap<>();
@@ -37,6 +40,11 @@ final class ElectionTimeout {
         if (lastMs != null && nowMs - lastMs > configuredMs * 3 / 4) {
             longestGapMs.merge(nowMs / 1000, nowMs - lastMs, Math::max);
         }
+    }
+
+    /** Returns whether heartbeats at half this timeout are frequent, and none has been late recently. */
+    synchronized boolean toleratesHalfPeriod() {
+        return millis() <= SHORT_MS && longestGapMs.isEmpty();
     }
 
     synchronized long millis() {

@@ -99,4 +99,9 @@ public record NodeReport(
     public String zoneOrEmpty() {
         return zone == null ? "" : zone;
     }
+
+    /** Returns whether the node is loading, blocked or impaired, or waits for a change of the map. */
+    public boolean isTroubled() {
+        return loading || blockedMs > 0 || diskFailing || impairment() != null || !proposals.isEmpty();
+    }
 }

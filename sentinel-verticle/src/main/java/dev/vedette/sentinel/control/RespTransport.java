@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class RespTransport implements Transport {
     private static final long TIMEOUT_MS = 2000;
 
+    /** How late a reply may be after the time for which the node holds the poll. */
+    private static final long POLL_MARGIN_MS = 1500;
+
     /** How this process logs in to others, and names them. */
     public interface Routes {
         /** Returns the commands that start a connection to a data node. */
@@ -100,7 +103,8 @@ public final class RespTransport implements Transport {
         @Override
         public Future<NodeReport> poll(long sequence, long timeoutMs, boolean leaderKnown) {
             hasLeader = leaderKnown;
-            return call(NodeReport.class, "POLL", sequence, timeoutMs).map(Optional::orElseThrow);
+            long limitMs = Math.max(TIMEOUT_MS, timeoutMs + POLL_MARGIN_MS);
+            return call(limitMs, NodeReport.class, "POLL", sequence, timeoutMs).map(Optional::orElseThrow);
         }
 
         @Override
@@ -131,9 +135,13 @@ public final class RespTransport implements Transport {
         }
 
         private <T> Future<Optional<T>> call(Class<T> type, Object... arguments) {
+            return call(TIMEOUT_MS, type, arguments);
+        }
+
+        private <T> Future<Optional<T>> call(long limitMs, Class<T> type, Object... arguments) {
             List<String> words = new ArrayList<>(List.of(routes.controlCommand(node, hasLeader)));
             Stream.of(arguments).forEach(argument -> words.add(ByteText.encode(argument.toString())));
-            return pool.call(words, TIMEOUT_MS).compose(reply -> switch (reply) {
+            return pool.call(words, limitMs).compose(reply -> switch (reply) {
                 case Reply.Error error -> Future.failedFuture(new Refused(error.value()));
                 case Reply.Null _ -> Future.succeededFuture(Optional.empty());
                 default -> Future.succeededFuture(Optional.of(MapJson.read(String.valueOf(reply.text()), type)));

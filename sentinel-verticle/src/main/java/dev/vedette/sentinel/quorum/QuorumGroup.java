@@ -42,7 +42,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     static final String FILE = "group.json";
     private static final String RAFT = "raft:";
 
-    /** The INFO period for the master, through which new replicas are discovered. */
+    /** The INFO period for the master, through which new replicas are discovered, until all known nodes are in sync. A master also announces each one. */
     private static final long DISCOVERY_MS = 500;
 
     final GroupMode mode;
@@ -165,6 +165,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     }
 
     @Override
+    public long downAfterMs() {
+        return views.master().settings().downAfterMs();
+    }
+
+    @Override
     public String zone() {
         return environment.zone();
     }
@@ -188,7 +193,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     @Override
     public void groupChanged() {
         views.publish();
-        if (mode.isActive() && loop.nowMs() >= discoveryDueMs) {
+        ClusterMap map = mode.map();
+        boolean complete = map != null
+                && map.onlyShard().inSync().size() == views.monitored().size()
+                && map.onlyShard().inSync().size() > 1;
+        if (mode.isActive() && !complete && loop.nowMs() >= discoveryDueMs) {
             discoveryDueMs = loop.nowMs() + DISCOVERY_MS;
             LinkId.ToNode link = views.master().linkTo(views.master().node().address());
             if (environment.links().pendingCommands(link) <= 1) {

@@ -106,14 +106,16 @@ public final class QuorumGroups {
         });
     }
 
-    /** Reacts to a step of the state machine. */
-    public void stateChanged() {
+    /** Reacts to a step of the state machine. A controller at rest leaves a routine step to its next tick. */
+    public void stateChanged(boolean routine) {
         if (groups.isEmpty()) {
             return;
         }
         Map.copyOf(groups).forEach((name, group) -> {
             if (environment.state().get().masters().has(name)) {
-                group.mode.controller.schedule();
+                if (!routine || !group.mode.controller.isAtRest()) {
+                    group.mode.controller.schedule();
+                }
             } else {
                 groups.remove(name);
                 removals = Future.join(removals, group.close(), group.mode.forgetGroup())

@@ -74,6 +74,11 @@ final class Alerts {
         return kept.stream().filter(alert -> alert.id() > id).toList();
     }
 
+    /** Returns whether the last view showed a problem, even one that has not been raised yet. */
+    boolean hasProblems() {
+        return !presentSince.isEmpty() || !open.isEmpty();
+    }
+
     /** Evaluates a view and returns the new alerts. */
     List<Alert> observe(ClusterView view) {
         long before = latestId;

@@ -131,6 +131,11 @@ public final class Recorder {
         return Future.all(writes).mapEmpty();
     }
 
+    /** Returns whether the last recorded view showed a problem. */
+    public boolean hasProblems() {
+        return alerts.hasProblems();
+    }
+
     /** Writes the view's new events. */
     public Future<Void> recordEvents(ClusterView view) {
         List<SeenEvent> fresh =

@@ -238,13 +238,17 @@ public final class NodePoller {
                 });
     }
 
-    /** Polls immediately, then at the configured interval or {@link #COMMIT_POLL_MILLIS}. */
-    public void start() {
+    /**
+     * Polls immediately, then at the configured interval or {@link #COMMIT_POLL_MILLIS}.
+     *
+     * @param isOnBus tests whether the node at an address reports on the event bus, which makes polling it redundant
+     */
+    public void start(Predicate<String> isOnBus) {
         probes.forEach(Probe::poll);
         boolean slow = options.pollMillis() > COMMIT_POLL_MILLIS;
-        pollEvery(options.pollMillis(), probe -> !slow || !probe.followsMap);
+        pollEvery(options.pollMillis(), probe -> (!slow || !probe.followsMap) && !isOnBus.test(probe.address));
         if (slow) {
-            pollEvery(COMMIT_POLL_MILLIS, probe -> probe.followsMap);
+            pollEvery(COMMIT_POLL_MILLIS, probe -> probe.followsMap && !isOnBus.test(probe.address));
         }
     }
 

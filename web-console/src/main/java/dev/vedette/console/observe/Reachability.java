@@ -1,14 +1,24 @@
 package dev.vedette.console.observe;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Distinguishes failed nodes from a console that is itself isolated by a network partition. */
 final class Reachability {
 
+    private static final long LOOKUP_MILLIS = 60_000;
+
     private final long silentAfterMillis;
     private final long startedMillis;
-    private final Predicate<String> isOwnHost;
+    private final Predicate<String> lookUpOwnHost;
+
+    /** Recent results of that lookup, which lists the network interfaces. */
+    private final Map<String, Boolean> ownHosts = new HashMap<>();
+
+    private long lookedUpMillis;
+
     /** Time of the latest contact with a node on another host. */
     private long elsewhereMillis;
 
@@ -18,11 +28,19 @@ final class Reachability {
     Reachability(long silentAfterMillis, long startedMillis, Predicate<String> isOwnHost) {
         this.silentAfterMillis = silentAfterMillis;
         this.startedMillis = startedMillis;
-        this.isOwnHost = isOwnHost;
+        this.lookUpOwnHost = isOwnHost;
+    }
+
+    private boolean isOnOwnHost(String id, long nowMillis) {
+        if (Math.abs(nowMillis - lookedUpMillis) > LOOKUP_MILLIS) {
+            lookedUpMillis = nowMillis;
+            ownHosts.clear();
+        }
+        return ownHosts.computeIfAbsent(id, _ -> lookUpOwnHost.test(NodeId.host(id)));
     }
 
     void recordContact(String id, long nowMillis) {
-        if (!isOwnHost.test(NodeId.host(id))) {
+        if (!isOnOwnHost(id, nowMillis)) {
             if (nowMillis - elsewhereMillis > silentAfterMillis) {
                 contactMillis = nowMillis;
             }
@@ -31,9 +49,8 @@ final class Reachability {
     }
 
     ClusterView.Reach reach(List<TrackedNode> nodes, long nowMillis) {
-        List<TrackedNode> elsewhere = nodes.stream()
-                .filter(node -> !isOwnHost.test(NodeId.host(node.id)))
-                .toList();
+        List<TrackedNode> elsewhere =
+                nodes.stream().filter(node -> !isOnOwnHost(node.id, nowMillis)).toList();
         long hosts =
                 elsewhere.stream().map(node -> NodeId.host(node.id)).distinct().count();
         // With only one remote host, its failure looks the same as our own isolation. Assume that it failed if there

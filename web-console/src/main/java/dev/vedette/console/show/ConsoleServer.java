@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  */
 public final class ConsoleServer {
 
+    private static final long ATTENDED_MILLIS = 30_000;
+
     private final HttpServer server;
     private final DeploymentState cluster;
     private final StateJson state;
@@ -49,6 +51,7 @@ public final class ConsoleServer {
     private final ConsoleSettings options;
 
     private final ConsoleCertificates tls;
+    private long requestedMillis;
 
     /**
      * Creates a server, which is idle until {@link #listen}.
@@ -101,8 +104,19 @@ public final class ConsoleServer {
                 cause));
     }
 
-    /** Pushes the current state to all browsers. */
+    /** Returns whether a browser has the console open, or a program has recently used its API. */
+    public boolean isAttended() {
+        return browsers.count() > 0 || clock.getAsLong() - requestedMillis < ATTENDED_MILLIS;
+    }
+
+    /** Pushes the current state to the browsers, if there are any. */
     public void show() {
+        if (browsers.count() > 0) {
+            advance();
+        }
+    }
+
+    private void advance() {
         long nowMillis = clock.getAsLong();
         ClusterView view = cluster.view(nowMillis);
         browsers.push(state.advance(view), nowMillis);
@@ -123,7 +137,7 @@ public final class ConsoleServer {
         }
         router.route("/*").subRouter(ConsoleMonitoring.routes(vertx, cluster, tls::inUse, clock));
         api.get("/api/state", Role.VIEWER, request -> {
-            show();
+            advance();
             return Future.succeededFuture(state.full());
         });
         api.get(
@@ -163,7 +177,9 @@ public final class ConsoleServer {
             Api.refuse(context, 400, Message.of("request.bad-query"));
             return;
         }
-
+        if (context.request().path().startsWith("/api/")) {
+            requestedMillis = clock.getAsLong();
+        }
         context.next();
     }
 
@@ -193,6 +209,7 @@ public final class ConsoleServer {
     }
 
     private void events(RoutingContext context) {
+        advance();
         if (!browsers.add(context.response(), () -> AccessSetup.isStillAdmitted(context), clock.getAsLong())) {
             Api.refuse(context, 503, Message.of("request.too-many-browsers"));
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.KDF;
@@ -37,6 +38,7 @@ public final class Seal {
     /** The size limit of the derived-key cache; enough for all purposes of a few hundred processes. */
     private static final int KEYS_MAX = 2048;
 
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^A-Za-z0-9.:%_\\[\\]-]");
     private static final String PURPOSE_OF_ID = "vedette secret id";
 
     /** A secret's key material, and the ID that identifies the secret in a record's header. */
@@ -131,7 +133,7 @@ public final class Seal {
     }
 
     private static String printable(String name) {
-        String safe = name.replaceAll("[^A-Za-z0-9.:%_\\[\\]-]", "?");
+        String safe = UNPRINTABLE.matcher(name).replaceAll("?");
         return safe.substring(0, Math.min(safe.length(), NAME_BYTES_MAX));
     }
 

@@ -4,6 +4,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Endpoint;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.FailureClock;
 import dev.vedette.net.VertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -30,8 +31,14 @@ public final class Forwarder {
 
     private static final long POLL_MILLIS = 100;
     private static final long CLOSE_MILLIS = 2000;
-    private static final int TICKS_PER_CHECK = 5;
-    private static final int TICKS_PER_WARNING = 100;
+    private static final long CHECK_MILLIS = 500;
+    private static final long WARNING_MILLIS = 10_000;
+
+    /** The forwarder rests once nothing has happened for this long. It then polls only in case it has missed an event. */
+    private static final long ALERT_MILLIS = 3000;
+
+    private static final long REST_POLL_MILLIS = 5000;
+    private static final long REST_CHECK_MILLIS = 2500;
     private static final String ABANDONED = "MASTERDOWN No master was available before the client closed its side";
     private static final String NO_REPLY = "the master has not replied";
 
@@ -57,8 +64,12 @@ public final class Forwarder {
     private final LongAdder evicted = new LongAdder();
     private volatile @Nullable RoleCheck master;
     private volatile String obstacle = "no sentinel has named a master";
-    private long ticks;
-    private long nextWarningTick;
+    private long timer = -1;
+    private boolean resting;
+    private long alertMillis = nowMillis();
+    private long polledMillis = alertMillis;
+    private long checkedMillis = alertMillis;
+    private long nextWarningMillis = nowMillis();
     private boolean closing;
 
     /** Starts polling the sentinels. */
@@ -72,7 +83,7 @@ public final class Forwarder {
                 ClientOptions.connectingWithin(QueryLink.TIMEOUT_MILLIS).withKeepAlive();
         sockets = new Client(vertx, plain);
         queries = new Client(vertx, plain.withEncryption(options::encryption));
-        watch = new MasterWatch(queries, options, log, this::switchTo);
+        watch = new MasterWatch(queries, options, log, this::switchTo, this::alert);
         loop.runOnContext(_ -> tick());
     }
 
@@ -131,8 +142,18 @@ public final class Forwarder {
         if (closing) {
             return;
         }
-        vertx.setTimer(POLL_MILLIS, _ -> tick());
-        watch.poll();
+        long now = nowMillis();
+        boolean calm = obstacle.isEmpty() && watch.isSettled() && now - alertMillis >= ALERT_MILLIS;
+        RoleCheck target = master;
+        long checkMillis = calm && target != null && target.isInQuorumMode() ? REST_CHECK_MILLIS : CHECK_MILLIS;
+        resting = calm && waiting.isEmpty();
+        long checkInMillis = checkedMillis + checkMillis - now;
+        long restMillis = checkInMillis <= 0 ? checkMillis : Math.max(POLL_MILLIS, checkInMillis);
+        timer = vertx.setTimer(resting ? restMillis : POLL_MILLIS, _ -> tick());
+        if (!calm || now - polledMillis >= REST_POLL_MILLIS) {
+            polledMillis = now;
+            watch.poll();
+        }
         String cause = obstacle.isEmpty() ? NO_REPLY : obstacle;
         for (Relay relay : waiting) {
             if (relay.ageMillis() > options.waitMillis()) {
@@ -140,9 +161,32 @@ public final class Forwarder {
             }
         }
         rejectAbandoned();
-        boolean due = ++ticks % TICKS_PER_CHECK == 0 && !listeners.isEmpty();
-        if (due || !queue.isEmpty()) {
-            Optional.ofNullable(master).ifPresent(this::check);
+        boolean due = now - checkedMillis >= checkMillis && !listeners.isEmpty();
+        if (target != null && (due || !queue.isEmpty())) {
+            checkedMillis = now;
+            check(target);
+        }
+    }
+
+    private static long nowMillis() {
+        return FailureClock.SYSTEM.nowMs();
+    }
+
+    /** Polls quickly for a while, because the master may be changing. */
+    private void alert() {
+        alertMillis = nowMillis();
+        if (resting) {
+            vertx.cancelTimer(timer);
+            tick();
+        }
+    }
+
+    /** Returns to the short ticks that waiting clients need. */
+    private void wake() {
+        if (resting) {
+            resting = false;
+            vertx.cancelTimer(timer);
+            timer = vertx.setTimer(POLL_MILLIS, _ -> tick());
         }
     }
 
@@ -168,13 +212,17 @@ public final class Forwarder {
         List<Set<Relay>> sets = List.of(relays, waiting, queue);
         sets.forEach(set -> set.add(relay));
         relay.closed().onComplete(_ -> sets.forEach(set -> set.remove(relay)));
+        wake();
         admit();
     }
 
     private void switchTo(Endpoint address) {
         log.log(Level.INFO, "Forwarding to the master " + address);
         RoleCheck former = master;
-        master = new RoleCheck(new QueryLink(queries, address, options.serverLogin()), log);
+        QueryLink link = new QueryLink(queries, address, options.serverLogin());
+        link.onEnd(this::alert);
+        master = new RoleCheck(link, log);
+        wake();
         obstacle = NO_REPLY;
         relays.forEach(Relay::retire);
         queue.addAll(waiting);
@@ -187,6 +235,9 @@ public final class Forwarder {
             if (target == master) {
                 rejectAbandoned();
                 obstacle = problem;
+                if (!problem.isEmpty()) {
+                    wake();
+                }
                 if (problem.equals(RoleCheck.DEMOTED)) {
                     relays.forEach(Relay::retire);
                 }
@@ -237,8 +288,8 @@ public final class Forwarder {
 
     private void count(LongAdder closedClients, String cause) {
         closedClients.increment();
-        if (ticks >= nextWarningTick) {
-            nextWarningTick = ticks + TICKS_PER_WARNING;
+        if (nowMillis() >= nextWarningMillis) {
+            nextWarningMillis = nowMillis() + WARNING_MILLIS;
             log.log(Level.WARNING, "The forwarder has closed a connection: " + cause);
         }
     }

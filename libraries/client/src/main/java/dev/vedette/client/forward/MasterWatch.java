@@ -9,11 +9,12 @@ import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Polls all sentinels of a master, and follows the one with the highest configuration epoch. */
+/** Polls all sentinels of a master, and follows the one with the highest configuration epoch. Their events show when polls are needed. */
 final class MasterWatch {
 
     private static final int POLLS_PER_DISCOVERY = 20;
@@ -29,6 +30,7 @@ final class MasterWatch {
 
     private static final class Sentinel {
         final QueryLink link;
+        final EventLink events;
         boolean polling;
         long polls;
 
@@ -38,7 +40,8 @@ final class MasterWatch {
         long repliedNanos;
         long failures;
 
-        Sentinel(QueryLink link) {
+        Sentinel(QueryLink link, EventLink events) {
+            this.events = events;
             this.link = link;
         }
     }
@@ -47,10 +50,13 @@ final class MasterWatch {
     private final ForwarderOptions options;
     private final System.Logger log;
     private final Consumer<Endpoint> onSwitch;
+    private final Runnable onEvent;
     private final Map<Endpoint, Sentinel> sentinels = new LinkedHashMap<>();
     private @Nullable View current;
 
-    MasterWatch(Client client, ForwarderOptions options, System.Logger log, Consumer<Endpoint> onSwitch) {
+    MasterWatch(
+            Client client, ForwarderOptions options, System.Logger log, Consumer<Endpoint> onSwitch, Runnable onEvent) {
+        this.onEvent = onEvent;
         this.client = client;
         this.options = options;
         this.log = log;
@@ -61,8 +67,21 @@ final class MasterWatch {
     private void add(Endpoint address) {
         if (sentinels.size() < SENTINELS_MAX) {
             sentinels.computeIfAbsent(
-                    address, _ -> new Sentinel(new QueryLink(client, address, options.sentinelLogin())));
+                    address,
+                    _ -> new Sentinel(
+                            new QueryLink(client, address, options.sentinelLogin()),
+                            new EventLink(client, address, options.sentinelLogin(), onEvent)));
         }
+    }
+
+    /** Returns whether every sentinel names the current master, and would announce a change. */
+    boolean isSettled() {
+        for (Sentinel sentinel : sentinels.values()) {
+            if (!sentinel.events.isSubscribed() || sentinel.failures > 0 || !Objects.equals(sentinel.view, current)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     void poll() {
@@ -84,6 +103,9 @@ final class MasterWatch {
             if (result.succeeded()) {
                 sentinel.view = result.result();
                 sentinel.repliedNanos = System.nanoTime();
+                sentinel.events.open();
+            } else {
+                sentinel.events.close(); // it may be just as dead, and no command would show that
             }
             sentinel.failures = result.succeeded() ? 0 : sentinel.failures + 1;
             if (sentinel.failures == LOGGED_FAILURE) {
@@ -127,6 +149,7 @@ final class MasterWatch {
                     && !options.sentinels().contains(address)) {
                 sentinels.remove(address);
                 sentinel.link.close();
+                sentinel.events.close();
             }
         });
         listed.forEach(this::add);

@@ -21,6 +21,7 @@ final class QueryLink {
     private final Supplier<Login> login;
     private Future<Connection> connection = Future.failedFuture("not connected");
     private boolean closed;
+    private Runnable onEnd = () -> {};
 
     QueryLink(Client client, Endpoint endpoint, Supplier<Login> login) {
         this.client = client;
@@ -32,9 +33,15 @@ final class QueryLink {
         return endpoint;
     }
 
+    /** Sets the action that runs whenever a connection has ended. */
+    void onEnd(Runnable action) {
+        onEnd = action;
+    }
+
     Future<List<Reply>> query(List<List<String>> commands) {
         if (!closed && (!connection.succeeded() || connection.result().isClosed())) {
-            connection = client.connect(endpoint, login.get(), TIMEOUT_MILLIS);
+            connection = client.connect(endpoint, login.get(), TIMEOUT_MILLIS)
+                    .onSuccess(open -> open.ended().onComplete(_ -> onEnd.run()));
         }
         return connection.compose(open -> open.within(TIMEOUT_MILLIS, send(open, commands)));
     }

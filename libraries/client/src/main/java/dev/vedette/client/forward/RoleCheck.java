@@ -21,6 +21,7 @@ final class RoleCheck {
     private Future<String> running = Future.succeededFuture("");
     private @Nullable Future<String> next;
     private boolean warned;
+    private boolean inQuorumMode;
 
     RoleCheck(QueryLink link, System.Logger log) {
         this.link = link;
@@ -45,6 +46,11 @@ final class RoleCheck {
         return next;
     }
 
+    /** Returns whether the master is in quorum mode. It then closes the link when it is demoted, and its sentinels announce that. */
+    boolean isInQuorumMode() {
+        return inQuorumMode;
+    }
+
     private Future<String> query() {
         return link.query(COMMANDS)
                 .map(replies -> obstacle(replies.get(0), replies.get(1)))
@@ -66,6 +72,7 @@ final class RoleCheck {
             return "a planned failover is in progress";
         }
         String quorum = fields.text("quorum_status");
+        inQuorumMode = quorum.equals("ok");
         boolean tooFew = fields.number("quorum_in_sync_count", 0) < fields.number("quorum_min_in_sync", 0);
         return quorum.equals("waiting") || quorum.equals("blocked") && tooFew
                 ? "the master is waiting for its quorum"

@@ -35,6 +35,9 @@ public final class ControlAgent {
     private static final long TICK_MS = 500;
     private static final long PAUSE_MS = 250;
 
+    /** The period while nothing waits for a replica, and the report has been healthy and unchanged for a while. */
+    private static final long REST_TICK_MS = PAUSE_MS;
+
     private final Platform platform;
     private final Store store;
     private final QuorumDriver driver;
@@ -322,7 +325,11 @@ public final class ControlAgent {
         if (cameUp) {
             refresh();
         } else {
-            recordEpoch(store.condition().linked());
+            boolean linked = store.condition().linked();
+            recordEpoch(linked);
+            if (!linked) {
+                reportChanged();
+            }
         }
     }
 
@@ -363,11 +370,19 @@ public final class ControlAgent {
             boolean relaxed = store.isSharded()
                     && !driver.hasWriteQuorum()
                     && !store.wantedQuorum().enabled();
-            platform.after(relaxed ? TICK_MS : QUORUM_TICK_MS, () -> {
+            platform.after(relaxed ? TICK_MS : quorumTickMs(), () -> {
                 ticking = false;
                 refresh();
             });
         }
+    }
+
+    private long quorumTickMs() {
+        boolean atRest = reporter.isSteady() && (!store.replies().areHeld() || isCommitted());
+        // The first tick after a write must come before its replicas time out.
+        return atRest
+                ? Math.clamp(store.replicaLimits().timeoutMs() / 2, QUORUM_TICK_MS, REST_TICK_MS)
+                : QUORUM_TICK_MS;
     }
 
     /** Returns the time on which {@link Store.Replies} deadlines are based. */

@@ -244,7 +244,7 @@ final class QuorumDriver {
         reportChanged.run();
     }
 
-    /** Checks the deadlines, the disk and the configuration. Call at least every 100 ms. */
+    /** Checks the deadlines, the disk and the configuration. Call at least every 100 ms while a reply waits. */
     void tick() {
         awaitsMap = awaitsMap && store.wantedQuorum().enabled();
         if (started) {

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the node's report, and replies to the voters that wait for a new one. */
 final class Reporter {
+    private static final long STEADY_MS = 2000;
+
+    /** The longest poll of a node that is blocked or impaired. Voters act on the duration, whose growth ends no poll. */
+    private static final long TROUBLED_POLL_MS = 500;
+
     private final Clock clock;
     private final Store store;
     private final QuorumDriver driver;
@@ -27,6 +32,7 @@ final class Reporter {
     private boolean wasLinked;
     private long sequence;
     private long polledSequence;
+    private long changedMs;
 
     Reporter(
             Clock clock,
@@ -51,7 +57,10 @@ final class Reporter {
     private Store.Condition updateSequence() {
         Store.Condition condition = store.condition();
         NodeReport essentials = build(condition, false);
-        sequence += essentials.equals(lastEssentials) && condition.linked() == wasLinked ? 0 : 1;
+        if (!essentials.equals(lastEssentials) || condition.linked() != wasLinked) {
+            sequence++;
+            changedMs = clock.nowMs();
+        }
         lastEssentials = essentials;
         wasLinked = condition.linked();
         return condition;
@@ -110,11 +119,16 @@ final class Reporter {
         Promise<NodeReport> poll = Promise.promise();
         polls.add(poll);
         polledSequence = knownSequence;
-        Runnable cancel = clock.after(timeoutMs, () -> {
+        Runnable cancel = clock.after(now.isTroubled() ? Math.min(timeoutMs, TROUBLED_POLL_MS) : timeoutMs, () -> {
             polls.remove(poll);
             poll.tryComplete(report());
         });
         return poll.future().andThen(_ -> cancel.run());
+    }
+
+    /** Returns whether the report has been healthy and unchanged for a while. */
+    boolean isSteady() {
+        return lastEssentials != null && !lastEssentials.isTroubled() && clock.nowMs() - changedMs >= STEADY_MS;
     }
 
     boolean isPolled() {

@@ -29,7 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link Controller} for one master in a sentinel: follows the group's maps, founds the group and leaves it. */
 public final class GroupMode implements Mode {
-    private static final long POLL_MS = 500;
+    private static final long POLL_MS_MIN = 500;
+    private static final long POLL_MS_MAX = 1500;
+
+    /** A frozen node's report then expires well before Sentinel finds that node down. */
+    private static final long POLLS_PER_DOWN_AFTER = 4;
+
     private static final long RETRY_MS = 300;
 
     /** How long the group keeps polling after a node's INFO has shown quorum mode; longer than two INFO periods. */
@@ -56,6 +61,7 @@ public final class GroupMode implements Mode {
     private String address;
     private GroupFile saved;
     private boolean saving;
+    private boolean masterInDoubt;
     private long activeUntilMs;
 
     /** The cluster whose Raft files were there when the log was opened, or empty; null until then. */
@@ -153,7 +159,12 @@ public final class GroupMode implements Mode {
 
     @Override
     public long pollMs() {
-        return POLL_MS;
+        return Math.clamp(monitor.downAfterMs() / POLLS_PER_DOWN_AFTER, POLL_MS_MIN, POLL_MS_MAX);
+    }
+
+    @Override
+    public boolean isAtRest() {
+        return steps.isEmpty() && !masterInDoubt;
     }
 
     @Override
@@ -171,6 +182,7 @@ public final class GroupMode implements Mode {
     public Set<String> discover() {
         Monitor.View view = monitor.view();
         address = view.address().isEmpty() ? address : view.address();
+        masterInDoubt = view.downEpoch() != 0 || view.agreedMaster().isEmpty();
         log.setAddress(address);
         if (inherited == null && isActive() && !address.isEmpty()) {
             step(

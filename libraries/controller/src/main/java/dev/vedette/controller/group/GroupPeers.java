@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Exchanges {@link PeerStatus}es with the other sentinels of one master. */
 final class GroupPeers {
-    private static final long PERIOD_MS = 500;
-    private static final long FRESH_MS = 2000;
+    /** Both sides send at this period, and a reply carries a status too. */
+    private static final long PERIOD_MS = 1000;
+
+    private static final long FRESH_MS = 3000;
 
     /** The period for a sentinel that does not know the command, and may be upgraded. */
     private static final long UNSUPPORTED_PERIOD_MS = 3000;

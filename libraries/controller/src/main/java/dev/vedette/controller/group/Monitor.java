@@ -26,6 +26,9 @@ public interface Monitor {
 
     View view();
 
+    /** Returns the master's {@code down-after-milliseconds}. */
+    long downAfterMs();
+
     /** Returns the sentinel's {@code availability-zone}, or an empty string. */
     String zone();
 

@@ -16,6 +16,7 @@ final class FailureDetector {
         long repliedMs;
         long presentMs;
         boolean seen;
+        boolean gone;
     }
 
     private final NodeLinks links;
@@ -66,7 +67,8 @@ final class FailureDetector {
         watch.seen |= replies;
         watch.repliedMs = replies && link != null ? link.repliedMs() : known ? watch.repliedMs : nowMs;
         boolean gone = !replies && watch.seen && link != null && (link.report() != null || link.isPortClosed());
-        watch.presentMs = gone ? watch.presentMs : nowMs;
+        watch.presentMs = gone && watch.gone ? watch.presentMs : nowMs;
+        watch.gone = gone;
         if (nowMs - watch.repliedMs - timing.pollMs() > timing.nodeTimeoutMs()) {
             suspects.put(id, Health.DOWN);
         } else if (nowMs - watch.presentMs > timing.goneMs()) {

@@ -206,6 +206,11 @@ public final class ShardedMode implements Mode {
     }
 
     @Override
+    public boolean isAtRest() {
+        return detector.suspects().isEmpty() && !admission.isFounding() && Objects.equals(delivered, map());
+    }
+
+    @Override
     public List<MapChange> verdicts(ClusterMap map, List<PromotionRules> shards) {
         if (!controller.isLeading()) {
             return new FailureRules(map, Map.of(), controller::ageMs, timing).forBlockedMasters(shards);

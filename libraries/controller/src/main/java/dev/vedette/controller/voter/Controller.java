@@ -20,7 +20,7 @@ import java.util.Set;
  * A voter's loop. It polls the nodes, relays their proposals and delivers maps. On the leader it also repairs shards and maintains the voters.
  *
  * <p>Every input schedules an update, which compares the current facts with the rules and starts whatever is missing. So a lost message or
- * a failed step is simply repeated, and no queue can grow.
+ * a failed step is simply repeated, and no queue can grow. Updates also run on a timer, which is slow while nothing is amiss.
  */
 public final class Controller {
     private static final long TICK_MS = 50;
@@ -41,6 +41,7 @@ public final class Controller {
     private Runnable cancelTick = () -> {};
     private boolean scheduled;
     private boolean closed;
+    private boolean atRest;
 
     private record ShardAge(long version, long sinceMs) {}
 
@@ -71,7 +72,21 @@ public final class Controller {
             return;
         }
         cancelTick.run();
-        cancelTick = platform.clock().after(nodes.isEmpty() ? IDLE_TICK_MS : TICK_MS, this::update);
+        atRest = false;
+        try {
+            compare();
+        } finally {
+            long tickMs = nodes.isEmpty() ? IDLE_TICK_MS : atRest ? Math.min(IDLE_TICK_MS, mode.pollMs()) : TICK_MS;
+            cancelTick = platform.clock().after(tickMs, this::update);
+        }
+    }
+
+    /** Returns whether the last update found a healthy deployment, and nothing to do. */
+    public boolean isAtRest() {
+        return atRest;
+    }
+
+    private void compare() {
         nodes.watch(mode.discover());
         disk.check();
         events.statusSeen(log.status());
@@ -108,6 +123,10 @@ public final class Controller {
             }
         }
         relay.due(wanted, map, isLeading(), platform.nowMs()).forEach(log::propose);
+        atRest = wanted.isEmpty()
+                && shards.stream().allMatch(PromotionRules::isLed)
+                && nodes.areHealthy()
+                && mode.isAtRest();
     }
 
     /** Returns the change that gives a shard without a master a copy that can be promoted. */

@@ -32,6 +32,9 @@ public interface Mode {
     /** Returns for how long a node may hold a poll. */
     long pollMs();
 
+    /** Returns whether this mode waits for no deadline, provided that every node is responsive and healthy. */
+    boolean isAtRest();
+
     /** Returns the changes that follow from failures. Called on every voter that has a leader. */
     List<MapChange> verdicts(ClusterMap map, List<PromotionRules> shards);
 

@@ -67,6 +67,17 @@ public final class NodeLinks {
         return links.isEmpty();
     }
 
+    /** Returns whether every node is responsive and untroubled. One that refuses polls, as Redis does, is ignored. */
+    boolean areHealthy() {
+        for (Link link : links.values()) {
+            NodeReport report = link.report();
+            if (report == null ? !(link.pollFailure instanceof Transport.Refused) : report.isTroubled()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public @Nullable Link link(@Nullable String address) {
         return links.get(address);
     }
@@ -155,6 +166,9 @@ public final class NodeLinks {
                     received(result.result());
                     poll();
                 } else {
+                    if (last != null) {
+                        controller.schedule();
+                    }
                     last = null;
                     refused(result.cause() instanceof Transport.Refused refused ? refused.getMessage() : null);
                     platform.after(refusal == null ? RECONNECT_MS : REFUSED_RETRY_MS, this::poll);

@@ -62,6 +62,11 @@ final class GroupDeployment extends Deployment {
         }
 
         @Override
+        public long downAfterMs() {
+            return Setup.DOWN_AFTER_MS;
+        }
+
+        @Override
         public String zone() {
             return process.machine.zone;
         }

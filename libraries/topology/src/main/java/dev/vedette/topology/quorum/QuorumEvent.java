@@ -31,6 +31,6 @@ public sealed interface QuorumEvent {
 
     record EndpointChanged(Endpoint endpoint) implements QuorumEvent {}
 
-    /** Time has passed or the stream has grown. Needed at least every 100 ms while the node leads. */
+    /** Time has passed or the stream has grown. Needed at least every 100 ms while a reply waits. */
     record Tick() implements QuorumEvent {}
 }

@@ -1,6 +1,7 @@
 package dev.vedette.store.platform.heap;
 
 import dev.vedette.store.platform.heap.HeapCompaction.Result;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,12 @@ public final class CompactionPolicy {
      */
     private static final int FADING_SHARE = 32;
 
+    /**
+     * The checks that pass between compactions of an idle server whose data has not shrunk. Its timers and monitors keep producing garbage,
+     * and collecting that would take more CPU time than all its other work.
+     */
+    private static final List<Integer> REST_PAUSES = List.of(0, 0, 30, 600);
+
     private final Executor threads;
     private final Supplier<Result> collector;
     private volatile boolean collecting;
@@ -59,6 +66,8 @@ public final class CompactionPolicy {
     private boolean busy = true;
     private int quietLooks;
     private boolean collectedAtRest;
+    private int compactionsAtRest;
+    private int looksSinceCompaction;
 
     /**
      * @param threads runs a task off the event loop
@@ -88,7 +97,8 @@ public final class CompactionPolicy {
         busy = Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
         boolean quiet = !busy && Math.abs(usedBytes - lastUsedBytes) <= QUIET_BYTES_MAX;
         quietLooks = quiet ? Math.min(QUIET_LOOKS, quietLooks + 1) : 0;
-
+        compactionsAtRest = busy ? 0 : compactionsAtRest;
+        looksSinceCompaction++;
         lastCommands = commands;
         lastUsedBytes = usedBytes;
         runtimeBytes -= runtimeBytes / FADING_SHARE;
@@ -135,9 +145,9 @@ public final class CompactionPolicy {
      */
     private boolean isWorthItAtRest(long usedBytes, long committedBytes, long dataBytes) {
         long allowed = REST_BYTES_MIN + dataBytes / REST_SHARE;
-        return usedBytes - restUsedBytes > allowed
-                || committedBytes - restCommittedBytes > allowed
-                || restDataBytes - dataBytes > allowed;
+        long grownBytes = Math.max(usedBytes - restUsedBytes, committedBytes - restCommittedBytes);
+        boolean rested = looksSinceCompaction >= REST_PAUSES.get(Math.min(compactionsAtRest, REST_PAUSES.size() - 1));
+        return grownBytes > (rested ? allowed : allowed + BUSY_BYTES_MIN) || restDataBytes - dataBytes > allowed;
     }
 
     /**
@@ -153,6 +163,8 @@ public final class CompactionPolicy {
     private void begin(boolean atRest) {
         collecting = true;
         collectedAtRest = atRest;
+        compactionsAtRest += atRest ? 1 : 0;
+        looksSinceCompaction = 0;
         threads.execute(() -> {
             try {
                 result = collector.get();

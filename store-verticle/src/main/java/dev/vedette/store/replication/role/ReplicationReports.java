@@ -152,6 +152,9 @@ public final class ReplicationReports {
         failover.handover().advance();
         if (isNew) {
             pauseGuard.replicasLookedAt();
+            if (dataset.control.hasWriteQuorum() && !dataset.keyspace.isBySlot()) {
+                roles.notifySentinels(); // they discover the replica in this server's INFO
+            }
         }
     }
 

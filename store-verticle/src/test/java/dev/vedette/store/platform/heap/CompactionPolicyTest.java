@@ -104,6 +104,22 @@ class CompactionPolicyTest {
     }
 
     @Test
+    void theGarbageOfAnIdleServersTimersIsRarelyCollected() {
+        int compactions = 0;
+        long garbage = 0;
+        for (int second = 0; second < 1800; second++) {
+            garbage = (garbage + (300 << 10)) % (24 << 20);
+            watch.look((40 << 20) + garbage, 70 << 20, 0, ++commands);
+            if (!asked.isEmpty()) {
+                finishOne(40, 70);
+                compactions++;
+                garbage = 0;
+            }
+        }
+        assertEquals(5, compactions);
+    }
+
+    @Test
     void compactsAtRestWhenTheHeapHasGrownOrDataHasGone() {
         rest(130, 150, 100);
         finishOne(110, 120);
