@@ -163,9 +163,9 @@ CASES = {
 
     # These come last, because they enlarge the processes.
     "connection/idle": Case("PING", depth=1, idle_clients=10_000, pause_seconds=0.5),
-    "connection/idle-set": Case("SET k@ v; GET k@", depth=1, idle_clients=9000),
-    "connection/idle-evict": Case(f"SET k@ {value(KB)}", numbers=50_000, idle_clients=9000, cache_mib=16),
-    "connection/idle-info": Case("INFO", depth=1, idle_clients=9000),
+    "string/beside-idle-clients": Case("SET k@ v; GET k@", depth=1, idle_clients=9000),
+    "string/evict-beside-idle-clients": Case(f"SET k@ {value(KB)}", numbers=50_000, idle_clients=9000, cache_mib=16),
+    "server/info-beside-idle-clients": Case("INFO", depth=1, idle_clients=9000),
     "hash/field-ttls": Case(f"HSET k@ {many(5, 'f% ' + value(20))}; HEXPIRE k@ 3600 FIELDS 2 f0 f1", numbers=800_000, once=True),
     "json/documents": Case(f"JSON.SET k@ $ {DOCUMENT}", numbers=2_000_000, once=True),
     "cluster/small": Case("CLUSTER KEYSLOT k@; CLUSTER COUNTKEYSINSLOT 1", cluster_mode=True),
