@@ -13,6 +13,7 @@ import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.WriteQuorum;
+import dev.vedette.topology.quorum.Mark;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +59,7 @@ class DemotionTest {
 
     private void acknowledge(long offset) {
         CopyIdentity replica = new CopyIdentity(node.map().clusterId(), shard().epoch(), "b", "copy", "next", "");
-        agent.links().progressed(999, replica, true, offset);
+        agent.links().progressed(999, replica, true, new Mark(offset, 0));
         node.server.advance(10);
     }
 
