@@ -413,7 +413,7 @@ final class WarmUp {
         long began = System.nanoTime();
         work.run();
         Duration took = Duration.ofNanos(System.nanoTime() - began);
-        Thread.sleep(took.multipliedBy(SLEEP_FACTOR));
+        TimeUnit.NANOSECONDS.sleep(SLEEP_FACTOR * took.toNanos());
         cpu.yieldToClients(took.multipliedBy(YIELDING_SLEEP_FACTOR));
     }
 
