@@ -14,6 +14,7 @@ Needs root, iproute2, nftables and util-linux. All traffic stays in network name
 Exits with status 1 if Vedette's history has an anomaly, or if a round could not be completed.
 """
 import argparse
+import contextlib
 import json
 import os
 import shutil
@@ -24,6 +25,7 @@ from pathlib import Path
 
 from consistency.cases import CASES
 from consistency.rounds import Totals, run_round
+from fixture import slow_disk
 from fixture.cluster import Cluster
 from fixture.group import Group
 from fixture.network import Namespaces, interrupt_on_signals
@@ -54,6 +56,8 @@ def deploy(layout: Layout, network: Namespaces) -> Replicated:
 def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
     """Runs all rounds on one deployment, which is replaced only after an incomplete round."""
     layout = replace(KINDS[kind], down_after_ms=options.down_after)
+    if options.fsync_delay:
+        layout = replace(layout, directives=[*layout.directives, "appendonly yes", "appendfsync always"])
     results = {name: Totals() for name in options.cases if CASES[name].applies(layout)}
     pending = [(name, number) for name in results for number in range(options.first_round, options.first_round + options.rounds)]
     while pending:
@@ -117,6 +121,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
     parser.add_argument("--down-after", type=int, default=2000, metavar="MS", help="failure detection time; default: %(default)s")
     parser.add_argument("--seconds", type=float, default=0, help="the minimum length of a round; by default it ends with the recovery")
+    parser.add_argument("--fsync-delay", type=int, default=0, choices=range(1000), metavar="MS",
+                        help="use appendfsync always, and delay every fsync; needs cc")
     parser.add_argument("--keep", action="store_true", help="keep the logs and histories of a successful run")
     parser.add_argument("--output", type=Path, metavar="FILE", help="also write the counts of writes and anomalies as JSON")
     options = parser.parse_args()
@@ -139,7 +145,10 @@ def main() -> None:
     interrupt_on_signals()
     # The load is light, so the optimizing compiler would only take CPU time from the other nodes.
     os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m")
-    results = {kind: run_kind(kind, options) for kind in options.kinds}
+    with contextlib.ExitStack() as stack:
+        if options.fsync_delay:
+            stack.enter_context(slow_disk.preloaded(options.fsync_delay)).touch()
+        results = {kind: run_kind(kind, options) for kind in options.kinds}
     print_table(results)
     if options.output:
         options.output.write_text(json.dumps({kind: {name: [totals.writes, *totals.counts] for name, totals in cases.items()}

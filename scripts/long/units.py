@@ -75,6 +75,7 @@ def programs() -> Iterator[Unit]:
             for part, (first, rounds) in enumerate([(1, 2), (3, 2), (5, 1)], 1):
                 yield Unit(f"history/{kind}-{part}", f"bench/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
                            "build", "namespaces")
+        yield Unit("history/slow-disks", "bench/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20", "build", "namespaces")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
     for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee 2b06c35").split():
