@@ -38,8 +38,6 @@ final class ClusterDefaults {
             Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
             // Vert.x would keep a stale list of an address's subscribers until their next change.
             Map.entry("hazelcast.partition.migration.stale.read.disabled", "true"),
-            // Its thread wakes every second, and Vedette runs no code of its own in operations.
-            Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
             Map.entry("hazelcast.operation.thread.count", "2"),
             Map.entry("hazelcast.operation.generic.thread.count", "2"),
             Map.entry("hazelcast.io.thread.count", "1"),
