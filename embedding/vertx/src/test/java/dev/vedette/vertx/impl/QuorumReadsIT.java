@@ -19,7 +19,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the reads of quorum mode cost and wait for, when every write is fsynced. */
+/** Tests the disk access and the waits of reads in quorum mode with appendfsync always. */
 class QuorumReadsIT {
 
     private static final List<String> READS = List.of(
@@ -53,6 +53,10 @@ class QuorumReadsIT {
         for (Server server : List.of(group.a, group.b, group.c)) {
             Path claim = server.home.resolve("quorum-" + server.port + ".json.copy");
             Eventually.equal("the claim of " + server, true, () -> Files.exists(claim) && Files.size(claim) > 0);
+            // A server rewrites its configuration shortly after it has taken its role.
+            Path config = server.home.resolve("redis.conf");
+            Eventually.holds(
+                    "the rewrite", () -> assertTrue(Files.readString(config).contains("CONFIG REWRITE")));
         }
         assertEquals("OK", group.a.call("SET", "k", "v"));
         return group;
