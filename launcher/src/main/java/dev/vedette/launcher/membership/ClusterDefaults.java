@@ -1,7 +1,6 @@
 package dev.vedette.launcher.membership;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.config.MetricsConfig;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -11,7 +10,6 @@ final class ClusterDefaults {
     private static final String HEARTBEAT_TIMEOUT = "hazelcast.max.no.heartbeat.seconds";
     private static final int CALL_SECONDS_MIN = 10;
     private static final int CALL_SECONDS_MAX = 60;
-    private static final int METRICS_SECONDS = 60;
 
     /** The property for the number of ports to probe on a host that is listed without a port. */
     private static final String PORTS_TO_TRY = "hazelcast.tcp.join.port.try.count";
@@ -51,11 +49,6 @@ final class ClusterDefaults {
                 config,
                 PORTS_TO_TRY,
                 Math.min(PORTS_TO_TRY_MAX, config.getNetworkConfig().getPortCount()));
-
-        MetricsConfig metrics = config.getMetricsConfig();
-        if (metrics.getCollectionFrequencySeconds() == new MetricsConfig().getCollectionFrequencySeconds()) {
-            metrics.setCollectionFrequencySeconds(METRICS_SECONDS);
-        }
 
         // A lost operation blocks the event bus until it times out. One to a dead member should last until its removal.
         int seconds = Math.clamp(heartbeatSeconds(config), CALL_SECONDS_MIN, CALL_SECONDS_MAX);
