@@ -210,7 +210,7 @@ public final class ConsoleVerticle extends VerticleBase {
                 });
     }
 
-    /** Returns false while nobody uses the console, the deployment is healthy, and no sentinel has recently reported an event. */
+    /** Returns false while the console has no user, the deployment is healthy, and no sentinel has recently reported an event. */
     private boolean isAlert(ConsoleServer http, Recorder recorder) {
         return http.isAttended()
                 || recorder.hasProblems()

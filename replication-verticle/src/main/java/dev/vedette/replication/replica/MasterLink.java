@@ -510,7 +510,7 @@ final class MasterLink implements FullSync.Link {
         }
     }
 
-    /** Returns the number of a REPLCONF CONFIRM. The master ignores a number that it has not sent on this link. */
+    /** Replies to REPLCONF CONFIRM. The master ignores a number that it has not sent on this link. */
     void confirm(long number) {
         if (state == LinkState.CONNECTED && to.fenced()) {
             socket.send(Handshake.command("REPLCONF", "CONFIRM", Long.toString(number)));

@@ -139,7 +139,7 @@ public sealed interface ToReplication {
      */
     record AckNow(long term) implements ToReplication {}
 
-    /** Sets whether this node, as a replica in quorum mode, tells its master that the voters may promote it. */
+    /** Sets whether this node, as a replica in quorum mode, sends PROMOTABLE in its ACKs. */
     record Promotable(boolean allowed) implements ToReplication {}
 
     /** Sends REPLCONF CONFIRM to the replicas of a master in quorum mode. The numbers grow, and a later request may replace this one. */

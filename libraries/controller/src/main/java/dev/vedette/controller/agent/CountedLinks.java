@@ -77,10 +77,10 @@ public final class CountedLinks {
 
     /** Records whether the voters may promote a member. */
     public void setPromotable(long clientId, boolean promotable) {
-        if (!promotable) {
-            unpromotable.add(clientId);
-        } else if (!unpromotable.isEmpty()) {
+        if (promotable) {
             unpromotable.remove(clientId);
+        } else {
+            unpromotable.add(clientId);
         }
     }
 

@@ -30,7 +30,7 @@ final class Confirmations {
         }
     }
 
-    /** The old master hears nothing of the promotion of its only in-sync replica, but can still reach it. */
+    /** The old master does not receive the map that promotes its only in-sync replica, but can still reach that replica. */
     static void promotedReplicaConfirmsNothing(Deployment deployment) {
         World world = deployment.world;
         Machine master = idleMaster(deployment);

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Bounds the offset of each key's last change, so that a read in quorum mode does not wait for writes to other keys. A change counts for every
- * key unless it has been attributed. Keys share the cells of a table, and databases are not told apart: both can only raise a bound.
+ * key unless it has been attributed. Keys share the cells of a table, and the hash ignores the database: both can only raise a bound.
  */
 public final class KeyOffsets {
 
