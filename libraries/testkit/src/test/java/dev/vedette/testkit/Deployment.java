@@ -1,6 +1,7 @@
 package dev.vedette.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -278,8 +279,15 @@ public final class Deployment implements AutoCloseable {
             if (hasWriteQuorum()) {
                 assertEquals("3", master.info("replication", "quorum_in_sync_count"));
             }
+            sentinels().forEach(Deployment::assertReplicasProbed);
             seedPorts().forEach(this::assertVoters);
         });
+    }
+
+    /** A sentinel lists a replica before it connects to it, but promotes it only after its first reply to INFO. */
+    private static void assertReplicasProbed(Node sentinel) {
+        TestClient.fieldsOfEach(sentinel.port(), "SENTINEL", "REPLICAS", MASTER)
+                .forEach(replica -> assertNotEquals("", replica.get("runid"), replica.toString()));
     }
 
     private void assertVoters(int port) {
