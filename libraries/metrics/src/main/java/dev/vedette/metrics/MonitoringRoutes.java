@@ -41,16 +41,21 @@ public final class MonitoringRoutes {
                         .onFailure(failure -> refuse(context, failure)));
         HealthChecks live = HealthChecks.create(vertx).register("event-loop", check -> check.complete(Status.OK()));
         router.get("/health/live").handler(HealthCheckHandler.createWithHealthChecks(live));
-        HealthChecks ready = HealthChecks.create(vertx)
+        addCheck(vertx, router, "ready", obstacle);
+        return router;
+    }
+
+    /** Adds {@code GET /health/NAME}, which fails with the obstacle unless that is empty. */
+    public static void addCheck(Vertx vertx, Router router, String name, Supplier<Future<String>> obstacle) {
+        HealthChecks checks = HealthChecks.create(vertx)
                 .register(
-                        "ready",
+                        name,
                         check -> obstacle.get()
                                 .map(reason -> reason.isEmpty()
                                         ? Status.OK()
                                         : Status.KO(new JsonObject().put("reason", reason)))
                                 .onComplete(check));
-        router.get("/health/ready").handler(HealthCheckHandler.createWithHealthChecks(ready));
-        return router;
+        router.get("/health/" + name).handler(HealthCheckHandler.createWithHealthChecks(checks));
     }
 
     private static void refuse(RoutingContext context, Throwable failure) {

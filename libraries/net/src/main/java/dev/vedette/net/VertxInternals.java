@@ -74,6 +74,11 @@ public final class VertxInternals {
         return ((ContextInternal) context).promise();
     }
 
+    /** Returns the factory of this instance's outgoing TCP channels. */
+    public static ChannelFactory<? extends Channel> tcpChannels(Vertx vertx) {
+        return ((VertxInternal) vertx).transport().channelFactory(false);
+    }
+
     /** Wraps the bytes without a copy. The caller still has to release them. */
     public static Buffer buffer(ByteBuf bytes) {
         return BufferInternal.buffer(bytes);

@@ -3,11 +3,9 @@ package dev.vedette.client.forward;
 import dev.vedette.client.Client;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
-import dev.vedette.client.Login;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** A subscription to all events of a sentinel. It reports only that something has happened, and its owner then polls. */
 final class EventLink {
@@ -19,17 +17,17 @@ final class EventLink {
 
     private final Client client;
     private final Endpoint endpoint;
-    private final Supplier<Login> login;
+    private final Logins logins;
     private final Runnable onEvent;
     private Future<Connection> connection = Future.failedFuture("not connected");
     private boolean subscribed;
     private long retryNanos = System.nanoTime();
 
     /** @param onEvent also runs when the subscription starts or ends, because events may be missed then */
-    EventLink(Client client, Endpoint endpoint, Supplier<Login> login, Runnable onEvent) {
+    EventLink(Client client, Endpoint endpoint, Logins logins, Runnable onEvent) {
         this.client = client;
         this.endpoint = endpoint;
-        this.login = login;
+        this.logins = logins;
         this.onEvent = onEvent;
     }
 
@@ -43,8 +41,7 @@ final class EventLink {
                 || connection.succeeded() && !connection.result().isClosed();
         if (!inUse && System.nanoTime() - retryNanos >= 0) {
             retryNanos = System.nanoTime() + RETRY_NANOS;
-            connection = client.connect(endpoint, login.get(), QueryLink.TIMEOUT_MILLIS)
-                    .onSuccess(this::subscribe);
+            connection = logins.connect(client, endpoint).onSuccess(this::subscribe);
         }
     }
 

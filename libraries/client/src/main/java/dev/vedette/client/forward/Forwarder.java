@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards TCP connections to the current master, without parsing their bytes. The public methods are thread-safe. */
@@ -39,7 +40,9 @@ public final class Forwarder {
 
     private static final long REST_POLL_MILLIS = 5000;
     private static final long REST_CHECK_MILLIS = 2500;
-    private static final String ABANDONED = "MASTERDOWN No master was available before the client closed its side";
+    private static final String ABANDONED = "no master was available before the client closed its side";
+    private static final String DENIED =
+            "DENIED The master has a loopback address, so only local clients are forwarded";
     private static final String NO_REPLY = "the master has not replied";
 
     private final Vertx vertx;
@@ -48,6 +51,7 @@ public final class Forwarder {
     private final System.Logger log;
     private final Client queries;
     private final Client sockets;
+    private final MasterSockets masterSockets;
     private final MasterWatch watch;
     private final List<NetServer> listeners = new ArrayList<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
@@ -82,6 +86,7 @@ public final class Forwarder {
         ClientOptions plain =
                 ClientOptions.connectingWithin(QueryLink.TIMEOUT_MILLIS).withKeepAlive();
         sockets = new Client(vertx, plain);
+        masterSockets = new MasterSockets(loop, sockets);
         queries = new Client(vertx, plain.withEncryption(options::encryption));
         watch = new MasterWatch(queries, options, log, this::switchTo, this::alert);
         loop.runOnContext(_ -> tick());
@@ -107,6 +112,20 @@ public final class Forwarder {
         return obstacle;
     }
 
+    /** Returns why the forwarder cannot serve new clients now, or could not follow a failover. Otherwise returns an empty string. */
+    public String notReadyReason() {
+        RoleCheck current = master;
+        return Stream.of(obstacle, current == null ? "" : current.refusal(), watch.problem())
+                .filter(reason -> !reason.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Replaces the configured sentinels. A former one is dropped once it fails and no other sentinel lists it. */
+    public void useSentinels(List<Endpoint> sentinels) {
+        loop.runOnContext(_ -> watch.configure(sentinels));
+    }
+
     /** Returns the statistics as lines of INFO. */
     public String info() {
         return "forwarder_master:" + Objects.toString(master(), "")
@@ -122,7 +141,7 @@ public final class Forwarder {
     public Future<Void> close() {
         return onLoop(() -> {
             closing = true;
-            List.copyOf(waiting).forEach(relay -> reject(relay, "MASTERDOWN The forwarder is shutting down"));
+            List.copyOf(waiting).forEach(relay -> reject(relay, "it is shutting down"));
             relays.forEach(Relay::retire);
             vertx.setTimer(CLOSE_MILLIS, _ -> relays.forEach(Relay::abort));
             return Future.join(relays.stream().map(Relay::closed).toList())
@@ -157,7 +176,7 @@ public final class Forwarder {
         String cause = obstacle.isEmpty() ? NO_REPLY : obstacle;
         for (Relay relay : waiting) {
             if (relay.ageMillis() > options.waitMillis()) {
-                reject(relay, "MASTERDOWN No master was available for " + options.waitMillis() + " ms: " + cause);
+                reject(relay, "no master was available for " + options.waitMillis() + " ms: " + cause);
             }
         }
         rejectAbandoned();
@@ -219,8 +238,11 @@ public final class Forwarder {
     private void switchTo(Endpoint address) {
         log.log(Level.INFO, "Forwarding to the master " + address);
         RoleCheck former = master;
-        QueryLink link = new QueryLink(queries, address, options.serverLogin());
-        link.onEnd(this::alert);
+        QueryLink link = new QueryLink(queries, address, Logins.ofServers(options));
+        link.onEnd(() -> {
+            masterSockets.forgetAddresses();
+            alert();
+        });
         master = new RoleCheck(link, log);
         wake();
         obstacle = NO_REPLY;
@@ -250,7 +272,8 @@ public final class Forwarder {
         RoleCheck target = master;
         while (target != null && obstacle.isEmpty() && !queue.isEmpty()) {
             Relay relay = queue.removeFirst();
-            sockets.openSocket(target.endpoint())
+            masterSockets
+                    .open(target.endpoint())
                     .onFailure(_ -> retry(relay, target, "the master accepts no connection"))
                     .onSuccess(socket -> connect(relay, target, new RelayEnd(socket, stalls, RelayEnd::close)));
         }
@@ -265,7 +288,8 @@ public final class Forwarder {
                 retry(relay, target, problem);
             } else if (denied) {
                 server.close();
-                reject(relay, "DENIED The master has a loopback address, so only local clients are forwarded");
+                count(rejected, DENIED);
+                relay.refuse(DENIED);
             } else {
                 relay.connect(server);
             }
@@ -279,11 +303,11 @@ public final class Forwarder {
         }
     }
 
-    private void reject(Relay relay, String error) {
+    private void reject(Relay relay, String cause) {
         waiting.remove(relay);
         queue.remove(relay);
-        count(rejected, error);
-        relay.refuse(error);
+        count(rejected, cause);
+        relay.hangUp();
     }
 
     private void count(LongAdder closedClients, String cause) {

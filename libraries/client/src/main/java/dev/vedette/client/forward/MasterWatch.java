@@ -52,7 +52,9 @@ final class MasterWatch {
     private final Consumer<Endpoint> onSwitch;
     private final Runnable onEvent;
     private final Map<Endpoint, Sentinel> sentinels = new LinkedHashMap<>();
+    private List<Endpoint> configured = List.of();
     private @Nullable View current;
+    private volatile String problem = "";
 
     MasterWatch(
             Client client, ForwarderOptions options, System.Logger log, Consumer<Endpoint> onSwitch, Runnable onEvent) {
@@ -61,7 +63,17 @@ final class MasterWatch {
         this.options = options;
         this.log = log;
         this.onSwitch = onSwitch;
-        options.sentinels().forEach(this::add);
+        configure(options.sentinels());
+    }
+
+    void configure(List<Endpoint> addresses) {
+        configured = addresses;
+        addresses.forEach(this::add);
+    }
+
+    /** Returns why no sentinel can name the master, or an empty string. Thread-safe. */
+    String problem() {
+        return problem;
     }
 
     private void add(Endpoint address) {
@@ -69,8 +81,8 @@ final class MasterWatch {
             sentinels.computeIfAbsent(
                     address,
                     _ -> new Sentinel(
-                            new QueryLink(client, address, options.sentinelLogin()),
-                            new EventLink(client, address, options.sentinelLogin(), onEvent)));
+                            new QueryLink(client, address, Logins.ofSentinels(options)),
+                            new EventLink(client, address, Logins.ofSentinels(options), onEvent)));
         }
     }
 
@@ -108,6 +120,9 @@ final class MasterWatch {
                 sentinel.events.close(); // it may be just as dead, and no command would show that
             }
             sentinel.failures = result.succeeded() ? 0 : sentinel.failures + 1;
+            problem = sentinels.values().stream().allMatch(each -> each.failures > 0) && result.failed()
+                    ? "no sentinel names the master: " + result.cause().getMessage()
+                    : "";
             if (sentinel.failures == LOGGED_FAILURE) {
                 log.log(
                         Level.INFO,
@@ -144,9 +159,7 @@ final class MasterWatch {
                 .map(fields -> endpoint(fields.get("ip"), fields.get("port")))
                 .toList();
         Map.copyOf(sentinels).forEach((address, sentinel) -> {
-            if (sentinel.failures > 0
-                    && !listed.contains(address)
-                    && !options.sentinels().contains(address)) {
+            if (sentinel.failures > 0 && !listed.contains(address) && !configured.contains(address)) {
                 sentinels.remove(address);
                 sentinel.link.close();
                 sentinel.events.close();

@@ -3,13 +3,11 @@ package dev.vedette.client.forward;
 import dev.vedette.client.Client;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
-import dev.vedette.client.Login;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** A connection to a sentinel or a master that reconnects on demand. It runs one query at a time. */
 final class QueryLink {
@@ -18,15 +16,15 @@ final class QueryLink {
 
     private final Client client;
     private final Endpoint endpoint;
-    private final Supplier<Login> login;
+    private final Logins logins;
     private Future<Connection> connection = Future.failedFuture("not connected");
     private boolean closed;
     private Runnable onEnd = () -> {};
 
-    QueryLink(Client client, Endpoint endpoint, Supplier<Login> login) {
+    QueryLink(Client client, Endpoint endpoint, Logins logins) {
         this.client = client;
         this.endpoint = endpoint;
-        this.login = login;
+        this.logins = logins;
     }
 
     Endpoint endpoint() {
@@ -40,10 +38,18 @@ final class QueryLink {
 
     Future<List<Reply>> query(List<List<String>> commands) {
         if (!closed && (!connection.succeeded() || connection.result().isClosed())) {
-            connection = client.connect(endpoint, login.get(), TIMEOUT_MILLIS)
+            connection = logins.connect(client, endpoint)
                     .onSuccess(open -> open.ended().onComplete(_ -> onEnd.run()));
         }
-        return connection.compose(open -> open.within(TIMEOUT_MILLIS, send(open, commands)));
+        return connection.compose(open -> open.within(TIMEOUT_MILLIS, send(open, commands))
+                .andThen(replies -> {
+                    // The next connection may have a password.
+                    if (replies.succeeded()
+                            && replies.result().getFirst() instanceof Reply.Error(String error)
+                            && error.startsWith("NOAUTH")) {
+                        open.close();
+                    }
+                }));
     }
 
     /** A server that is full or in protected mode sends one error and disconnects. That error is the reply to each command. */

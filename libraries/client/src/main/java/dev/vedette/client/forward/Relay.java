@@ -1,5 +1,6 @@
 package dev.vedette.client.forward;
 
+import dev.vedette.net.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetSocket;
@@ -19,7 +20,7 @@ final class Relay {
     private @Nullable RelayEnd master;
 
     Relay(NetSocket socket, Stalls stalls) {
-        client = new RelayEnd(socket, stalls, _ -> passOnEnd());
+        client = new RelayEnd(VertxInternals.channel(socket), stalls, _ -> passOnEnd());
         client.onClose(() -> {
             if (master == null) {
                 closed.complete();
@@ -72,6 +73,11 @@ final class Relay {
 
     void refuse(String error) {
         client.finish("-" + error + "\r\n");
+    }
+
+    /** Closes without a reply. Celery and other clients retry after that, but take an error reply to AUTH for final. */
+    void hangUp() {
+        client.finish("");
     }
 
     /** If there is a master, forwards no further commands to it, and closes after its last replies. */

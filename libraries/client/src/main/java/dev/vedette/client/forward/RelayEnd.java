@@ -1,10 +1,10 @@
 package dev.vedette.client.forward;
 
 import dev.vedette.net.KeepAlive;
-import dev.vedette.net.VertxInternals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -14,7 +14,6 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
-import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -59,10 +58,10 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     /** When the first bytes were sent that the peer has not answered, or 0. */
     private long unansweredNanos;
 
-    RelayEnd(NetSocket socket, Stalls stalls, Consumer<RelayEnd> onInputEnd) {
+    RelayEnd(Channel socket, Stalls stalls, Consumer<RelayEnd> onInputEnd) {
         this.stalls = stalls;
         this.onInputEnd = onInputEnd;
-        channel = (DuplexChannel) VertxInternals.channel(socket);
+        channel = (DuplexChannel) socket;
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         // A peer that refuses further bytes may still have commands or replies in transit.
         channel.config().setAutoClose(false);
@@ -71,6 +70,7 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         KeepAlive.set(channel, KEEPALIVE_SECONDS);
         pipeline = channel.pipeline().addFirst(this).firstContext();
         onClose(this::resume);
+        resume();
     }
 
     DuplexChannel channel() {

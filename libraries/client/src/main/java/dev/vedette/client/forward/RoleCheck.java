@@ -7,6 +7,7 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the server which the sentinels name is a master now, because they learn of a change after its clients do. */
@@ -16,11 +17,14 @@ final class RoleCheck {
 
     private static final List<List<String>> COMMANDS = List.of(List.of("INFO", "replication"), List.of("PING"));
 
+    /** These causes of a blocked quorum need an operator's commands, or still allow reads, so clients are admitted. */
+    private static final Set<String> IMPAIRMENTS = Set.of("disk_error", "out_of_memory", "busy_script");
+
     private final QueryLink link;
     private final System.Logger log;
     private Future<String> running = Future.succeededFuture("");
     private @Nullable Future<String> next;
-    private boolean warned;
+    private volatile String refusal = "";
     private boolean inQuorumMode;
 
     RoleCheck(QueryLink link, System.Logger log) {
@@ -51,21 +55,33 @@ final class RoleCheck {
         return inQuorumMode;
     }
 
+    /** Returns why the last check could not read the role, or an empty string. Thread-safe. */
+    String refusal() {
+        return refusal;
+    }
+
     private Future<String> query() {
         return link.query(COMMANDS)
-                .map(replies -> obstacle(replies.get(0), replies.get(1)))
+                .compose(replies -> obstacle(replies.get(0), replies.get(1)))
                 .otherwise(cause -> cause instanceof Login.RejectedException
                         ? unchecked(cause.getMessage())
                         : "the master is unreachable");
     }
 
-    private String obstacle(Reply info, Reply ping) {
+    private Future<String> obstacle(Reply info, Reply ping) {
         if (ping instanceof Reply.Error(String error) && error.startsWith("LOADING")) {
-            return "the master is loading its data";
-        } else if (info.isError()) {
-            return unchecked(info.text());
+            return Future.succeededFuture("the master is loading its data");
+        } else if (!(info instanceof Reply.Error(String error))) {
+            refusal = "";
+            return Future.succeededFuture(obstacle(InfoFields.parse(String.valueOf(info.text()))));
+        } else if (error.startsWith("NOPERM") || error.startsWith("ERR unknown command")) {
+            return roleFromHello(error);
+        } else {
+            return Future.succeededFuture(error.startsWith("BUSY") ? "" : unchecked(error));
         }
-        InfoFields fields = InfoFields.parse(String.valueOf(info.text()));
+    }
+
+    private String obstacle(InfoFields fields) {
         if (!fields.text("role").equals("master")) {
             return DEMOTED;
         } else if (fields.text("master_failover_state").equals("waiting-for-sync")) {
@@ -73,20 +89,34 @@ final class RoleCheck {
         }
         String quorum = fields.text("quorum_status");
         inQuorumMode = quorum.equals("ok");
-        boolean tooFew = fields.number("quorum_in_sync_count", 0) < fields.number("quorum_min_in_sync", 0);
-        return quorum.equals("waiting") || quorum.equals("blocked") && tooFew
+        return quorum.equals("waiting")
+                        || quorum.equals("blocked") && !IMPAIRMENTS.contains(fields.text("quorum_blocked_reason"))
                 ? "the master is waiting for its quorum"
                 : "";
     }
 
+    /** HELLO needs no permission. It shows the role, but not the quorum. */
+    private Future<String> roleFromHello(String infoError) {
+        inQuorumMode = false;
+        return link.query(List.of(List.of("HELLO"))).map(replies -> {
+            String role = replies.getFirst().fields().get("role");
+            if (role == null) {
+                return unchecked(infoError);
+            }
+            refusal = "";
+            return role.equals("master") ? "" : DEMOTED;
+        });
+    }
+
     private String unchecked(@Nullable String error) {
-        if (!warned) {
-            warned = true;
+        inQuorumMode = false;
+        if (refusal.isEmpty()) {
             log.log(
                     Level.WARNING,
                     "Cannot check the role of " + endpoint() + ", so clients may get READONLY during a failover: "
                             + error);
         }
+        refusal = "the role of " + endpoint() + " cannot be checked: " + error;
         return "";
     }
 
