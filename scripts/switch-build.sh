@@ -16,8 +16,11 @@ for build in dist/builds/*; do
   [ "$build/lib" -ef dist/lib ] || vedette_in_use "$build" || rm -rf "$build" || echo "Warning: cannot delete $PWD/$build." >&2
 done
 
+# For --version and INFO. The file is empty for sources without a repository of their own.
+{ [ ! -e "$vedette_home/.git" ] || git describe --always --dirty --abbrev=8 --exclude='*' 2> /dev/null || true; } > staged/lib/commit
+
 # An unchanged build keeps its AOT caches.
-if [ ! -h dist/lib ] || ! diff -r -x aot staged/lib dist/lib/ > /dev/null 2>&1; then
+if [ ! -h dist/lib ] || ! diff -r -x aot -x commit staged/lib dist/lib/ > /dev/null 2>&1; then
   build=builds/$(date -u +%Y%m%d-%H%M%S)-$$
   mkdir -p staged/copy staged/switch
   cp -R staged/lib staged/copy
@@ -32,5 +35,6 @@ if [ ! -h dist/lib ] || ! diff -r -x aot staged/lib dist/lib/ > /dev/null 2>&1; 
   mv -f staged/switch/lib dist/
   rm -rf staged/switch
 fi
+cp staged/lib/commit dist/lib/
 # bin/ compares the sources with this file, because a jar whose content is unchanged keeps its time.
 touch up-to-date

@@ -14,6 +14,7 @@ import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.quorum.Environment;
 import dev.vedette.sentinel.quorum.QuorumGroups;
+import dev.vedette.sentinel.serve.HostProcess;
 import dev.vedette.sentinel.serve.SentinelServer;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;
@@ -23,7 +24,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and wires the components of a deployed sentinel. The verticle's event loop owns all of them. */
@@ -45,11 +45,7 @@ final class RunningSentinel {
 
     /** @param encryption the TLS setup, or null if TLS is off */
     RunningSentinel(
-            Vertx vertx,
-            SentinelOptions options,
-            @Nullable Encryption encryption,
-            Supplier<String> moreInfo,
-            Logger log) {
+            Vertx vertx, SentinelOptions options, @Nullable Encryption encryption, HostProcess host, Logger log) {
         RuntimeState known = new RuntimeState(options.config(), FailureClock.of(vertx.getOrCreateContext()));
         Reports reports = new Reports(log);
         this.options = options;
@@ -93,7 +89,7 @@ final class RunningSentinel {
         FailoverRisks risks = new FailoverRisks(new AccessProbe(links, credentials), log);
         SentinelServer clients = new SentinelServer(
                 vertx,
-                new ServerView(known, decider, links, risks, hosts, scripts, quorum, moreInfo, options.exit()),
+                new ServerView(known, decider, links, risks, hosts, scripts, quorum, host, options.exit()),
                 options.executable(),
                 options.configFile().toString(),
                 options.version(),
@@ -147,6 +143,10 @@ final class RunningSentinel {
 
     Future<Void> join(Context context, Vertx clustered, HazelcastInstance hazelcast) {
         return participant.join(context, clustered, hazelcast, hosts);
+    }
+
+    SentinelControl control(Context context) {
+        return new SentinelControl(context, runtime, decider, quorum, server.acl());
     }
 
     Future<Void> stop() {

@@ -1,6 +1,7 @@
 package dev.vedette.sentinel;
 
 import com.hazelcast.core.HazelcastInstance;
+import dev.vedette.sentinel.serve.HostProcess;
 import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
@@ -10,7 +11,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.nio.file.Files;
-import java.util.function.Supplier;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public final class SentinelVerticle extends VerticleBase {
 
     private final SentinelOptions options;
     private final Logger log;
-    private final Supplier<String> moreInfo;
+    private final HostProcess host;
     private volatile @Nullable RunningSentinel running;
 
     /**
@@ -37,13 +38,12 @@ public final class SentinelVerticle extends VerticleBase {
      *     warning
      */
     public SentinelVerticle(SentinelOptions options, Logger log) {
-        this(options, log, () -> "");
+        this(options, log, HostProcess.NONE);
     }
 
-    /** @param moreInfo returns further lines for {@code INFO sentinel}, from the rest of the process */
     @ApiStatus.Internal
-    public SentinelVerticle(SentinelOptions options, Logger log, Supplier<String> moreInfo) {
-        this.moreInfo = moreInfo;
+    public SentinelVerticle(SentinelOptions options, Logger log, HostProcess host) {
+        this.host = host;
         this.options = options;
         this.log = log;
     }
@@ -65,7 +65,7 @@ public final class SentinelVerticle extends VerticleBase {
             log.log(Logger.Level.INFO, "TLS connections are encrypted by " + encryption.library());
             CertificateWatch.start(vertx, encryption, options.config().tlsReloadSeconds(), log);
         }
-        RunningSentinel fresh = new RunningSentinel(vertx, options, encryption, moreInfo, log);
+        RunningSentinel fresh = new RunningSentinel(vertx, options, encryption, host, log);
         running = fresh;
         return fresh.start();
     }
@@ -92,6 +92,12 @@ public final class SentinelVerticle extends VerticleBase {
         Promise<Void> joined = Promise.promise();
         context.runOnContext(v -> deployed.join(context, clustered, hazelcast).onComplete(joined));
         return joined.future();
+    }
+
+    /** Returns this sentinel for the rest of its process. Call it after the deployment. */
+    @ApiStatus.Internal
+    public SentinelControl control() {
+        return Objects.requireNonNull(running, "not deployed").control(context);
     }
 
     /** Returns the client port: the plain port, or the TLS port if the plain port is disabled. */

@@ -14,6 +14,7 @@ import dev.vedette.sentinel.observe.FailoverRisks;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.quorum.QuorumGroups;
+import dev.vedette.sentinel.serve.HostProcess;
 import dev.vedette.sentinel.serve.SentinelAccess;
 import dev.vedette.syntax.BytePath;
 import io.vertx.core.Future;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 
 /** Gives the RESP server access to the running sentinel. */
 record ServerView(
@@ -34,7 +34,7 @@ record ServerView(
         HostResolver hosts,
         NotificationScripts runningScripts,
         QuorumGroups quorum,
-        Supplier<String> moreInfo,
+        HostProcess host,
         IntConsumer end)
         implements SentinelAccess {
 

@@ -140,6 +140,8 @@ public final class StoreServer {
     /** The node's end of the control plane of quorum mode and cluster mode. */
     public final ControlAgent control;
 
+    final ControlledStore controlled;
+
     /** Null outside cluster mode. */
     public final @Nullable ClusterMode cluster;
 
@@ -276,7 +278,7 @@ public final class StoreServer {
                 records,
                 fromMaster,
                 new TailClient(config, commands, environment.replicationPeers()));
-        ControlledStore controlled = new ControlledStore(
+        controlled = new ControlledStore(
                 instance,
                 dataset,
                 clients,

@@ -1,5 +1,7 @@
 package dev.vedette.store;
 
+import dev.vedette.acl.Acl;
+import dev.vedette.acl.ManagedUsers;
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
@@ -50,6 +52,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +81,7 @@ public final class StoreVerticle extends VerticleBase {
     private @Nullable MessageConsumer<ToStore> consumer;
     private @Nullable Promise<Void> shutdownAsked;
     private volatile BooleanSupplier dataInUse = () -> false;
+    private volatile ManagedUsers managedUsers = ManagedUsers.NONE;
 
     /**
      * @param node the event-bus addresses of this node
@@ -119,6 +123,10 @@ public final class StoreVerticle extends VerticleBase {
         } catch (FatalConfigException e) {
             return Future.failedFuture(e);
         }
+        made.users
+                .acl()
+                .manage(managedUsers)
+                .forEach(error -> log.log(Level.WARNING, "Cannot apply the group's " + error));
         made.memory.onOutOfMemory(process::outOfMemory);
         server = made;
         // The replication verticle was deployed before the TLS settings were loaded.
@@ -476,6 +484,36 @@ public final class StoreVerticle extends VerticleBase {
         return onLoop(
                 Session::trust,
                 commands.stream().map(words -> Args.of(ByteText.bytes(words))).toList());
+    }
+
+    /** Sets the users that apply before the first client connects. Call it before the deployment. */
+    @ApiStatus.Internal
+    public void startWith(ManagedUsers users) {
+        managedUsers = users;
+    }
+
+    /** Runs an action on the ACL users, on the event loop. Thread-safe. */
+    @ApiStatus.Internal
+    public <T> Future<T> withUsers(Function<Acl, T> action) {
+        return onLoop(running -> action.apply(running.users.acl()));
+    }
+
+    /** Makes a replica that is about to stop leave the in-sync set, or with false, lets it return. Thread-safe. */
+    @ApiStatus.Internal
+    public Future<Void> setLeaving(boolean leaving) {
+        return onLoop(running -> {
+                    running.controlled.setLeaving(leaving);
+                    return leaving;
+                })
+                .mapEmpty();
+    }
+
+    private <T> Future<T> onLoop(Function<StoreServer, T> action) {
+        if (context == null || server == null) {
+            return Future.failedFuture("the server is starting");
+        }
+        return Future.future(result -> context.runOnContext(
+                _ -> Future.succeededFuture(server()).map(action).onComplete(result)));
     }
 
     private Future<Buffer> onLoop(Consumer<Session> welcome, List<Args> commands) {

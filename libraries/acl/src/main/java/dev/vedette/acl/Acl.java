@@ -1,6 +1,7 @@
 package dev.vedette.acl;
 
 import dev.vedette.commands.CommandTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +29,9 @@ public final class Acl {
     private final Map<String, User> users = new TreeMap<>();
     private final User defaultUser;
     private UserLines lines = new UserLines();
+    private @Nullable User member;
+    /** The rules of the {@link ManagedUsers}, which ACL LOAD restores. */
+    private final Map<String, String> managedRules = new TreeMap<>();
     /** The approximate heap size of all users. */
     private long userBytes;
 
@@ -120,7 +124,7 @@ public final class Acl {
                 .toList();
     }
 
-    /** Like {@link #describe}, for the users that belong in the configuration file: none if an ACL file is used. */
+    /** Like {@link #describe()}, for the users that belong in the configuration file: none if an ACL file is used. */
     public List<String> describeForRewrite() {
         return hasFile() ? List.of() : lines.describe(users);
     }
@@ -136,6 +140,12 @@ public final class Acl {
         return users.get(name);
     }
 
+    /** Like {@link #find}, and also returns {@link ManagedUsers#MEMBER}. */
+    @Nullable
+    User findForLogin(String name) {
+        return member != null && name.equals(ManagedUsers.MEMBER) ? member : find(name);
+    }
+
     /** Returns all user names, sorted. */
     List<String> names() {
         return List.copyOf(users.keySet());
@@ -147,7 +157,7 @@ public final class Acl {
      * @param command the name of the command that carried the password, as the client spelled it
      */
     public boolean login(AclClient client, String command, String name, byte[] password) {
-        User user = find(name);
+        User user = findForLogin(name);
         if (user == null || !user.acceptsPassword(password)) {
             record(client, new SecurityLog.Violation(Denial.Reason.AUTH, contextOf(client), command, name));
             return false;
@@ -231,20 +241,79 @@ public final class Acl {
      */
     @Nullable
     String change(AclClient caller, String name, List<String> words) {
+        User user = find(name);
+        User draft = user == null ? newUser(name) : user.draft();
+        String error = applyAll(draft, words);
+        if (error == null) {
+            update(caller, draft);
+        }
+        return error;
+    }
+
+    /** Returns an error message, after which the draft must be discarded, or null. */
+    private static @Nullable String applyAll(User draft, List<String> words) {
         List<String> rules = AclRule.join(words);
         if (rules == null) {
             return "Unmatched parenthesis in acl selector starting at '" + AclRule.unclosed(words) + "'.";
         }
-        User user = find(name);
-        User draft = user == null ? newUser(name) : user.draft();
         for (String rule : rules) {
             RuleError error = draft.apply(rule);
             if (error != null) {
                 return "Error in ACL SETUSER modifier '" + rule + "': " + error.text();
             }
         }
-        update(caller, draft);
         return null;
+    }
+
+    /** Returns the rules that reproduce a user, or an empty text if it does not exist. */
+    public String describe(String name) {
+        User user = find(name);
+        return user == null ? "" : user.describe();
+    }
+
+    /**
+     * Returns the description that a user would have after ACL SETUSER, and changes nothing.
+     *
+     * @param description the user's rules before, from {@link #describe(String)}
+     * @throws IllegalArgumentException if a rule is invalid
+     */
+    public String preview(String name, String description, List<String> words) {
+        User draft = newUser(name);
+        String error = applyAll(draft, List.of(description.split(" ", -1)));
+        error = error == null ? applyAll(draft, words) : error;
+        if (error != null) {
+            throw new IllegalArgumentException(error);
+        }
+        return draft.describe();
+    }
+
+    /** Creates, replaces and deletes these users. Returns a message for each one that is invalid here, and so stays unchanged. */
+    public List<String> manage(ManagedUsers managed) {
+        if (member == null && !managed.memberPasswords().isEmpty()) {
+            member = newUser(ManagedUsers.MEMBER);
+            for (String rule : List.of("+@all", "~*", "&*", "on")) {
+                member.apply(rule);
+            }
+            for (String password : managed.memberPasswords()) {
+                member.apply(">" + password);
+            }
+        }
+        List<String> errors = new ArrayList<>();
+        managed.rules().forEach((name, description) -> {
+            User draft = newUser(name);
+            String error = applyAll(draft, List.of(description.split(" ", -1)));
+            if (error != null) {
+                errors.add("user " + name + ": " + error);
+                return;
+            }
+            managedRules.put(name, description);
+            if (!description.isEmpty()) {
+                update(null, draft);
+            } else if (!name.equals(DEFAULT)) {
+                remove(null, name);
+            }
+        });
+        return errors;
     }
 
     /** Adds a user or replaces its rules, and disconnects its clients whose subscriptions are no longer allowed. */
@@ -256,11 +325,9 @@ public final class Acl {
         }
 
         user.copyFrom(draft);
-        if (caller != null) {
-            for (AclClient client : host.clients()) {
-                if (client.user() == user && !user.allowsSubscriptions(client)) {
-                    client.disconnect(caller);
-                }
+        for (AclClient client : host.clients()) {
+            if (client.user() == user && !user.allowsSubscriptions(client)) {
+                client.disconnect(caller);
             }
         }
     }
@@ -269,7 +336,7 @@ public final class Acl {
     boolean remove(@Nullable AclClient caller, String name) {
         User user = users.remove(name);
         userBytes -= user == null ? 0 : user.heapBytes();
-        if (user != null && caller != null) {
+        if (user != null) {
             for (AclClient client : host.clients()) {
                 if (client.user() == user) {
                     client.setUser(defaultUser, false);
@@ -289,11 +356,14 @@ public final class Acl {
      */
     void replaceAll(Map<String, User> read, @Nullable AclClient caller) {
         for (String name : names()) {
-            if (!read.containsKey(name)) {
+            if (!read.containsKey(name) && !managedRules.containsKey(name)) {
                 remove(caller, name);
             }
         }
-        read.values().forEach(user -> update(caller, user));
+        read.values().stream()
+                .filter(user -> !managedRules.containsKey(user.name()))
+                .forEach(user -> update(caller, user));
+        manage(new ManagedUsers(List.of(), managedRules));
         warnIfRequirepassIsIgnored();
     }
 }

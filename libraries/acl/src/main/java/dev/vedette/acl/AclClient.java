@@ -30,6 +30,6 @@ public interface AclClient {
     /** Returns the client's line in CLIENT LIST. */
     String describe();
 
-    /** Disconnects this client on behalf of {@code caller}. A client that disconnects itself receives its reply first. */
-    void disconnect(AclClient caller);
+    /** Disconnects this client on behalf of {@code caller}, if there is one. A client that disconnects itself receives its reply first. */
+    void disconnect(@Nullable AclClient caller);
 }

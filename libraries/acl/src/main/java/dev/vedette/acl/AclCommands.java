@@ -233,7 +233,7 @@ public final class AclCommands {
     }
 
     private Reply dryRun(AclClient client, Args args) {
-        User user = acl.find(args.latin(2));
+        User user = acl.findForLogin(args.latin(2));
         if (user == null) {
             return error("User '" + args.latin(2) + "' not found");
         }

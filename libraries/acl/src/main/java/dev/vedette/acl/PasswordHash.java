@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 
 /** Hashes ACL passwords: SHA-256, written as 64 lowercase hexadecimal digits. */
-final class PasswordHash {
+public final class PasswordHash {
 
     private static final int LENGTH = 64;
 

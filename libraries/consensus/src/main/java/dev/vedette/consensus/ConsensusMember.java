@@ -183,6 +183,16 @@ public final class ConsensusMember implements Log {
                 .mapEmpty();
     }
 
+    /** Passes the leadership to another voter, so that stopping this one causes no election. Does nothing on a follower. */
+    public Future<Void> resign() {
+        RaftReplica replica = lifecycle.state().replica();
+        return replica == null || status.role() != Role.LEADER
+                ? Future.succeededFuture()
+                : workers.await(replica::transferLeadership)
+                        .andThen(_ -> refresh())
+                        .mapEmpty();
+    }
+
     @Override
     public Future<Void> leave() {
         String id = self().id();

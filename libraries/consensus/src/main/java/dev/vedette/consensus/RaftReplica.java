@@ -297,7 +297,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
             throw new ConsensusException("the last voter cannot be removed");
         }
         if (server.getId().toString().equals(removeId) && current.size() > 1) {
-            return handOver(server.getId().toString());
+            return handOver();
         }
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
@@ -315,17 +315,25 @@ final class RaftReplica implements CarrierRpc.Candidate {
      * Makes another voter the leader, and then fails, so that the request is sent there. A leader that removes itself closes Ratis while it holds the lock
      * that concurrent requests wait for, which deadlocks.
      */
-    private CompletableFuture<Buffer> handOver(String selfId) throws IOException {
+    private CompletableFuture<Buffer> handOver() throws IOException {
+        return transferLeadership().handle((_, _) -> {
+            throw new ConsensusException("it must hand over its leadership first");
+        });
+    }
+
+    /** Makes the other voter that has replied last the leader, without an election timeout. */
+    CompletableFuture<Buffer> transferLeadership() throws IOException {
         String successor = voters().stream()
                 .map(Voter::id)
-                .filter(id -> !id.equals(selfId))
+                .filter(id -> !id.equals(server.getId().toString()))
                 .min(Comparator.comparingLong(transport::sinceLastReplyMs))
-                .orElseThrow();
+                .orElseThrow(() -> new ConsensusException("there is no other voter"));
         RaftPeerId next = RaftPeerId.valueOf(successor);
         var request = new TransferLeadershipRequest(
                 clientId, server.getId(), group, callIds.incrementAndGet(), next, 2 * timeout.millis());
-        return server.transferLeadershipAsync(request).thenApply(_ -> {
-            throw new ConsensusException("it must hand over its leadership first");
+        return server.transferLeadershipAsync(request).thenApply(reply -> {
+            succeeded(reply);
+            return Buffer.buffer();
         });
     }
 

@@ -100,6 +100,38 @@ final class Commands {
         t.reply(event.requestId(), new Outcome.Count(count));
     }
 
+    static void removeHost(StepContext t, Event.HostRemoved event) {
+        Master master = t.master(event.name());
+        if (master == null) {
+            t.reply(event.requestId(), NO_SUCH_MASTER);
+            return;
+        }
+        Peer peer = t.state.peers().get(event.sentinel());
+        Replica replica = event.server() == null ? null : master.replicas().get(event.server());
+        if (master.failover().inProgress() || master.node().address().equals(event.server())) {
+            t.reply(event.requestId(), new Outcome.Failed("The failover from that host has not finished"));
+            return;
+        } else if ((peer != null && peer.link().connected())
+                || (replica != null && replica.node().link().connected())) {
+            t.reply(event.requestId(), new Outcome.Failed("That host is still running"));
+            return;
+        }
+        master = replica == null ? master : Discovery.forget(t, master, replica);
+        KnownSentinel sentinel = master.sentinels().get(event.sentinel());
+        if (sentinel != null) {
+            t.report(Level.NOTICE, "-sentinel", master, t.name(master, sentinel));
+            master = master.with(master.sentinels().without(event.sentinel()));
+            // The quorum of a larger group could be out of reach after one more failure.
+            int majority = (master.sentinels().size() + 1) / 2 + 1;
+            master = master.with(master.settings()
+                    .with(new Setting.Quorum(Math.min(master.settings().quorum(), majority))));
+        }
+        t.put(master);
+        Hellos.prunePeers(t);
+        t.save();
+        t.reply(event.requestId(), OK);
+    }
+
     static void failover(StepContext t, Event.FailoverRequested event) {
         Master master = t.master(event.name());
         QuorumView view = master == null ? null : master.quorum();

@@ -182,6 +182,19 @@ public sealed interface Event {
         }
     }
 
+    /**
+     * Removes the sentinel and the replica of a host that has left the group. Unlike {@link Reset}, it keeps the other members.
+     *
+     * @param sentinel its run ID
+     * @param server null if the host has none
+     */
+    record HostRemoved(
+            Moment at,
+            long requestId,
+            String name,
+            String sentinel,
+            @Nullable Address server) implements Event {}
+
     /** A SENTINEL FAILOVER command. See {@link Failover#coordinated} and {@link Failover#targets}. */
     record FailoverRequested(Moment at, long requestId, String name, boolean coordinated, List<Address> targets)
             implements Event {

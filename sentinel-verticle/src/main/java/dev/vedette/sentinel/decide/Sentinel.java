@@ -81,6 +81,7 @@ public final class Sentinel {
                 reevaluate(t, e.name());
             }
             case Event.Reset e -> Commands.reset(t, e);
+            case Event.HostRemoved e -> Commands.removeHost(t, e);
             case Event.FailoverRequested e -> {
                 Commands.failover(t, e);
                 reevaluate(t, e.name());

@@ -213,6 +213,10 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
         return new GroupStatus(mode).describe(views.master().quorum() != null, onBus);
     }
 
+    Future<Void> resign() {
+        return member.resign();
+    }
+
     /** Stops voting. All files stay. */
     Future<Void> close() {
         loop.stop();

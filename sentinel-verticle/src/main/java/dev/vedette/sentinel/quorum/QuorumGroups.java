@@ -12,6 +12,7 @@ import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.topology.ClusterMap;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -168,6 +169,33 @@ public final class QuorumGroups {
                                         address,
                                         new HostPort(server.host(), server.portFor(environment.encryption() != null)))
                                 || address.equals(group.views.locate(server))));
+    }
+
+    /** Removes the voter and the server of a stopped host, if they are listed. */
+    public Future<String> forgetHost(Master master, HostPort sentinel, HostPort server) {
+        boolean tls = environment.encryption() != null;
+        return command(
+                master,
+                group -> group.mode.commands.forgetHost(
+                        sentinel::matches, listed -> server.matches(new HostPort(listed.host(), listed.portFor(tls)))));
+    }
+
+    /** Returns the definitions in the master's map, or null if it has no map. */
+    public @Nullable Map<String, String> definitions(Master master) {
+        QuorumGroup group = groups.get(master.name());
+        ClusterMap map = group == null ? null : group.mode.map();
+        return map == null ? null : map.definitions().entries();
+    }
+
+    /** See {@link GroupCommands#define}. */
+    public Future<String> define(Master master, Map<String, String> expected, Map<String, String> changed) {
+        return command(master, group -> group.mode.commands.define(expected, changed));
+    }
+
+    /** Passes on the leadership of every Raft group that this sentinel leads. */
+    public Future<Void> resign() {
+        return Future.all(groups.values().stream().map(QuorumGroup::resign).toList())
+                .mapEmpty();
     }
 
     /** Runs SENTINEL QUORUM RECOVER-VOTERS. */

@@ -245,7 +245,7 @@ final class Client implements AclClient {
     }
 
     @Override
-    public void disconnect(AclClient caller) {
+    public void disconnect(@Nullable AclClient caller) {
         if (caller == this) {
             closeAfterAnswers();
         } else {

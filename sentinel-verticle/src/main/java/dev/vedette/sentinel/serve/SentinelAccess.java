@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The interface through which the RESP server reads and changes the running sentinel. */
 public interface SentinelAccess {
@@ -26,8 +25,7 @@ public interface SentinelAccess {
     /** Returns the findings about permissions and logins, as values of INFO fields. */
     List<String> failoverRisks();
 
-    /** Returns the source of the INFO lines that the rest of the process adds. */
-    Supplier<String> moreInfo();
+    HostProcess host();
 
     /** Returns the current timers and announce options. */
     Rules rules();

@@ -82,6 +82,12 @@ final class SentinelFamily {
                         about("myid", "Returns the run ID of this sentinel.", 2)
                                 .runs(call -> call.answer(
                                         ReplyValues.text(access.state().myId()))),
+                        about("node", "Changes the members, users or settings of a group of nodes.", -3)
+                                .runs(call -> access.host()
+                                        .run(call.words().subList(2, call.size()))
+                                        .otherwise(failure -> ReplyValues.error(String.valueOf(failure.getMessage())
+                                                .replaceAll("[\r\n]", " ")))
+                                        .onSuccess(call::answer)),
                         about("pending-scripts", "Lists running and queued scripts.", 2)
                                 .runs(this::pendingScripts),
                         about("primaries", "Describes all masters.", 2)
@@ -335,6 +341,8 @@ final class SentinelFamily {
                         "    Start monitoring a master.",
                         "MYID",
                         "    Return the run ID of this sentinel.",
+                        "NODE <action> [<arg> ...]",
+                        "    Change the members, users or settings of a group of nodes. Used by 'vedette group'.",
                         "PENDING-SCRIPTS",
                         "    List running and queued scripts.",
                         "PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME, IS-PRIMARY-DOWN-BY-ADDR",

@@ -380,7 +380,7 @@ public final class SentinelServer {
                 .forEach(words -> lines.add(new UserLine(words, false)));
         try {
             acl.load(lines, config.included().contains("requirepass"));
-            return Optional.empty();
+            return acl.manage(access.host().users()).stream().findFirst();
         } catch (AclException invalid) {
             return Optional.of(invalid.text());
         }

@@ -14,6 +14,7 @@ import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandCommands;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.controller.group.QuorumStatus;
+import dev.vedette.file.BuildCommit;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.State;
@@ -168,6 +169,8 @@ final class ServerFamily {
         line(text, "redis_version", RedisVersion.TEXT);
         line(text, "server_name", "vedette");
         line(text, "vedette_version", facts.version);
+        line(text, "redis_git_sha1", BuildCommit.CURRENT.id());
+        line(text, "redis_git_dirty", BuildCommit.CURRENT.modified() ? "1" : "0");
         line(text, "redis_mode", "sentinel");
         line(
                 text,
@@ -289,7 +292,7 @@ final class ServerFamily {
         for (String risk : access.failoverRisks()) {
             line(text, "failover_risk" + number++, risk);
         }
-        text.append(access.moreInfo().get());
+        text.append(access.host().info());
     }
 
     /** Appends the main fields of SENTINEL MASTER and CKQUORUM for each master, for consumers that read only INFO. */

@@ -8,8 +8,13 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import javax.crypto.KDF;
+import javax.crypto.spec.HKDFParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +27,7 @@ public final class ClusterSecret {
     static final int LENGTH_MIN = 32;
 
     private static final int SECRETS_MAX = 2;
+    private static final int DERIVED_BYTES = 32;
 
     private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
 
@@ -92,6 +98,23 @@ public final class ClusterSecret {
         return secrets.stream()
                 .map(secret -> secret.getBytes(StandardCharsets.ISO_8859_1))
                 .toList();
+    }
+
+    /** Returns a value for this purpose from each secret, starting with the one used for encryption. It does not reveal the secret. */
+    public List<String> derive(String purpose) {
+        List<String> derived = new ArrayList<>();
+        for (byte[] secret : bytes()) {
+            try {
+                HKDFParameterSpec parameters = HKDFParameterSpec.ofExtract()
+                        .addIKM(secret)
+                        .thenExpand(purpose.getBytes(StandardCharsets.UTF_8), DERIVED_BYTES);
+                derived.add(
+                        HexFormat.of().formatHex(KDF.getInstance("HKDF-SHA256").deriveData(parameters)));
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException(e); // Every JDK since 25 has HKDF.
+            }
+        }
+        return List.copyOf(derived);
     }
 
     /** Never reveals the secret. */

@@ -127,7 +127,7 @@ final class StoreHost implements AclHost {
         }
 
         @Override
-        public void disconnect(AclClient caller) {
+        public void disconnect(@Nullable AclClient caller) {
             if (equals(caller)) {
                 dispatcher.closeAfterReply(session);
             } else {

@@ -5,6 +5,7 @@ import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.file.BuildCommit;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.machine.GcPauses;
@@ -177,8 +178,8 @@ public final class InfoReport {
         field("vedette_version", facts.vedetteVersion());
         field("vertx_version", HostDetails.VERTX_VERSION);
         field("java_version", HostDetails.JAVA_VERSION);
-        field("redis_git_sha1", "00000000");
-        field("redis_git_dirty", 0);
+        field("redis_git_sha1", BuildCommit.CURRENT.id());
+        field("redis_git_dirty", BuildCommit.CURRENT.modified() ? 1 : 0);
         field("redis_build_id", HostDetails.buildId(facts.vedetteVersion()));
         field("redis_mode", config.isSentinel() ? "sentinel" : dataset.keyspace.isBySlot() ? "cluster" : "standalone");
         field("os", HostDetails.OS);

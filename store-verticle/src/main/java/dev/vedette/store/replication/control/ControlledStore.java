@@ -50,6 +50,7 @@ public final class ControlledStore implements Store {
     private final Commits commits;
     private final ServerResources resources;
     private ReplicaLimits replicaLimits;
+    private boolean leaving;
 
     private record LoopClock(Instance instance, FailureClock time) implements Clock {
         @Override
@@ -188,9 +189,15 @@ public final class ControlledStore implements Store {
         return resources;
     }
 
+    /** Keeps this replica out of the in-sync set, as {@code write-quorum-member no} does, but without a trace in the configuration. */
+    public void setLeaving(boolean value) {
+        leaving = value;
+        agent.refresh();
+    }
+
     @Override
     public boolean isQuorumMember() {
-        return config.getBool("write-quorum-member");
+        return !leaving && config.getBool("write-quorum-member");
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.acl.ManagedUsers;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,23 @@ class UserFileTest {
                 server.client().command("PING") == null ? "" : client.session().userName());
         assertEquals("NOPERM User bob has no permissions to run the 'set' command", text(client, "SET", "a", "b"));
         assertEquals("NOPERM No permissions to access a key", text(client, "GET", "x"));
+    }
+
+    @Test
+    void loadKeepsTheUsersOfAGroup() throws IOException {
+        MemoryServer server = start("user app on >old +@all", "user gone on >old +@all");
+        Map<String, String> rules = Map.of("app", "on >new +@all", "added", "on >new +@all", "gone", "");
+        assertEquals(List.of(), server.store.users.acl().manage(new ManagedUsers(List.of(), rules)));
+        MemoryClient added = server.client();
+        assertEquals("OK", text(added, "AUTH", "added", "new"));
+        assertEquals("OK", text(added, "ACL", "SETUSER", "app", ">local"));
+
+        assertEquals("OK", text(added, "ACL", "LOAD"));
+        assertEquals("added", text(added, "ACL", "WHOAMI"));
+        assertEquals("OK", text(added, "AUTH", "app", "new"));
+        for (List<String> login : List.of(List.of("app", "old"), List.of("app", "local"), List.of("gone", "old"))) {
+            assertTrue(text(added, "AUTH", login.getFirst(), login.getLast()).startsWith("WRONGPASS"), login::toString);
+        }
     }
 
     @Test
