@@ -46,10 +46,8 @@ const VIEWS = [
   {id: 'audit', section: 'activity', role: 'administrator', ofConsole: true, component: activityTab('audit', Audit)},
   {id: 'info', section: 'node', component: ofNode('info', Info)},
   {id: 'shell', name: t('ui.shell'), role: 'operator', component: ofNode('shell', Shell)},
-  ...session.logins ? [
-    {id: 'users', name: t('ui.users'), role: 'administrator', ofConsole: true, component: Users},
-    {id: 'login', component: Login},
-  ] : [],
+  ...session.logins ? [{id: 'users', name: t('ui.users'), role: 'administrator', ofConsole: true, component: Users}] : [],
+  ...session.logins || session.nodePassword ? [{id: 'login', component: Login}] : [],
 ];
 
 const allowed = ({role = 'viewer', ofConsole}) => (ofConsole ? hasRole(role) : may(role));

@@ -21,7 +21,7 @@ sessionStorage.removeItem('wanted');
 const wanted = () => (location.hash === '#login' ? '' : location.hash);
 
 async function logIn(fields) {
-  await post('api/login', fields);
+  await post('api/login', {name: '', ...fields});
   history.replaceState(null, '', location.pathname + wanted());
   location.reload();
 }
@@ -32,10 +32,10 @@ export function Login() {
     h('h1', null, t('ui.log-in')),
     ssoProblem && h('p', {class: 'notice', role: 'alert'}, ssoProblem),
     h(Form, {id: 'login', action: t('ui.log-in'), onSend: logIn},
-      h(Field, {label: t('ui.user'), name: 'name', autocomplete: 'username'}),
+      !session.nodePassword && h(Field, {label: t('ui.user'), name: 'name', autocomplete: 'username'}),
       h(Field, {label: t('ui.password'), name: 'password', type: 'password', autocomplete: 'current-password'})),
     session.sso && h('a', {id: 'sso', class: 'button', href: 'sso/login', onClick: () => sessionStorage.setItem('wanted', wanted())}, t('ui.log-in-with-single')),
-    h('p', {class: 'hint'}, t('ui.console-logs-password-user')));
+    h('p', {class: 'hint'}, session.nodePassword ? t('ui.enter-node-password') : t('ui.console-logs-password-user')));
 }
 
 function showAccount() {
@@ -49,6 +49,7 @@ function showAccount() {
 }
 
 export function Account() {
-  if (!session.logins || !session.role) return null;
+  const canLogIn = session.logins || (session.nodePassword && (session.name || session.role === 'viewer'));
+  if (!canLogIn || !session.role) return null;
   return session.name ? h('button', {id: 'user', class: 'chip', onClick: showAccount}, session.name) : h('a', {href: '#login'}, t('ui.log-in'));
 }

@@ -5,7 +5,7 @@ const ROLES = ['viewer', 'operator', 'administrator'];
 
 const ask = () => get('api/session').catch(() => null);
 
-/** name, role (empty if a login is needed), hasPassword, logins, sso, readOnly. A guess while the console is down. */
+/** name, role (empty if a login is needed), hasPassword, logins, nodePassword, sso, readOnly. A guess while the console is down. */
 export const session = await ask() ?? {name: '', role: 'viewer', readOnly: true};
 
 addEventListener('session-doubtful', async () => {

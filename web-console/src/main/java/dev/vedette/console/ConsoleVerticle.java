@@ -14,6 +14,9 @@ import dev.vedette.console.observe.SentinelPoller;
 import dev.vedette.console.probe.PauseProbe;
 import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.ConsoleSettings;
+import dev.vedette.console.settings.HostNode;
+import dev.vedette.console.settings.HostedSettings;
 import dev.vedette.console.shards.ClusterOperations;
 import dev.vedette.console.shell.Shell;
 import dev.vedette.console.show.ConsoleServer;
@@ -27,8 +30,10 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +60,8 @@ public final class ConsoleVerticle extends VerticleBase {
     private static final long FINEST_ROW_MILLIS = 2000;
 
     private final ConsoleOptions options;
+    private final ConsoleSettings settings;
+    private final Predicate<String> isRemoved;
     private final ConsoleTls tls;
     private final int tlsReloadSeconds;
     private final System.Logger log;
@@ -79,7 +86,16 @@ public final class ConsoleVerticle extends VerticleBase {
 
     /** Creates a console that checks its certificate files for changes at this interval; 0 disables the checks. */
     public ConsoleVerticle(ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, System.Logger log) {
+        this(options, tls, tlsReloadSeconds, null, log);
+    }
+
+    /** @param node the node in whose process the console runs, or null */
+    @ApiStatus.Internal
+    public ConsoleVerticle(
+            ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, @Nullable HostNode node, System.Logger log) {
         this.options = options;
+        this.settings = node == null ? options : new HostedSettings(options, node);
+        this.isRemoved = host -> node != null && node.hasRemoved(host);
         this.tls = tls;
         this.tlsReloadSeconds = tlsReloadSeconds;
         this.log = log;
@@ -109,7 +125,7 @@ public final class ConsoleVerticle extends VerticleBase {
         cluster.restore(file.read());
         NodePoller polling = new NodePoller(
                 vertx,
-                options,
+                settings,
                 certificates,
                 status -> {
                     cluster.reported(status, NodeView.Via.POLL, System.currentTimeMillis());
@@ -129,13 +145,13 @@ public final class ConsoleVerticle extends VerticleBase {
         NodeCalls calls = new NodeCalls(bus, polling, options.commandTimeoutMillis());
         SentinelPoller sentinelPoller = new SentinelPoller(
                 calls,
-                options.logins().sentinels(),
+                () -> settings.logins().sentinels(),
                 memberList -> {
                     cluster.recordMemberList(memberList, System.currentTimeMillis());
                     showSoon();
                 },
                 cluster::memberListFailed);
-        Nodes nodes = new Nodes(vertx, options, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
+        Nodes nodes = new Nodes(vertx, settings, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
         StateProbe stateProbe =
                 new StateProbe(calls, nodes, cluster, System::currentTimeMillis, certificates.nodes() != null);
         PauseProbe pauseProbe = new PauseProbe(nodes, cluster, System::currentTimeMillis);
@@ -145,7 +161,7 @@ public final class ConsoleVerticle extends VerticleBase {
                 System::currentTimeMillis,
                 (master, user) -> cluster.failoverRequested(master, user, System.currentTimeMillis()),
                 log);
-        ConsoleServer http = new ConsoleServer(vertx, options, certificates, cluster, System::currentTimeMillis, log);
+        ConsoleServer http = new ConsoleServer(vertx, settings, certificates, cluster, System::currentTimeMillis, log);
         poller = polling;
         server = http;
 
@@ -182,6 +198,7 @@ public final class ConsoleVerticle extends VerticleBase {
                 })
                 .onSuccess(ready -> {
                     vertx.setPeriodic(TICK_MILLIS, fired -> {
+                        cluster.forgetHosts(isRemoved);
                         cluster.tick(System.currentTimeMillis());
                         long row = System.currentTimeMillis() / FINEST_ROW_MILLIS;
                         if (row == recordedRow
@@ -204,7 +221,8 @@ public final class ConsoleVerticle extends VerticleBase {
                             SENTINEL_POLL_MILLIS / 4,
                             SENTINEL_POLL_MILLIS,
                             fired -> pollSentinels(sentinelPoller, cluster, isAlert(http, recorder)));
-                    polling.start(address -> cluster.isOnBus(address, System.currentTimeMillis()));
+                    polling.start(address -> cluster.isOnBus(address, System.currentTimeMillis())
+                            || isRemoved.test(ConsoleOptions.hostOf(address)));
                     bus.askStatus();
                     announce();
                 });

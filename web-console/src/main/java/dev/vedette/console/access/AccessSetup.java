@@ -4,6 +4,7 @@ import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.outbound.HttpClients;
 import dev.vedette.console.settings.ConsoleSettings;
+import dev.vedette.console.settings.HostedSettings;
 import dev.vedette.console.settings.OpenIdSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Sets up authentication and the audit log. */
 public final class AccessSetup {
@@ -54,7 +56,10 @@ public final class AccessSetup {
         // --read-only protects the nodes. Administrators can still manage the console's users.
         Api own = new Api(router, audit, false);
         PasswordCheck passwords = new PasswordCheck(vertx, users, audit, clock);
-        LoginRoutes logins = new LoginRoutes(options, users, passwords, new Sessions(clock), audit);
+        NodePassword nodePassword = options instanceof HostedSettings hosted && !options.needsLogin()
+                ? new NodePassword(vertx, hosted, audit, clock)
+                : null;
+        LoginRoutes logins = new LoginRoutes(options, users, passwords, nodePassword, new Sessions(clock), audit);
         logins.mount(router);
         own.get(
                 "/api/audit",
@@ -125,6 +130,12 @@ public final class AccessSetup {
     /** Returns whether the login of a long-running request, such as an event stream, is still valid. */
     public static boolean isStillAdmitted(RoutingContext context) {
         return LoginRoutes.isStillAdmitted(context);
+    }
+
+    /** Returns whether the request has a header that a reverse proxy adds. */
+    public static boolean isProxied(RoutingContext context) {
+        return Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
+                .anyMatch(context.request().headers()::contains);
     }
 
     /** Returns the TCP peer's address. Forwarding headers are ignored because any client can send them. */

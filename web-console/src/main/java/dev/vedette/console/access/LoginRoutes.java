@@ -41,11 +41,19 @@ final class LoginRoutes {
     private final ConsoleSettings options;
     private final UsersFile users;
     private final PasswordCheck passwords;
+    private final @Nullable NodePassword nodePassword;
     private final Sessions sessions;
     private final AuditLog audit;
     private final Optional<Caller> anonymous;
 
-    LoginRoutes(ConsoleSettings options, UsersFile users, PasswordCheck passwords, Sessions sessions, AuditLog audit) {
+    LoginRoutes(
+            ConsoleSettings options,
+            UsersFile users,
+            PasswordCheck passwords,
+            @Nullable NodePassword nodePassword,
+            Sessions sessions,
+            AuditLog audit) {
+        this.nodePassword = nodePassword;
         this.options = options;
         this.users = users;
         this.passwords = passwords;
@@ -72,15 +80,34 @@ final class LoginRoutes {
         String[] basic = basicCredentials(context.request().getHeader("Authorization"));
         // Basic credentials from a browser are meant for a reverse proxy, so they are ignored.
         boolean browser = context.request().getHeader("Sec-Fetch-Site") != null;
-        if (basic.length != 2 || browser || !options.needsLogin()) {
-            String token = Cookies.read(context, SESSION_COOKIE);
+        boolean hasCredentials = basic.length == 2 && !browser;
+        String token = Cookies.read(context, SESSION_COOKIE);
+        NodePassword guard = activeNodePassword();
+        if (guard != null) {
+            admitLater(
+                    context,
+                    () -> guard.anonymousRole(context)
+                            .compose(role -> hasCredentials && role != Role.ADMINISTRATOR
+                                    ? guard.check(context, basic[1])
+                                    : Future.succeededFuture(
+                                            () -> sessions.caller(token).or(() -> Optional.of(new Caller("", role))))));
+        } else if (hasCredentials && options.needsLogin()) {
+            admitLater(
+                    context, () -> passwords.check(context, basic[0], basic[1]).map(account -> () -> current(account)));
+        } else {
             admit(context, () -> sessions.caller(token).or(() -> anonymous));
-            return;
         }
+    }
+
+    private @Nullable NodePassword activeNodePassword() {
+        return nodePassword != null && nodePassword.isRequired() ? nodePassword : null;
+    }
+
+    private static void admitLater(RoutingContext context, Supplier<Future<Supplier<Optional<Caller>>>> check) {
         context.request().pause();
-        passwords.check(context, basic[0], basic[1]).onComplete(done -> {
+        check.get().onComplete(done -> {
             if (done.succeeded()) {
-                admit(context, () -> current(done.result()));
+                admit(context, done.result());
             } else {
                 Api.fail(context, done.cause());
             }
@@ -135,6 +162,7 @@ final class LoginRoutes {
                                 "hasPassword",
                                 caller != null && users.find(caller.name()).isPresent())
                         .put("logins", options.needsLogin())
+                        .put("nodePassword", activeNodePassword() != null)
                         .put("sso", options.access().openId() != null)
                         .put("readOnly", options.readOnly()));
     }
@@ -144,6 +172,17 @@ final class LoginRoutes {
         if (!(body.getValue("name") instanceof String name)
                 || !(body.getValue("password") instanceof String password)) {
             throw new Refusal(400, Message.of("login.incomplete"));
+        }
+        NodePassword guard = activeNodePassword();
+        if (guard != null) {
+            return guard.check(context, password).map(lookup -> {
+                begin(context, NodePassword.USER.user(), lookup);
+                return JsonObject.of(
+                        "name",
+                        NodePassword.USER.name(),
+                        "role",
+                        NodePassword.USER.role().label());
+            });
         }
         return passwords.check(context, name, password).map(account -> {
             begin(context, account);

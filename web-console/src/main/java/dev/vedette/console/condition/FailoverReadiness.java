@@ -11,6 +11,7 @@ import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,30 @@ final class FailoverReadiness {
 
     Optional<Obstacle> obstacle() {
         return lackOfVotes().or(this::lackOfMajority).or(this::lackOfReplicas);
+    }
+
+    /** Returns whether these sentinels alone could authorize a failover. In quorum mode, the voters' majority is needed. */
+    boolean hasVotesAmong(Predicate<NodeView> remains) {
+        List<NodeView> usable =
+                group.sentinels().stream().filter(remains).filter(this::canVote).toList();
+        if (!isQuorumMode()) {
+            return usable.size() >= Math.max(quorum(), sentinels() / 2 + 1);
+        }
+        List<Map<String, String>> voters = usable.stream()
+                .flatMap(sentinel -> lines(sentinel, "quorum"))
+                .filter(line -> !"none".equals(line.get("role")))
+                .toList();
+        return usable.size() >= quorum()
+                && voters.stream()
+                        .anyMatch(line -> 2L * voters.size() > InfoFields.whole(line.getOrDefault("voters", ""), 0));
+    }
+
+    /** Returns whether one of these replicas could be promoted. */
+    boolean hasCandidateAmong(Predicate<NodeView> remains) {
+        return group.servers().stream()
+                .filter(node -> !node.id().equals(group.master()))
+                .filter(remains)
+                .anyMatch(replica -> flaw(replica).isEmpty());
     }
 
     /** Returns the number of sentinels, including those that only other sentinels know. */
@@ -151,9 +176,11 @@ final class FailoverReadiness {
 
     /** Returns this group's numbered lines with this prefix from the INFO of each reachable sentinel. */
     private Stream<Map<String, String>> sentinelLines(String prefix) {
-        return group.sentinels().stream()
-                .filter(NodeView::isReporting)
-                .flatMap(node -> node.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream())
+        return group.sentinels().stream().filter(NodeView::isReporting).flatMap(sentinel -> lines(sentinel, prefix));
+    }
+
+    private Stream<Map<String, String>> lines(NodeView sentinel, String prefix) {
+        return sentinel.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream()
                 .filter(field -> field.getKey().matches(prefix + "\\d+"))
                 .map(field -> InfoFields.parts(field.getValue()))
                 .filter(line -> group.name().equals(line.get("name")));

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Detects problems of individual nodes from their own status reports. */
-final class ServerRules {
+public final class ServerRules {
     /** Replication lag at which a replica is reported as behind. */
     static final long LAG_SECONDS_MAX = 5;
 
@@ -55,7 +55,7 @@ final class ServerRules {
         return node.role().equals("replica") && node.following().link().equals(state);
     }
 
-    private static boolean cannotSave(NodeView node) {
+    public static boolean cannotSave(NodeView node) {
         return Stream.of(
                         "rdb_last_bgsave_status",
                         "aof_last_write_status",

@@ -126,6 +126,13 @@ public final class Configuration {
         return settings;
     }
 
+    /** Returns the settings of CONFIG GET that the servers of a group are expected to share. */
+    public static Map<String, String> shared(Map<String, String> settings) {
+        Map<String, String> shared = new TreeMap<>(settings);
+        shared.keySet().removeIf(name -> INDIVIDUAL.contains(name) || isAlias(name, settings));
+        return shared;
+    }
+
     /** Detects legacy names. CONFIG GET lists a renamed setting under both its old and its new name. */
     private static boolean isAlias(String name, Map<String, String> settings) {
         String modern = name.replace("slave", "replica")

@@ -323,6 +323,11 @@ public final class DeploymentState {
         compareShardMaps(nowMillis);
     }
 
+    /** Removes the nodes of the hosts that have left their group. */
+    public void forgetHosts(Predicate<String> isRemoved) {
+        nodes.keySet().removeIf(id -> isRemoved.test(NodeId.host(id)));
+    }
+
     /** Restores the failover history of an earlier run. */
     public void restore(List<FailoverRecord> failovers) {
         failoverLog.restore(failovers);

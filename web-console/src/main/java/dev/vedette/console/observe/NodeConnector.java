@@ -39,7 +39,7 @@ public final class NodeConnector {
                 .compose(endpoint -> client.connect(endpoint, credentials, timeoutMillis));
     }
 
-    Future<Void> close() {
+    public Future<Void> close() {
         return client.close();
     }
 }

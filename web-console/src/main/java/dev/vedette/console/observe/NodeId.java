@@ -5,7 +5,7 @@ import dev.vedette.net.HostPort;
 import java.util.Comparator;
 
 /** Builds node IDs of the form {@code host:port}. All names of the loopback address become 127.0.0.1. */
-final class NodeId {
+public final class NodeId {
 
     static final Comparator<String> BY_HOST_AND_PORT = Comparator.comparing(
                     (String id) -> id.substring(0, Math.max(0, id.lastIndexOf(':'))))
@@ -20,13 +20,13 @@ final class NodeId {
     }
 
     /** Returns the ID for an address of the form {@code host:port}. */
-    static String of(String address) {
+    public static String of(String address) {
         int colon = address.lastIndexOf(':');
         return colon < 0 ? address : of(address.substring(0, colon), address.substring(colon + 1));
     }
 
     /** Returns the host part of an ID, or an empty string if the ID has no colon. */
-    static String host(String id) {
+    public static String host(String id) {
         return id.substring(0, Math.max(0, id.lastIndexOf(':')));
     }
 }

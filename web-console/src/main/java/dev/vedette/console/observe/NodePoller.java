@@ -119,11 +119,7 @@ public final class NodePoller {
                 return;
             }
             refusals = 0;
-            // Netty prefixes the OS error with the name of the system call, and appends the address.
-            onProblem.accept(
-                    address,
-                    problem.replaceFirst("^.*failed with error\\(-?\\d+\\): ", "")
-                            .replaceFirst(": \\S*/\\S+:\\d+$", ""));
+            onProblem.accept(address, describe(problem));
         }
 
         private void answered(String info) {
@@ -299,6 +295,11 @@ public final class NodePoller {
                 .findFirst()
                 .map(link -> link.send(arguments).timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                 .orElseGet(() -> Future.failedFuture(new IOException("not connected")));
+    }
+
+    /** Shortens an error. Netty prefixes the OS error with the name of the system call, and appends the address. */
+    public static String describe(String problem) {
+        return problem.replaceFirst("^.*failed with error\\(-?\\d+\\): ", "").replaceFirst(": \\S*/\\S+:\\d+$", "");
     }
 
     private NodeLogin login(String address) {

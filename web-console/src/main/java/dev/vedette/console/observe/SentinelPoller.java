@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -81,7 +82,7 @@ public final class SentinelPoller {
     }
 
     private final NodeCalls calls;
-    private final NodeLogin login;
+    private final Supplier<NodeLogin> login;
     private final Consumer<MemberList> onMemberList;
     private final Consumer<String> onFailure;
     private final Map<String, Integer> turns = new HashMap<>();
@@ -90,12 +91,12 @@ public final class SentinelPoller {
     /**
      * Creates a poller, which is idle until {@link #call}.
      *
-     * @param login the console's credentials for sentinels
+     * @param login returns the console's current credentials for sentinels
      * @param onMemberList receives each result
      * @param onFailure receives the master name when a query fails
      */
     public SentinelPoller(
-            NodeCalls calls, NodeLogin login, Consumer<MemberList> onMemberList, Consumer<String> onFailure) {
+            NodeCalls calls, Supplier<NodeLogin> login, Consumer<MemberList> onMemberList, Consumer<String> onFailure) {
         this.onFailure = onFailure;
         this.calls = calls;
         this.login = login;
@@ -127,7 +128,7 @@ public final class SentinelPoller {
 
     private Future<MemberList> ask(NodeView sentinel, String name) {
         Function<String, Future<Reply>> answer =
-                question -> calls.query(sentinel, List.of("SENTINEL", question, ByteText.encode(name)), login);
+                question -> calls.query(sentinel, List.of("SENTINEL", question, ByteText.encode(name)), login.get());
         return Future.all(
                         answer.apply("MASTER"),
                         answer.apply("REPLICAS"),
@@ -168,7 +169,7 @@ public final class SentinelPoller {
                 .anyMatch(field -> field.matches("quorum\\d+"));
         return !inQuorumMode
                 ? Future.succeededFuture("")
-                : calls.query(sentinel, List.of("SENTINEL", "QUORUM", "STATUS", ByteText.encode(name)), login)
+                : calls.query(sentinel, List.of("SENTINEL", "QUORUM", "STATUS", ByteText.encode(name)), login.get())
                         .map(status -> status.fields().getOrDefault("zone-warning", ""));
     }
 

@@ -21,7 +21,6 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * The console's HTTP server. {@link ConsoleMonitoring} and {@link AccessSetup} add further routes.
@@ -199,9 +198,7 @@ public final class ConsoleServer {
      */
     private void summaryForOwnHost(RoutingContext context) {
         boolean ownHost = AccessSetup.address(context).equals(options.host()) && !Addresses.isLoopback(options.host());
-        boolean proxied = Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
-                .anyMatch(context.request().headers()::contains);
-        if (Caller.of(context) == null && ownHost && !proxied) {
+        if (Caller.of(context) == null && ownHost && !AccessSetup.isProxied(context)) {
             Api.send(context, 200, StateJson.summary(cluster.view(clock.getAsLong())));
         } else {
             context.next();
