@@ -5,6 +5,7 @@ import dev.vedette.console.ConsoleTls;
 import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.HostNode;
 import dev.vedette.launcher.config.ClusterKeyFile;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.log.NodeLog;
@@ -323,14 +324,8 @@ public final class ConsoleMain implements Callable<Integer> {
     }
 
     /** Returns the console of the parsed flags, for {@code vedette node}. */
-    ConsoleVerticle verticle(NodeLog ownLog) {
-        ConsoleOptions options = options();
-        if (!options.needsLogin() && !web.readOnly && nodes.password != null && !nodes.password.isEmpty()) {
-            ownLog.log(
-                    Level.WARNING,
-                    "Every user of this host can run commands in the console without the password. On a shared host, pass --console-users FILE or --no-console.");
-        }
-        return new ConsoleVerticle(options, encryption(), web.tlsReloadSeconds, ownLog);
+    ConsoleVerticle verticle(HostNode node, NodeLog ownLog) {
+        return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, node, ownLog);
     }
 
     private int setUser(ConsoleOptions options) {

@@ -20,11 +20,10 @@ import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,12 +42,13 @@ import picocli.CommandLine.Option;
             "",
             "Run it beside the application. It follows Vedette's or Redis's sentinels, and forwards each connection's bytes to their master.",
             "",
-            "The password and the TLS flags apply to its own queries. Clients log in to the master themselves.",
+            "The password and the TLS flags apply to its own queries, and password files are reread. Clients log in to the master themselves.",
             ""
         })
 final class ForwardCommand implements Callable<Integer> {
 
     private static final int RELOAD_SECONDS = 60;
+    private static final int PASSWORD_RELOAD_SECONDS = 1;
 
     /** A client needs two. The rest is left to the JVM. */
     private static final int DESCRIPTORS_PER_CLIENT = 3;
@@ -94,22 +94,13 @@ final class ForwardCommand implements Callable<Integer> {
             description = "Serve /metrics and /health/ready on this port.")
     private int metricsPort;
 
-    @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
-    private @Nullable String sentinelUser;
-
-    @Option(
-            names = "--sentinel-password",
-            paramLabel = "PASSWORD",
-            description = "Password on the sentinels. Default: that of the servers")
-    private @Nullable String sentinelPassword;
-
-    @Option(names = "--sentinel-password-file", paramLabel = "FILE", description = "File with that password.")
-    private @Nullable Path sentinelPasswordFile;
-
     @Mixin
-    private CredentialOptions access = new CredentialOptions();
+    private MemberLogins logins = new MemberLogins();
 
     private final NodeLog log = new NodeLog("forward");
+    private volatile Login ofServers = Login.NONE;
+    private volatile Login ofSentinels = Login.NONE;
+    private String passwordProblem = "";
 
     /** Removes the tools' {@code --timeout}, because an idle connection stays open here. */
     static final class WithoutTimeout implements picocli.CommandLine.IModelTransformer {
@@ -142,7 +133,8 @@ final class ForwardCommand implements Callable<Integer> {
                         host,
                         metricsPort,
                         () -> Future.succeededFuture(forwarder.info()),
-                        () -> Future.succeededFuture(forwarder.obstacle()))
+                        () -> Future.succeededFuture(forwarder.notReadyReason()),
+                        null)
                 .compose(_ -> forwarder
                         .listen(host, port)
                         .recover(cause -> Future.failedFuture(
@@ -152,12 +144,32 @@ final class ForwardCommand implements Callable<Integer> {
                     log.log(Level.WARNING, String.valueOf(cause.getMessage()));
                     ProcessEnd.exit(1);
                 });
-        Thread.currentThread().join(); // Blocks until a signal or a failure exits the process.
-        return 0;
+        while (true) { // until a signal or a failure exits the process
+            TimeUnit.SECONDS.sleep(PASSWORD_RELOAD_SECONDS);
+            rereadPasswords();
+        }
+    }
+
+    /** Keeps the last passwords while a file is unusable, as during its replacement. */
+    private void rereadPasswords() {
+        try {
+            readPasswords();
+            passwordProblem = "";
+        } catch (ToolException unusable) {
+            if (!passwordProblem.equals(unusable.getMessage())) {
+                passwordProblem = String.valueOf(unusable.getMessage());
+                log.log(Level.WARNING, "Keeping the last password: " + passwordProblem);
+            }
+        }
+    }
+
+    private void readPasswords() throws ToolException {
+        ofServers = logins.ofServers();
+        ofSentinels = logins.ofSentinels();
     }
 
     private ForwarderOptions options() throws ToolException {
-        access.validate();
+        logins.access.validate();
         CredentialOptions.require(
                 waitMillis > 0 && maxClients > 0, "--master-wait-milliseconds and --maxclients must be positive");
         CredentialOptions.require(port >= 0 && port <= 65_535, "--port must be a port number");
@@ -166,18 +178,14 @@ final class ForwardCommand implements Callable<Integer> {
         for (String sentinel : sentinels) {
             addresses.add(ConnectionOptions.parse(sentinel, SentinelConfig.DEFAULT_PORT));
         }
-        Login ofServers = access.serverLogin();
-        Login given = CredentialOptions.login(sentinelUser, sentinelPassword, sentinelPasswordFile);
-        Login ofSentinels = given.password() != null
-                ? given
-                : new Login(given.user(), ofServers.password(), true, ofServers.doubt());
+        readPasswords();
         int limit = (int) Math.min(maxClients, ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
         return new ForwarderOptions(
                 ByteText.encode(masterName),
                 addresses,
                 () -> ofSentinels,
                 () -> ofServers,
-                access.encryption(),
+                logins.access.encryption(),
                 limit,
                 ForwarderOptions.DEFAULT_BUFFER_BYTES,
                 waitMillis);

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -40,6 +41,8 @@ final class NodeArguments {
             if (argument.matches("(?s)--console-(set-user|cluster-|help|version).*")) {
                 throw new ParameterException(
                         consoleParser, argument + " does not apply to a node. Run vedette-console.");
+            } else if (argument.equals("--console-anonymous") && !isValue(rest.peek())) {
+                ofConsole.add("--anonymous=administrator");
             } else if (argument.startsWith(CONSOLE_PREFIX)) {
                 take(consoleParser, "--" + argument.substring(CONSOLE_PREFIX.length()), rest, ofConsole);
             } else if (option(nodeParser, argument) != null) {
@@ -58,6 +61,10 @@ final class NodeArguments {
         consoleParser.parseArgs(ofConsole.toArray(String[]::new));
     }
 
+    private static boolean isValue(@Nullable String argument) {
+        return argument != null && !argument.startsWith("-") && !argument.endsWith(".conf");
+    }
+
     private static void take(picocli.CommandLine parser, String flag, Deque<String> rest, List<String> taken) {
         OptionSpec option = option(parser, flag);
         taken.add(ByteText.decode(flag));
@@ -68,6 +75,11 @@ final class NodeArguments {
 
     private static @Nullable OptionSpec option(picocli.CommandLine parser, String flag) {
         return parser.getCommandSpec().optionsMap().get(flag.split("=", 2)[0]);
+    }
+
+    /** Returns whether the console has its own credentials for the servers. */
+    boolean hasConsoleLogin() {
+        return Stream.of("--password", "--logins", "--user").anyMatch(consoleParser.getParseResult()::hasMatchedOption);
     }
 
     /** Gives the console's flags the defaults that follow from the node's. */
@@ -85,7 +97,7 @@ final class NodeArguments {
                     .map(host -> host + ":" + node.sentinelPort())
                     .toList();
         }
-        if (!given.test("--password") && !given.test("--logins") && !given.test("--user")) {
+        if (!hasConsoleLogin()) {
             console.nodes.password = ByteText.decode(config.getString("requirepass"));
         }
         if (!given.test("--tls") && config.getBool("tls-replication")) {

@@ -32,6 +32,9 @@ import picocli.CommandLine.Option;
                     + " Quorum mode, appendonly yes and appendfsync always are the defaults.",
             "",
             "Each flag of vedette-console is available with a prefix, such as --console-host or --console-port."
+                    + " --console-anonymous makes every visitor an administrator, despite a password.",
+            "",
+            "See also: vedette status --help, vedette group --help."
         })
 final class NodeFlags {
 
@@ -42,7 +45,7 @@ final class NodeFlags {
             required = true,
             split = ",",
             paramLabel = "HOST",
-            description = "All hosts of the group, including this one. They use the same ports.")
+            description = "To found a group, all its hosts. To join one, any of its members. All use the same ports.")
     List<String> peers = List.of();
 
     @Option(

@@ -26,6 +26,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.ParameterException;
 
@@ -82,11 +83,20 @@ public final class NodeMain {
         ServerConfig config = server.prepare(commandLine, true);
         NodeOptions options = arguments.flags.options(config.bindAddresses());
         ClusterFile cluster = clusterFile(commandLine, options);
-        GroupNode node = new GroupNode(config, options, log, logOf('X', config), ProcessEnd::exit);
+        Consumer<List<String>> onHosts = commandLine.clusterConfig() == null ? cluster::setHosts : _ -> {};
+        GroupNode node = new GroupNode(
+                config,
+                options,
+                cluster.deriveFromSecret("member login"),
+                onHosts,
+                log,
+                logOf('X', config),
+                ProcessEnd::exit);
         Promise<ClusterMember> member = Promise.promise();
         if (!arguments.flags.noConsole) {
             arguments.completeConsole(config, options);
-            ConsoleVerticle console = arguments.console.verticle(logOf('W', config));
+            ConsoleVerticle console =
+                    arguments.console.verticle(node.forConsole(arguments.hasConsoleLogin()), logOf('W', config));
             member.future()
                     .compose(joined -> joined.vertx().deployVerticle(console))
                     .onFailure(failure -> log.log(

@@ -3,6 +3,7 @@ package dev.vedette.launcher;
 import static dev.vedette.launcher.ProcessEnd.exit;
 import static dev.vedette.launcher.ProcessEnd.standardError;
 
+import dev.vedette.file.BuildCommit;
 import dev.vedette.json.JsonExtension;
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.log.NodeLog;
@@ -62,8 +63,9 @@ public final class ServerMain {
     private void run(String... arguments) {
         String first = arguments.length == 0 ? "" : arguments[0];
         if (first.equals("-v") || first.equals("--version")) {
-            log.raw("Redis server v=" + RedisVersion.TEXT + " sha=00000000:0 malloc=jvm bits=64 build=vedette-"
-                    + Version.VEDETTE + "\n");
+            log.raw("Redis server v=" + RedisVersion.TEXT + " sha=" + BuildCommit.CURRENT.id() + ":"
+                    + (BuildCommit.CURRENT.modified() ? 1 : 0) + " malloc=jvm bits=64 build=vedette-" + Version.VEDETTE
+                    + "\n");
             exit(0);
         }
         if (first.equals("-h") || first.equals("--help")) {

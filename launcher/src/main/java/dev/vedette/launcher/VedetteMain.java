@@ -1,5 +1,6 @@
 package dev.vedette.launcher;
 
+import dev.vedette.file.BuildCommit;
 import dev.vedette.launcher.caches.CachesCommand;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.family.DemoCommand;
@@ -8,6 +9,7 @@ import dev.vedette.tools.backup.BackupCommand;
 import dev.vedette.tools.backup.CheckCommand;
 import dev.vedette.tools.backup.ConvertCommand;
 import dev.vedette.tools.cli.CliCommand;
+import dev.vedette.tools.group.GroupCommand;
 import dev.vedette.tools.shards.ClusterCommand;
 import dev.vedette.tools.shards.ImportCommand;
 import dev.vedette.tools.shards.RestoreCommand;
@@ -16,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code vedette}: the demo, the forwarder, the client, cluster management, backup, restore, import, data file checks, conversion and AOT caches. */
+/** {@code vedette}: the demo, status, group management, the forwarder, the client, cluster management, backup, restore, import, data file checks, conversion and AOT caches. */
 @Command(
         name = "vedette",
         mixinStandardHelpOptions = true,
@@ -24,6 +26,8 @@ import picocli.CommandLine.IVersionProvider;
         subcommands = {
             DemoCommand.class,
             NodeFlags.class,
+            StatusCommand.class,
+            GroupCommand.class,
             ForwardCommand.class,
             CliCommand.class,
             ClusterCommand.class,
@@ -64,7 +68,10 @@ public final class VedetteMain implements Runnable {
 
         @Override
         public String[] getVersion() {
-            return new String[] {"Vedette " + Version.VEDETTE + ", as Redis " + RedisVersion.TEXT};
+            return new String[] {
+                "Vedette " + Version.VEDETTE + ", as Redis " + RedisVersion.TEXT + ", commit "
+                        + BuildCommit.CURRENT.describe()
+            };
         }
     }
 }

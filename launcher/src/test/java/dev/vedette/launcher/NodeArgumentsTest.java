@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.console.api.Role;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParameterException;
 
@@ -37,6 +39,16 @@ class NodeArgumentsTest {
             assertEquals(List.of("--requirepass", password), parsed.ofServer);
             assertFalse(parsed.flags.witness);
         }
+    }
+
+    @Test
+    void anonymousAccessNeedsNoRole() {
+        Map.of("--console-anonymous --port 1", Role.ADMINISTRATOR, "--console-anonymous viewer --port 1", Role.VIEWER)
+                .forEach((line, role) -> {
+                    NodeArguments parsed = parse(line);
+                    assertEquals(role, parsed.console.access.options(null).anonymous());
+                    assertEquals(List.of("--port", "1"), parsed.ofServer);
+                });
     }
 
     @Test

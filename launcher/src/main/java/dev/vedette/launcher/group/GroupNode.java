@@ -2,6 +2,7 @@ package dev.vedette.launcher.group;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.forward.Forwarder;
+import dev.vedette.console.settings.HostNode;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.membership.ClusterMember;
 import dev.vedette.launcher.node.Installation;
@@ -13,6 +14,7 @@ import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
 import dev.vedette.net.LocalPorts;
+import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.store.config.FatalConfigException;
@@ -25,8 +27,13 @@ import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A server, a sentinel and a forwarder in one process. Each has its own event loop, so that a busy store silences no other. */
@@ -40,28 +47,51 @@ public final class GroupNode {
     private final @Nullable Path pidFile;
     private final NodeAccess access;
     private final NodeFiles files;
+    private final SettingsKeeper settings;
+    private final GroupHosts hosts;
+    private final Consumer<List<String>> onHosts;
     private final Forwarder forwarder;
     private final Vertx sentinelVertx;
     private volatile @Nullable String sentinelDeployment;
     private volatile Function<String, Future<Void>> stopServer = _ -> Future.succeededFuture();
+    private final AtomicBoolean leaving = new AtomicBoolean();
 
     /**
      * Validates the configuration, and opens the master port. The exceptions' messages are for the operator.
      *
+     * @param memberPasswords the nodes' own passwords, one for each cluster secret
+     * @param onHosts receives the group's hosts, now and after each change
      * @param exit ends the process with a status
      */
-    public GroupNode(ServerConfig config, NodeOptions options, NodeLog log, NodeLog sentinelLog, IntConsumer exit)
+    public GroupNode(
+            ServerConfig config,
+            NodeOptions options,
+            List<String> memberPasswords,
+            Consumer<List<String>> onHosts,
+            NodeLog log,
+            NodeLog sentinelLog,
+            IntConsumer exit)
             throws IOException {
         this.config = config;
         this.options = options;
         this.log = log;
         this.sentinelLog = sentinelLog;
         this.exit = exit;
+        this.onHosts = onHosts;
         pidFile = PidFile.of(config);
         ServerDefaults.apply(config, options.peers());
-        access = new NodeAccess(config);
+        access = new NodeAccess(config, memberPasswords);
         files = new NodeFiles(config, options, access);
         files.open();
+        sentinelVertx = NodeVertx.start(1, sentinelLog);
+        settings = new SettingsKeeper(sentinelVertx, files, access, options.masterName(), log);
+        refuseIfRemoved();
+        settings.configure(config);
+        hosts = new GroupHosts(options, settings::settings);
+        if (files.hasJoined()) {
+            hosts.update(files.knownSentinels());
+        }
+        onHosts.accept(hosts.all());
         if (options.witness()) {
             log.log(
                     Level.WARNING,
@@ -69,9 +99,24 @@ public final class GroupNode {
         } else {
             checkServerPort();
         }
-        forwarder = MasterPort.open(config, options, access, sentinelLog);
-        sentinelVertx = NodeVertx.start(1, sentinelLog);
+        forwarder = MasterPort.open(config, options, access, hosts, sentinelLog);
         PidFile.create(pidFile, log);
+    }
+
+    private void refuseIfRemoved() throws IOException {
+        if (settings.settings().removals().containsKey(files.sentinelId())) {
+            throw new IOException(
+                    "This node has been removed from its group. To join again, start it with an empty directory.");
+        }
+    }
+
+    /**
+     * Returns this node for its console.
+     *
+     * @param hasOwnLogin whether the operator has given the console credentials for the servers
+     */
+    public HostNode forConsole(boolean hasOwnLogin) {
+        return new ConsoleLink(access, settings, hosts, hasOwnLogin);
     }
 
     /** The server starts last. Until then, another one at its address would pass for it, and may be writing to the same files. */
@@ -99,41 +144,140 @@ public final class GroupNode {
      */
     public Future<Void> start(Future<ClusterMember> member)
             throws IOException, InterruptedException, FatalConfigException {
-        PeerExchange exchange = new PeerExchange(sentinelVertx, options, access, readData());
-        GroupStart steps = new GroupStart(exchange, options.peers().self(), access.serverPort(), log);
+        PeerExchange exchange = new PeerExchange(sentinelVertx, options, access, hosts, settings::settings, readData());
+        NodeCommands commands = new NodeCommands(options, access, settings, hosts, exchange, forwarder);
+        GroupStart steps = new GroupStart(
+                exchange,
+                options.peers().self(),
+                access.serverPort(),
+                (rules, step) -> learn(rules, step, exchange),
+                log);
         if (!files.hasJoined()) {
-            join(steps, exchange);
+            join(steps, commands);
         }
         exchange.groupHasWriteQuorum = files.groupHasWriteQuorum();
-        ServerDefaults.setWriteQuorum(config, exchange.groupHasWriteQuorum);
-        log.log(Level.WARNING, ServerDefaults.guarantee(config));
-        SentinelVerticle sentinel = startSentinel(exchange);
+        SentinelVerticle sentinel = startSentinel(commands);
+        SentinelControl control = sentinel.control();
+        settings.attach(control);
+        stopServer = _ -> plannedStop(control, exchange).run(null);
         member.compose(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the cluster", failure));
-        if (!(steps.await(ServerDefaults.hasWriteQuorum(config)) instanceof StartRules.Serve serve)) {
+        if (!(steps.await() instanceof StartRules.Serve serve)) {
             throw new IOException("SENTINEL REMOVE was sent to a starting node. Start the node again.");
         }
-        exchange.serving = true;
-        if (options.witness()) {
-            NotifySocket.of(config.getString("supervised"), System.getenv(), log)
-                    .ready();
-            return MonitoringPort.open(
-                            sentinelVertx,
-                            config.getString("metrics-bind"),
-                            config.getInt("metrics-port"),
-                            () -> Future.succeededFuture(forwarder.info()),
-                            () -> Future.succeededFuture(""))
-                    .mapEmpty();
+        ServerDefaults.setWriteQuorum(config, exchange.groupHasWriteQuorum);
+        if (serve.master() == null
+                && !options.witness()
+                && !ServerDefaults.hasWriteQuorum(config)
+                && control.group(options.masterName()).await().definitions() == null) {
+            // The master's own write-quorum has chosen the mode. A host that joins without that directive must not
+            // change it.
+            new Follower(exchange).modeChanged(false);
         }
-        return startServer(serve.master(), exchange, member);
+        settings.configure(config);
+        log.log(Level.WARNING, ServerDefaults.guarantee(config));
+        exchange.serving = true;
+        Future<Void> started =
+                options.witness() ? startWitness() : startServer(serve.master(), control, exchange, member);
+        GroupChanges changes = new GroupChanges(sentinelVertx, options.masterName(), control, exchange, settings);
+        GroupUpkeep upkeep = new GroupUpkeep(
+                sentinelVertx,
+                options,
+                access.serverPort(),
+                control,
+                exchange,
+                settings,
+                hosts,
+                new Follower(exchange));
+        commands.serve(new NodeCommands.Running(
+                changes, new HostRemoval(sentinelVertx, options, exchange, changes, upkeep), upkeep));
+        upkeep.start();
+        return started;
     }
 
-    private void join(GroupStart steps, PeerExchange exchange) throws IOException, InterruptedException {
+    /** Takes the settings and the mode from the group, because this node's files may be outdated. */
+    private void learn(StartRules rules, StartRules.Step step, PeerExchange exchange) throws IOException {
+        if (rules.self().group() == null && !(step instanceof StartRules.Join)) {
+            return;
+        }
+        GroupSettings newest = rules.members().stream()
+                .flatMap(peer -> Stream.ofNullable(peer.shared()))
+                .map(PeerReport.Shared::settings)
+                .reduce(GroupSettings.NONE, GroupSettings::merge);
+        settings.merge(newest).otherwiseEmpty().await();
+        refuseIfRemoved();
+        // A witness does not wait for a majority, so it may know too little.
+        if (step instanceof StartRules.Serve
+                && !options.witness()
+                && rules.writeQuorum() != exchange.groupHasWriteQuorum) {
+            exchange.groupHasWriteQuorum = rules.writeQuorum();
+            files.writeMode(rules.writeQuorum());
+        }
+    }
+
+    /** Passes the changes of a running group to the parts of this node. */
+    private final class Follower implements GroupUpkeep.Listener {
+
+        private final PeerExchange exchange;
+
+        Follower(PeerExchange exchange) {
+            this.exchange = exchange;
+        }
+
+        @Override
+        public void hostsChanged(List<String> current) {
+            onHosts.accept(current);
+            forwarder.useSentinels(options.sentinels(current));
+        }
+
+        @Override
+        public void modeChanged(boolean writeQuorum) {
+            if (exchange.groupHasWriteQuorum != writeQuorum) {
+                exchange.groupHasWriteQuorum = writeQuorum;
+                Callable<Boolean> write = () -> {
+                    files.writeMode(writeQuorum);
+                    return writeQuorum;
+                };
+                sentinelVertx
+                        .executeBlocking(write, false)
+                        .onFailure(failure ->
+                                log.log(Level.WARNING, "Cannot record the group's mode: " + failure.getMessage()));
+            }
+        }
+
+        @Override
+        public void removed() {
+            if (leaving.compareAndSet(false, true)) {
+                log.log(Level.WARNING, "This node has been removed from its group, and stops. Its files stay.");
+                shutdown("TERM").onComplete(_ -> exit.accept(0), _ -> leaving.set(false));
+            }
+        }
+    }
+
+    private Future<Void> startWitness() {
+        NotifySocket.of(config.getString("supervised"), System.getenv(), log).ready();
+        return MonitoringPort.open(
+                        sentinelVertx,
+                        config.getString("metrics-bind"),
+                        config.getInt("metrics-port"),
+                        () -> Future.succeededFuture(forwarder.info()),
+                        () -> Future.succeededFuture(""),
+                        forwarder::notReadyReason)
+                .mapEmpty();
+    }
+
+    private PlannedStop plannedStop(SentinelControl control, PeerExchange exchange) {
+        ShutdownHandover handover = new ShutdownHandover(
+                sentinelVertx, options.peers().self(), hosts.all(), options.masterName(), exchange, forwarder);
+        return new PlannedStop(sentinelVertx, control, handover, log);
+    }
+
+    private void join(GroupStart steps, NodeCommands commands) throws IOException, InterruptedException {
         // Lettuce and Redisson fail at a sentinel without a master, so the node first tries to join without one.
         StartRules.Step step = steps.pollWithoutSentinel();
         if (!(step instanceof StartRules.Join)) {
-            startSentinel(exchange);
-            step = steps.await(false);
+            startSentinel(commands);
+            step = steps.await();
             stopSentinel().await();
         }
         if (!(step instanceof StartRules.Join(GroupView group))) {
@@ -141,6 +285,7 @@ public final class GroupNode {
                     "SENTINEL MONITOR was sent to a node that had not joined its group. Start the node again.");
         }
         files.join(group);
+        hosts.update(files.knownSentinels());
         log.log(Level.INFO, "Joined the group '" + options.masterName() + "', whose master is " + group.master());
     }
 
@@ -157,16 +302,15 @@ public final class GroupNode {
         return DataProbe.read(config);
     }
 
-    private SentinelVerticle startSentinel(PeerExchange exchange) throws IOException {
-        SentinelOptions settings = new SentinelOptions(
+    private SentinelVerticle startSentinel(NodeCommands commands) throws IOException {
+        SentinelOptions sentinelOptions = new SentinelOptions(
                 files.configureSentinel(),
                 files.sentinelFile(),
                 Installation.program("vedette").toString(),
                 Version.VEDETTE,
                 () -> {},
                 status -> (status == 0 ? shutdown("") : Future.succeededFuture()).onSuccess(_ -> exit.accept(status)));
-        SentinelVerticle sentinel =
-                new SentinelVerticle(settings, sentinelLog, () -> exchange.info() + forwarder.info());
+        SentinelVerticle sentinel = new SentinelVerticle(sentinelOptions, sentinelLog, commands);
         Future<String> deployment = sentinelVertx.deployVerticle(sentinel);
         sentinelDeployment = deployment.otherwiseEmpty().await();
         if (deployment.failed()) {
@@ -183,25 +327,30 @@ public final class GroupNode {
     }
 
     private Future<Void> startServer(
-            Endpoint.@Nullable Tcp master, PeerExchange exchange, Future<ClusterMember> member) {
+            Endpoint.@Nullable Tcp master,
+            SentinelControl control,
+            PeerExchange exchange,
+            Future<ClusterMember> member) {
         config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
-        ServerNode node = ServerNode.of(
-                NodeVertx.start(1, log),
+        ServerNode node = settings.attach(
                 config,
-                log,
-                status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
-        ShutdownHandover handover =
-                new ShutdownHandover(sentinelVertx, options.peers(), options.masterName(), exchange, forwarder);
-        stopServer = signal -> handover.run(node.store())
-                .onFailure(cause -> log.log(Level.WARNING, "Stopping without a handover: " + cause.getMessage()))
-                .transform(_ -> node.shutdown(signal));
-        return node.start(forwarder::info).onSuccess(_ -> {
+                () -> ServerNode.of(
+                        NodeVertx.start(1, log),
+                        config,
+                        log,
+                        status -> (status == 0 ? stopOthers() : Future.succeededFuture())
+                                .onComplete(_ -> exit.accept(status))));
+        stopServer = signal -> plannedStop(control, exchange)
+                .run(node.store())
+                .compose(_ -> node.shutdown(signal))
+                .onFailure(_ -> node.store().setLeaving(false));
+        return node.start(forwarder::info, forwarder::notReadyReason).onSuccess(_ -> {
             WarmUpSwitch.install(config, node, log);
             member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));
         });
     }
 
-    /** Hands the master's role to a replica if possible, and shuts down as {@link ServerNode#shutdown} does. Thread-safe. */
+    /** Gives up the node's roles if possible, and shuts down as {@link ServerNode#shutdown} does. Thread-safe. */
     public Future<Void> shutdown(String signal) {
         return Future.<Void>future(stopped ->
                         sentinelVertx.runOnContext(_ -> stopServer.apply(signal).onComplete(stopped)))

@@ -24,11 +24,18 @@ final class GroupStart {
     private final PeerExchange exchange;
     private final String self;
     private final int serverPort;
+    private final Listener listener;
     private final System.Logger log;
     private String lastReason = "";
     private long loggedNanos;
 
-    GroupStart(PeerExchange exchange, String self, int serverPort, System.Logger log) {
+    /** Receives the outcome of each poll, and may end the start. */
+    interface Listener {
+        void polled(StartRules rules, StartRules.Step step) throws IOException;
+    }
+
+    GroupStart(PeerExchange exchange, String self, int serverPort, Listener listener, System.Logger log) {
+        this.listener = listener;
         this.exchange = exchange;
         this.self = self;
         this.serverPort = serverPort;
@@ -36,16 +43,16 @@ final class GroupStart {
     }
 
     /** Polls the peers once, for a node that has neither joined nor started its sentinel. */
-    StartRules.Step pollWithoutSentinel() {
-        Map<String, Future<PeerReport>> polls = new TreeMap<>(exchange.pollAll());
+    StartRules.Step pollWithoutSentinel() throws IOException {
+        Map<String, Future<PeerReport>> polls = new TreeMap<>(exchange.pollAll().await());
         polls.put(self, Future.succeededFuture(exchange.initialReport()));
-        return decide(polls, false);
+        return decide(polls);
     }
 
     /** Returns a {@code Join} or a {@code Serve}, and throws for a conflict. */
-    StartRules.Step await(boolean writeQuorum) throws IOException, InterruptedException {
+    StartRules.Step await() throws IOException, InterruptedException {
         while (true) {
-            StartRules.Step step = decide(exchange.pollAll(), writeQuorum);
+            StartRules.Step step = decide(exchange.pollAll().await());
             if (step instanceof StartRules.Conflict(String message)) {
                 TimeUnit.SECONDS.sleep(CONFLICT_SECONDS);
                 throw new IOException(message);
@@ -62,7 +69,7 @@ final class GroupStart {
         }
     }
 
-    private StartRules.Step decide(Map<String, Future<PeerReport>> polls, boolean writeQuorum) {
+    private StartRules.Step decide(Map<String, Future<PeerReport>> polls) throws IOException {
         List<PeerReport> present = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         polls.forEach((host, poll) -> {
@@ -81,8 +88,9 @@ final class GroupStart {
         if (own.isEmpty()) {
             return new StartRules.Wait(String.join(", ", absent));
         }
-        StartRules rules = new StartRules(serverPort, writeQuorum, own.get(), present, absent);
+        StartRules rules = new StartRules(serverPort, own.get(), present, absent);
         StartRules.Step step = rules.next();
+        listener.polled(rules, step);
         if (step instanceof StartRules.Wait) {
             exchange.seen = rules.seen();
         }

@@ -23,7 +23,8 @@ final class MasterPort {
     private MasterPort() {}
 
     /** Blocks until it listens. Without a master port, the forwarder only follows the sentinels. */
-    static Forwarder open(ServerConfig config, NodeOptions options, NodeAccess access, System.Logger log)
+    static Forwarder open(
+            ServerConfig config, NodeOptions options, NodeAccess access, GroupHosts hosts, System.Logger log)
             throws IOException {
         int maxClients =
                 (int) Math.min(config.getLong("maxclients"), ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
@@ -36,7 +37,7 @@ final class MasterPort {
                 vertx,
                 new ForwarderOptions(
                         options.masterName(),
-                        options.sentinels(),
+                        options.sentinels(hosts.all()),
                         access::sentinelLogin,
                         access::serverLogin,
                         encryption,

@@ -1,7 +1,10 @@
 package dev.vedette.launcher.group;
 
+import dev.vedette.acl.ManagedUsers;
+import dev.vedette.client.Endpoint;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.launcher.system.StateFileLock;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
@@ -15,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +53,7 @@ final class NodeFiles {
     private final NodeAccess access;
     private final Path sentinelFile;
     private final Path groupFile;
+    private final Path settingsFile;
 
     NodeFiles(ServerConfig server, NodeOptions options, NodeAccess access) {
         this.server = server;
@@ -56,6 +61,7 @@ final class NodeFiles {
         this.access = access;
         sentinelFile = server.directory().resolve("sentinel.conf");
         groupFile = server.directory().resolve("group.conf");
+        settingsFile = server.directory().resolve("group-settings.json");
     }
 
     Path sentinelFile() {
@@ -67,10 +73,7 @@ final class NodeFiles {
         if (!StateFileLock.acquire(sentinelFile)) {
             throw new IOException("Another node is using " + server.directory() + ". Give each node its own dir.");
         }
-        if (!Files.exists(sentinelFile)) {
-            Files.createFile(
-                    sentinelFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
+        createPrivate(sentinelFile);
         for (String owner : stored("announce-ip")) {
             if (!owner.equals(options.peers().self()) && options.peers().hosts().contains(owner)) {
                 throw new IOException(
@@ -83,6 +86,12 @@ final class NodeFiles {
             throw new IOException(map
                     + " belongs to a quorum group whose sentinel's files are missing. To keep that group, move this host's"
                     + " sentinel.conf and Raft directory beside it. To found a new group with the data, delete it.");
+        }
+    }
+
+    private static void createPrivate(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
     }
 
@@ -104,28 +113,69 @@ final class NodeFiles {
                 .toList();
     }
 
+    /** Returns the sentinel's run ID, or an empty string before its first start. */
+    String sentinelId() throws IOException {
+        return stored("myid").stream().findFirst().orElse("");
+    }
+
+    /** Returns the other sentinels of the group, by run ID. */
+    Map<String, HostPort> knownSentinels() throws IOException {
+        String words = new ConfigFile(sentinelFile).read().replace("\"", "");
+        return Pattern.compile("(?im)^sentinel known-sentinel " + Pattern.quote(options.masterName())
+                        + " (\\S+) (\\d{1,5}) (\\w+)")
+                .matcher(words)
+                .results()
+                .collect(Collectors.toMap(
+                        line -> line.group(3),
+                        line -> new HostPort(line.group(1), Integer.parseInt(line.group(2))),
+                        (first, _) -> first));
+    }
+
+    GroupSettings readSettings() throws IOException {
+        String json = Files.exists(settingsFile) ? ByteText.of(new ConfigurationFile(settingsFile).read()) : "";
+        try {
+            return json.isEmpty() ? GroupSettings.NONE : GroupSettings.parse(json);
+        } catch (IllegalArgumentException damaged) {
+            throw new IOException(
+                    settingsFile + " is damaged (" + damaged.getMessage()
+                            + "). Delete it, and the node gets the settings from its group.",
+                    damaged);
+        }
+    }
+
+    void writeSettings(GroupSettings settings) throws IOException {
+        createPrivate(settingsFile);
+        write(settingsFile, List.of(settings.toJson()));
+    }
+
+    /** Records the group's mode. */
+    void writeMode(boolean writeQuorum) throws IOException {
+        write(
+                groupFile,
+                List.of(
+                        "# The group's default, written by vedette node.",
+                        writeQuorum ? "write-quorum majority" : ASYNCHRONOUS));
+    }
+
     boolean groupHasWriteQuorum() throws IOException {
         return !Files.exists(groupFile) || !Files.readAllLines(groupFile).contains(ASYNCHRONOUS);
     }
 
     /** Joins durably. The sentinel must be stopped. */
     void join(GroupView group) throws IOException {
-        write(
-                groupFile,
-                List.of(
-                        "# The group's default, written by vedette node.",
-                        group.writeQuorum() ? "write-quorum majority" : ASYNCHRONOUS));
+        writeMode(group.writeQuorum());
         List<String> lines =
                 new ArrayList<>(List.of(new ConfigFile(sentinelFile).read().strip()));
-        lines.add(ofMaster(
-                "monitor",
-                group.master().host(),
-                group.master().port(),
-                options.peers().hosts().size() / 2 + 1));
+        lines.add(ofMaster("monitor", group.master().host(), group.master().port(), group.quorum()));
         lines.add(ofMaster("down-after-milliseconds", DOWN_AFTER_MILLIS));
         lines.add(ofMaster("failover-timeout", FAILOVER_TIMEOUT_MILLIS));
         lines.add(ofMaster("config-epoch", group.epoch()));
         group.replicas().forEach(replica -> lines.add(ofMaster("known-replica", replica.host(), replica.port())));
+        group.sentinels().forEach((id, sentinel) -> {
+            if (!sentinel.equals(Endpoint.of(options.peers().self(), options.sentinelPort()))) {
+                lines.add(ofMaster("known-sentinel", sentinel.host(), sentinel.port(), id));
+            }
+        });
         write(sentinelFile, lines);
     }
 
@@ -142,17 +192,24 @@ final class NodeFiles {
             }
         }
         boolean tls = access.encryption() != null;
-        String names = options.peers().hasNames() ? "yes" : "no";
+        boolean knowsNames =
+                knownSentinels().values().stream().map(HostPort::host).anyMatch(Peers::isName);
+        String names = options.peers().hasNames() || knowsNames ? "yes" : "no";
         lines.add(line("bind", server.bindAddresses().toArray()));
         lines.add(line("port", tls ? 0 : options.sentinelPort()));
         lines.add(line("tls-port", tls ? options.sentinelPort() : 0));
         lines.add(line("sentinel announce-ip", options.peers().self()));
         lines.add(line("sentinel resolve-hostnames", names));
         lines.add(line("sentinel announce-hostnames", names));
-        Optional<String> password = Optional.ofNullable(access.serverLogin().password());
-        password.ifPresent(text -> lines.add(line("requirepass", text)));
+        Optional.ofNullable(access.configuredLogin().password())
+                .ifPresent(text -> lines.add(line("requirepass", text)));
+        if (access.activeMemberLogin() != null) {
+            lines.add(line("sentinel sentinel-user", ManagedUsers.MEMBER));
+            lines.add(line("sentinel sentinel-pass", access.memberPasswords().getFirst()));
+        }
         if (hasJoined()) {
-            password.ifPresent(text -> lines.add(ofMaster("auth-pass", text)));
+            Optional.ofNullable(access.serverLogin().password())
+                    .ifPresent(text -> lines.add(ofMaster("auth-pass", text)));
             Optional.ofNullable(access.serverLogin().user()).ifPresent(user -> lines.add(ofMaster("auth-user", user)));
             Optional.ofNullable(options.downAfterMillis())
                     .ifPresent(millis -> lines.add(ofMaster("down-after-milliseconds", millis)));

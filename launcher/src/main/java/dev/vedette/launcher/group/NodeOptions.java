@@ -19,8 +19,8 @@ public record NodeOptions(
         long masterWaitMillis,
         @Nullable Long downAfterMillis) {
 
-    public List<Endpoint> sentinels() {
-        return peers.hosts().stream()
+    List<Endpoint> sentinels(List<String> hosts) {
+        return hosts.stream()
                 .<Endpoint>map(host -> Endpoint.of(host, sentinelPort))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.vedette.launcher.group;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param seen the {@link StartRules#seen} of the node's last poll
  * @param empty whether it is certain that the node has no data now
  * @param group null until the node has joined
+ * @param shared null from a sentinel that is not a node, and from a version without {@code vedette group}
  */
 record PeerReport(
         String host,
@@ -19,4 +21,27 @@ record PeerReport(
         String seen,
         DataSummary data,
         boolean empty,
-        @Nullable GroupView group) {}
+        @Nullable GroupView group,
+        @Nullable Shared shared) {
+
+    private static final String PEERS = "--peers ";
+
+    /** @param secretIds identify the node's cluster secrets */
+    record Shared(List<String> secretIds, GroupSettings settings) {}
+
+    /** Returns false for a plain sentinel that also monitors the group. */
+    boolean isNode() {
+        return !settings.isEmpty();
+    }
+
+    /** Returns the settings that must be equal even after the founding. */
+    String lastingSettings() {
+        return settings.replaceFirst("^" + PEERS + "\\S+ ", "");
+    }
+
+    /** Returns whether the node would found a group without that host. */
+    boolean omits(String other) {
+        return settings.startsWith(PEERS)
+                && !List.of(settings.split("[ ,]", -1)).contains(other);
+    }
+}

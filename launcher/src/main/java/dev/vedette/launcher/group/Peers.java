@@ -9,31 +9,34 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * The hosts of a group.
+ * The hosts on a node's command line.
  *
  * @param hosts sorted, and including this one
  * @param ownAddress the local address that {@code self} resolves to
  */
 public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
 
-    private static final int HOSTS_MIN = 3;
-
-    /** Finds this host: the only peer at whose address the server listens. The exception's message is for the operator. */
+    /** Finds this host: the only peer at whose address the server listens, or else its only {@code bind} address. The exception's message is for the operator. */
     public static Peers of(List<String> given, List<String> bindAddresses) throws IOException {
-        List<String> hosts =
-                given.stream().map(Peers::normalize).distinct().sorted().toList();
+        List<String> listed = given.stream().map(Peers::normalize).toList();
+        List<String> hosts = Stream.concat(listed.stream(), unlistedSelf(listed, bindAddresses).stream())
+                .distinct()
+                .sorted()
+                .toList();
         for (String host : hosts) {
             if (!host.matches("[a-z0-9_][a-z0-9_.-]*") && !NetUtil.isValidIpV6Address(host)) {
                 throw new IOException("'" + host
                         + "' in --peers is not an IP address or a host name. Omit ports: all nodes use the same.");
             }
         }
-        if (hosts.size() < HOSTS_MIN) {
+        if (hosts.size() < 2) {
             throw new IOException(
-                    "--peers must list at least three different hosts, including this one. One of them may run with --witness.");
+                    "--peers must list at least three different hosts to found a group, or a member of the group to join.");
         }
         Map<String, InetAddress> own = new TreeMap<>();
         Map<Boolean, String> byLoopback = new TreeMap<>();
@@ -59,13 +62,32 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
         return new Peers(hosts, self.getKey(), self.getValue());
     }
 
+    /** A node that joins may list only the members. */
+    private static Optional<String> unlistedSelf(List<String> listed, List<String> bindAddresses) throws IOException {
+        for (String host : listed) {
+            for (InetAddress address : resolve(host)) {
+                if (listensAt(address, bindAddresses)) {
+                    return Optional.empty();
+                }
+            }
+        }
+        Optional<String> only = bindAddresses.size() == 1
+                ? Optional.of(normalize(LocalPorts.bindHost(bindAddresses.getFirst())))
+                : Optional.empty();
+        return only.filter(host -> resolve(host).stream().anyMatch(address -> !address.isAnyLocalAddress()));
+    }
+
     /** Gives each spelling of a host the same text. */
     static String normalize(String host) {
         return HostPort.canonical(host.strip()).toLowerCase(Locale.ROOT);
     }
 
     boolean hasNames() {
-        return hosts.stream().anyMatch(host -> NetUtil.createInetAddressFromIpAddressString(host) == null);
+        return hosts.stream().anyMatch(Peers::isName);
+    }
+
+    static boolean isName(String host) {
+        return NetUtil.createInetAddressFromIpAddressString(host) == null;
     }
 
     private static boolean listensAt(InetAddress address, List<String> bindAddresses) throws IOException {

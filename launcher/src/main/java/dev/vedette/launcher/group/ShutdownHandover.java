@@ -11,21 +11,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Hands a stopping master's role over with SENTINEL FAILOVER, so that the successor is ranked as in any other failover. */
-record ShutdownHandover(Vertx vertx, Peers peers, String masterName, PeerExchange exchange, Forwarder forwarder) {
+record ShutdownHandover(
+        Vertx vertx, String self, List<String> hosts, String masterName, PeerExchange exchange, Forwarder forwarder) {
 
-    private static final int LIMIT_MILLIS = 6000;
+    private static final int LIMIT_MILLIS = PlannedStop.LIMIT_MILLIS;
 
     /** A sentinel takes this long to notice a replica that has just returned. */
     private static final long REFUSAL_MILLIS = 1000;
 
     private static final long POLL_MILLIS = 50;
 
-    /** Succeeds when the forwarder follows another master, and otherwise fails with the reason. */
-    Future<Void> run(StoreVerticle store) {
-        return request(store, System.nanoTime());
-    }
-
-    private Future<Void> request(StoreVerticle store, long startNanos) {
+    /**
+     * Succeeds when the forwarder follows another master, and otherwise fails with the reason.
+     *
+     * @param startNanos when the stop began
+     */
+    Future<Void> request(StoreVerticle store, long startNanos) {
         if (isReplaced()) {
             return Future.succeededFuture();
         }
@@ -47,8 +48,7 @@ record ShutdownHandover(Vertx vertx, Peers peers, String masterName, PeerExchang
 
     /** Starts with this node's sentinel, and skips one that is unreachable, is not a voter or cannot save. */
     private Future<Reply> askSentinels(int skipped, long startNanos) {
-        List<String> hosts = peers.hosts();
-        String host = hosts.get((hosts.indexOf(peers.self()) + skipped) % hosts.size());
+        String host = hosts.get((hosts.indexOf(self) + skipped) % hosts.size());
         // The reply waits for the sentinel's disk. A second request after a shorter timeout could depose the successor.
         return exchange.querySentinel(host, List.of(List.of("SENTINEL", "FAILOVER", masterName)), LIMIT_MILLIS)
                 .map(List::getFirst)
@@ -77,6 +77,6 @@ record ShutdownHandover(Vertx vertx, Peers peers, String masterName, PeerExchang
 
     private boolean isReplaced() {
         return forwarder.master() instanceof Endpoint.Tcp master
-                && !Peers.normalize(master.host()).equals(peers.self());
+                && !Peers.normalize(master.host()).equals(self);
     }
 }

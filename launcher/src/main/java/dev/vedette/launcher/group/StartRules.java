@@ -1,8 +1,10 @@
 package dev.vedette.launcher.group;
 
 import dev.vedette.client.Endpoint;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -11,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the next step of a starting node from one poll of all peers. The node first joins a group, which is durable, and then
- * starts its server. Only the first master founds the group; the other nodes copy it from any member.
+ * starts its server. Only the first master founds the group; the other nodes copy it from any member, also years later.
  *
  * @param port the servers' port
- * @param writeQuorum whether this node's server uses quorum mode
  * @param present the reports, including {@code self}, in the order of their hosts
  * @param absent each other host, with the cause
  */
-record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerReport> present, List<String> absent) {
+record StartRules(int port, PeerReport self, List<PeerReport> present, List<String> absent) {
 
-    private static final int QUORUM_SERVERS_MIN = 3;
+    static final int HOSTS_MIN = 3;
+    static final int QUORUM_SERVERS_MIN = 3;
 
     sealed interface Step {}
 
@@ -38,19 +40,51 @@ record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerRepor
         if (self.group() != null) {
             return self.witness() ? new Serve(null) : serve();
         }
-        List<PeerReport> members =
-                where(peer -> peer.group() != null && peer.settings().equals(self.settings()));
-        if (!members.isEmpty()) {
-            return join(members);
+        if (!members().isEmpty()) {
+            return join(members());
         }
-        if (present.stream().anyMatch(peer -> !peer.settings().equals(self.settings()))) {
-            return new Conflict("The nodes' peer lists or settings differ: "
-                    + present.stream()
-                            .map(peer -> peer.host() + " has '" + peer.settings() + "'")
-                            .collect(Collectors.joining("; "))
-                    + ". Start them all with the same.");
+        List<PeerReport> differing = where(peer -> !peer.settings().equals(self.settings()));
+        if (!differing.isEmpty()) {
+            String lists = present.stream()
+                    .map(peer -> peer.host() + " has '" + peer.settings() + "'")
+                    .collect(Collectors.joining("; "));
+            return differing.stream().allMatch(peer -> peer.omits(self.host()))
+                    ? new Wait(hosts(differing::contains) + " to found a group that this node can join: " + lists)
+                    : new Conflict(
+                            "The nodes' peer lists or settings differ: " + lists + ". Start them all with the same.");
         }
         return absent.isEmpty() ? found() : waitForAbsent("to choose the first master");
+    }
+
+    /** Returns the reports of this node's group or, before it has joined, of the group that it would join. */
+    List<PeerReport> members() {
+        GroupView own = self.group();
+        return where(peer -> {
+            GroupView group = peer.group();
+            if (group == null || own == null) {
+                return group != null && peer.lastingSettings().equals(self.lastingSettings());
+            }
+            return !own.hasMap() || !group.hasMap() || own.clusterId().equals(group.clusterId());
+        });
+    }
+
+    /**
+     * Returns the group's mode. A map proves quorum mode. Without one, any member's record of the other mode decides, because a node that
+     * has lost its record reports the default.
+     */
+    boolean writeQuorum() {
+        return hasMap()
+                || (members().stream()
+                                .filter(PeerReport::isNode)
+                                .flatMap(member -> Stream.ofNullable(member.group()))
+                                .allMatch(GroupView::writeQuorum)
+                        && where(peer -> !peer.witness()).size() + absent.size() >= QUORUM_SERVERS_MIN);
+    }
+
+    private boolean hasMap() {
+        return members().stream()
+                .flatMap(member -> Stream.ofNullable(member.group()))
+                .anyMatch(GroupView::hasMap);
     }
 
     /**
@@ -63,7 +97,10 @@ record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerRepor
 
     private Step found() {
         List<PeerReport> servers = where(peer -> !peer.witness());
-        if (servers.size() < 2) {
+        if (present.size() < HOSTS_MIN) {
+            return new Conflict(
+                    "To found a group, --peers must list at least three different hosts. One of them may run with --witness.");
+        } else if (servers.size() < 2) {
             return new Conflict(
                     "A group needs two servers, but " + hosts(PeerReport::witness) + " run with --witness.");
         }
@@ -87,11 +124,22 @@ record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerRepor
                 .map(server -> Endpoint.of(server.host(), port))
                 .toList();
         return first.get().equals(self)
-                ? new Join(new GroupView(ownServer(), 0, replicas, servers.size() >= QUORUM_SERVERS_MIN))
+                ? new Join(new GroupView(
+                        ownServer(),
+                        0,
+                        replicas,
+                        servers.size() >= QUORUM_SERVERS_MIN,
+                        present.size() / 2 + 1,
+                        Map.of(),
+                        ""))
                 : new Wait(first.get().host() + " to become the first master");
     }
 
     private Step join(List<PeerReport> members) {
+        String objection = objectionToJoining(members);
+        if (objection != null) {
+            return new Conflict(objection);
+        }
         GroupView group = newest(members);
         boolean covered = members.stream().anyMatch(member -> member.data().covers(self.data()));
         if (self.data().isEmpty() || covered && !group.master().equals(ownServer())) {
@@ -104,10 +152,52 @@ record StartRules(int port, boolean writeQuorum, PeerReport self, List<PeerRepor
                 : waitForAbsent("to compare this node's data with the group's");
     }
 
+    /** A founder's peer list identifies its group. Any other node must show that it belongs there, and that the members can use it. */
+    private @Nullable String objectionToJoining(List<PeerReport> members) {
+        if (members.stream().anyMatch(member -> member.settings().equals(self.settings()))) {
+            return null;
+        }
+        String hosts = hosts(members::contains);
+        List<GroupView> views = members.stream()
+                .flatMap(member -> Stream.ofNullable(member.group()))
+                .toList();
+        if (views.stream()
+                        .filter(GroupView::hasMap)
+                        .map(GroupView::clusterId)
+                        .distinct()
+                        .count()
+                > 1) {
+            return hosts + " belong to different groups. List the members of one group in --peers.";
+        } else if (members.stream().anyMatch(this::hasOtherSecret)) {
+            return "This node's --cluster-secret-file differs from that of " + hosts + ". Copy the group's file.";
+        }
+        boolean resolves = views.stream()
+                .flatMap(view -> view.sentinels().values().stream())
+                .anyMatch(sentinel -> Peers.isName(sentinel.host()));
+        return Peers.isName(self.host())
+                        && !resolves
+                        && views.stream().anyMatch(view -> !view.sentinels().isEmpty())
+                ? "The group of " + hosts
+                        + " uses IP addresses, and resolves no names. Give this host's IP address instead of "
+                        + self.host() + "."
+                : null;
+    }
+
+    private boolean hasOtherSecret(PeerReport member) {
+        PeerReport.Shared own = self.shared();
+        PeerReport.Shared its = member.shared();
+        return own != null
+                && its != null
+                && !own.secretIds().equals(its.secretIds())
+                && Collections.disjoint(own.secretIds(), its.secretIds());
+    }
+
     private Step serve() {
-        List<PeerReport> members = where(peer -> peer.group() != null);
+        List<PeerReport> members = members();
         // In quorum mode, the voters correct an outdated role before any write is acknowledged.
-        if (!writeQuorum && members.size() <= (present.size() + absent.size()) / 2) {
+        // Without a map, that mode is certain only if no absent host can be a witness.
+        boolean quorumMode = hasMap() || (absent.isEmpty() && writeQuorum());
+        if (!quorumMode && members.size() <= (present.size() + absent.size()) / 2) {
             return waitForAbsent("because only a majority of the sentinels can name the master");
         }
         Endpoint.Tcp master = newest(members).master();

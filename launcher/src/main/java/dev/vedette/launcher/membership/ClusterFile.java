@@ -187,6 +187,16 @@ public final class ClusterFile {
         return new ClusterFile(path, config, switchedOff, protection);
     }
 
+    /** Returns a value for this purpose from each cluster secret, the current one first. The list is empty without a secret. */
+    public List<String> deriveFromSecret(String purpose) {
+        return keys.derive(purpose);
+    }
+
+    /** Replaces the members that are searched for, also by a running instance. Thread-safe. */
+    public void setHosts(List<String> hosts) {
+        config.getNetworkConfig().getJoin().getTcpIpConfig().setMembers(hosts);
+    }
+
     /** Returns the Hazelcast features that the file enables but Vedette has disabled. */
     List<String> switchedOff() {
         return switchedOff;

@@ -90,6 +90,11 @@ public final class ClusterKeys {
         return file;
     }
 
+    /** See {@link ClusterSecret#derive}. The list is empty without a secret. */
+    List<String> derive(String purpose) {
+        return secret == null ? List.of() : secret.derive(purpose);
+    }
+
     /** Enables mutual TLS on the event bus if a certificate is configured. */
     void protect(EventBusOptions options) {
         if (tls != null) {

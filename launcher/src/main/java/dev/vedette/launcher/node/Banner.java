@@ -1,5 +1,6 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.file.BuildCommit;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.wire.resp.RedisVersion;
@@ -22,7 +23,8 @@ public final class Banner {
         log.log(Level.WARNING, "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
         log.log(
                 Level.WARNING,
-                "Redis version=" + RedisVersion.TEXT + ", bits=64, commit=00000000, modified=0, pid="
+                "Redis version=" + RedisVersion.TEXT + ", bits=64, commit=" + BuildCommit.CURRENT.id() + ", modified="
+                        + (BuildCommit.CURRENT.modified() ? 1 : 0) + ", pid="
                         + ProcessHandle.current().pid() + ", just started");
         log.log(
                 Level.WARNING,

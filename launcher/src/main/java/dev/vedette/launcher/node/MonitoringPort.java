@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.ext.web.Router;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +31,26 @@ public final class MonitoringPort {
     /**
      * Serves the INFO text of {@code source}. The future holds null if no port is configured, and fails if it cannot be
      * opened.
+     *
+     * @param masterObstacle returns why a node's master port is unusable, for {@code /health/master}; null omits that route
      */
     public static Future<@Nullable HttpServer> open(
-            Vertx vertx, String host, int port, Supplier<Future<String>> source, Supplier<Future<String>> unready) {
+            Vertx vertx,
+            String host,
+            int port,
+            Supplier<Future<String>> source,
+            Supplier<Future<String>> unready,
+            @Nullable Supplier<String> masterObstacle) {
         if (port == 0) {
             return Future.succeededFuture();
         }
         MonitoringPort endpoint = new MonitoringPort(vertx, source);
+        Router routes = MonitoringRoutes.of(vertx, endpoint::metrics, unready);
+        if (masterObstacle != null) {
+            MonitoringRoutes.addCheck(vertx, routes, "master", () -> Future.succeededFuture(masterObstacle.get()));
+        }
         return vertx.createHttpServer(new HttpServerOptions().setHost(host).setPort(port))
-                .requestHandler(MonitoringRoutes.of(vertx, endpoint::metrics, unready))
+                .requestHandler(routes)
                 .listen()
                 .recover(cause -> Future.failedFuture(FatalConfigException.logged(
                         "Failed listening on metrics-port " + port + " of " + host + ": " + cause.getMessage())));

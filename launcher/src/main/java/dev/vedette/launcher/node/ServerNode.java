@@ -133,17 +133,25 @@ public final class ServerNode {
      * Starts listening, loads the data and begins serving. Fails if the port is in use or the data cannot be loaded.
      */
     public Future<Void> start() {
-        return start(() -> "");
+        return start(() -> "", null);
     }
 
-    /** @param moreInfo returns lines of INFO from the rest of the process, for the metrics */
-    public Future<Void> start(Supplier<String> moreInfo) {
+    /**
+     * @param moreInfo returns lines of INFO from the rest of the process, for the metrics
+     * @param masterObstacle see {@link MonitoringPort#open}
+     */
+    public Future<Void> start(Supplier<String> moreInfo, @Nullable Supplier<String> masterObstacle) {
         log.setRole(config.master() == null ? 'M' : 'S');
         ReplicationVerticle replication = new ReplicationVerticle(addresses, ReplicationSettings.of(config, null), log);
         Future<Void> locked = dataDirectory.acquire(config.directory());
         Supplier<Future<String>> info = () -> store.info().map(text -> text + moreInfo.get());
         return MonitoringPort.open(
-                        vertx, config.getString("metrics-bind"), config.getInt("metrics-port"), info, store::unready)
+                        vertx,
+                        config.getString("metrics-bind"),
+                        config.getInt("metrics-port"),
+                        info,
+                        store::unready,
+                        masterObstacle)
                 .compose(opened -> {
                     monitoring = opened;
                     return vertx.deployVerticle(replication);

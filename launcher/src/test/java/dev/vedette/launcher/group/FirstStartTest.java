@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +49,30 @@ class FirstStartTest {
             // Otherwise the sentinels' failover or the operator must act, which this test does not simulate.
             assertTrue(hosts.stream().anyMatch(host -> !host.writes.isEmpty()), "an empty group must start");
         });
+    }
+
+    /** The fourth host lists one founder, and the fifth lists the fourth and another. Both start during the founding. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void laterHostsJoinThroughAnyMemberAndFoundNoGroup(boolean wipes) {
+        Supplier<List<SimulatedHost>> create = () -> {
+            List<SimulatedHost> hosts = hosts("- a - - -");
+            hosts.forEach(host -> host.settings = "--peers h0,h1,h2 --port 1");
+            hosts.get(3).settings = "--peers h2,h3 --port 1";
+            hosts.get(4).settings = "--peers h0,h3,h4 --port 1";
+            return hosts;
+        };
+        simulate(
+                create,
+                wipes,
+                hosts -> assertTrue(wipes || hosts.stream().allMatch(host -> host.writes.startsWith("aw"))));
+    }
+
+    @Test
+    void twoHostsFoundNoGroup() {
+        List<SimulatedHost> hosts = hosts("- -");
+        settle(hosts, new Random(1));
+        assertConflict(hosts, "at least three");
     }
 
     @Test
@@ -98,10 +124,15 @@ class FirstStartTest {
     }
 
     private static void simulate(String disks, boolean wipes, Consumer<List<SimulatedHost>> outcome) {
+        simulate(() -> hosts(disks), wipes, outcome);
+    }
+
+    private static void simulate(
+            Supplier<List<SimulatedHost>> create, boolean wipes, Consumer<List<SimulatedHost>> outcome) {
         Long only = Long.getLong("vedette.sim.seed");
         long first = Long.getLong("vedette.sim.first", 0);
         (only == null ? LongStream.range(first, first + SEEDS) : LongStream.of(only)).forEach(seed -> {
-            List<SimulatedHost> hosts = hosts(disks);
+            List<SimulatedHost> hosts = create.get();
             Random random = new Random(seed);
             try {
                 for (int phase = random.nextInt(40); phase > 0; phase--) {
@@ -135,9 +166,19 @@ class FirstStartTest {
                 hosts.stream()
                         .filter(each -> each.group != null)
                         .findFirst()
-                        .orElse(host)
-                        .wipe();
+                        .or(() -> Optional.of(host))
+                        .filter(each -> !isLastLinkToLaterHosts(each, hosts))
+                        .ifPresent(SimulatedHost::wipe);
         }
+    }
+
+    /** Founders that have all lost their disks list only each other, and cannot know of a host that joined later. */
+    private static boolean isLastLinkToLaterHosts(SimulatedHost host, List<SimulatedHost> hosts) {
+        List<SimulatedHost> members = hosts.stream()
+                .filter(each -> each != host && each.group != null)
+                .toList();
+        return !members.isEmpty()
+                && members.stream().noneMatch(each -> each.settings.equals(hosts.getFirst().settings));
     }
 
     private static void settle(List<SimulatedHost> hosts, Random random) {

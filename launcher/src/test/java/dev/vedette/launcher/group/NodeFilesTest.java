@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
@@ -14,12 +15,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeFilesTest {
 
-    private static final GroupView GROUP = new GroupView(Endpoint.of("10.0.0.1", 6379), 7, List.of(), false);
+    private static final GroupView GROUP = new GroupView(
+            Endpoint.of("10.0.0.1", 6379),
+            7,
+            List.of(),
+            false,
+            2,
+            Map.of("a".repeat(40), Endpoint.of("10.0.0.1", 26379), "b".repeat(40), Endpoint.of("10.0.0.2", 26379)),
+            "");
 
     @TempDir
     Path directory;
@@ -28,7 +37,9 @@ class NodeFilesTest {
         ServerConfig config = ServerConfig.of(directory, lines);
         Peers peers = Peers.of(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), List.of("10.0.0.2"));
         return new NodeFiles(
-                config, new NodeOptions(peers, false, masterName, 26379, 0, 1, null), new NodeAccess(config));
+                config,
+                new NodeOptions(peers, false, masterName, 26379, 0, 1, null),
+                new NodeAccess(config, List.of()));
     }
 
     @Test
@@ -51,9 +62,23 @@ class NodeFilesTest {
         assertEquals("new \"one\" #", masters.get(0).options().authPass());
         assertEquals("own", masters.get(1).options().authPass());
         assertFalse(second.groupHasWriteQuorum());
+        assertEquals(Map.of("a".repeat(40), new HostPort("10.0.0.1", 26379)), second.knownSentinels());
         assertFalse(Files.readString(file).contains("former-password"));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         assertThrows(IOException.class, files("renamed")::hasJoined);
+    }
+
+    @Test
+    void theSettingsArePrivateAndADamagedFileNamesItsRemedy() throws Exception {
+        GroupSettings settings = GroupSettings.NONE.with(Map.of(GroupSettings.USER + "app", "on"));
+        files("m").writeSettings(settings);
+        Path file = directory.resolve("group-settings.json");
+        assertEquals(settings, files("m").readSettings());
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        Files.writeString(file, "{");
+        assertTrue(assertThrows(IOException.class, files("m")::readSettings)
+                .toString()
+                .contains("Delete it"));
     }
 
     @Test

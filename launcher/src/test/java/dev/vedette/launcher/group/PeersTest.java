@@ -14,7 +14,7 @@ class PeersTest {
         return Peers.of(List.of(hosts.split(",")), List.of(bind));
     }
 
-    private static void assertRefused(String text, String hosts, String bind) {
+    private static void assertRefused(String text, String hosts, String... bind) {
         String message =
                 assertThrows(IOException.class, () -> peers(hosts, bind)).toString();
         assertTrue(message.contains(text), message);
@@ -36,10 +36,15 @@ class PeersTest {
     }
 
     @Test
+    void aHostThatJoinsNeedNotListItself() throws IOException {
+        assertEquals(peers("10.0.0.1,10.0.0.4", "10.0.0.4"), peers("10.0.0.1", "10.0.0.4"));
+    }
+
+    @Test
     void unusableListsAreRefused() {
-        assertRefused("three different", "10.0.0.1,10.0.0.2,10.0.0.2", "10.0.0.1");
+        assertRefused("three different", "10.0.0.1,10.0.0.1", "10.0.0.1");
         assertRefused("Omit ports", "10.0.0.1,10.0.0.2,10.0.0.3:6379", "10.0.0.1");
-        assertRefused("matches none", "10.0.0.1,10.0.0.2,10.0.0.3", "10.0.0.4");
+        assertRefused("matches none", "10.0.0.1,10.0.0.2,10.0.0.3", "10.0.0.4", "10.0.0.5");
         assertRefused("127.0.0.1 and 127.0.0.2", "127.0.0.1,127.0.0.2,127.0.0.3", "*");
         assertRefused("/etc/hosts", "localhost,10.0.0.2,10.0.0.3", "10.0.0.1");
     }

@@ -30,6 +30,11 @@ final class SimulatedHost {
     final Set<SimulatedHost> unreachable = new HashSet<>();
 
     private final Map<String, Optional<PeerReport>> poll = new TreeMap<>();
+    private final Set<SimulatedHost> listed = new HashSet<>();
+
+    /** The hosts that the sentinel has discovered, which the node polls too. */
+    private final Set<SimulatedHost> known = new HashSet<>();
+
     private boolean hasFiles;
     private int runs;
     private String seen = "";
@@ -47,6 +52,7 @@ final class SimulatedHost {
         writes = "";
         hasFiles = false;
         group = null;
+        known.clear();
     }
 
     boolean serves() {
@@ -62,13 +68,25 @@ final class SimulatedHost {
             start();
         } else if (serves()) {
             replicate(hosts);
-        } else if (poll.size() == hosts.size()) {
-            decide();
+        } else if (polled(hosts).stream().allMatch(host -> poll.containsKey(host.name))) {
+            decide(hosts);
         } else {
-            SimulatedHost peer = hosts.get(random.nextInt(hosts.size()));
+            List<SimulatedHost> peers = polled(hosts);
+            SimulatedHost peer = peers.get(random.nextInt(peers.size()));
             boolean reached = peer == this || peer.running && !unreachable.contains(peer);
             poll.putIfAbsent(peer.name, reached ? Optional.of(peer.report()) : Optional.empty());
         }
+    }
+
+    private List<SimulatedHost> polled(List<SimulatedHost> hosts) {
+        if (listed.isEmpty()) {
+            hosts.stream().filter(host -> !report().omits(host.name)).forEach(listed::add);
+        }
+        return listed.size() == hosts.size()
+                ? hosts
+                : hosts.stream()
+                        .filter(host -> listed.contains(host) || known.contains(host))
+                        .toList();
     }
 
     private void start() {
@@ -91,26 +109,29 @@ final class SimulatedHost {
                 seen,
                 DataSummary.parse(initial.toString()),
                 serves() ? writes.isEmpty() : initial.isEmpty(),
-                group);
+                group,
+                null);
     }
 
-    private void decide() {
+    private void decide(List<SimulatedHost> hosts) {
         List<PeerReport> present =
                 poll.values().stream().flatMap(Optional::stream).toList();
         List<String> absent = poll.keySet().stream()
                 .filter(host -> poll.getOrDefault(host, Optional.empty()).isEmpty())
                 .toList();
-        StartRules rules = new StartRules(
-                6379,
-                group != null && group.writeQuorum(),
-                poll.getOrDefault(name, Optional.empty()).orElseThrow(),
-                present,
-                absent);
+        StartRules rules =
+                new StartRules(6379, poll.getOrDefault(name, Optional.empty()).orElseThrow(), present, absent);
         poll.clear();
         last = rules.next();
         switch (last) {
             case StartRules.Wait _ -> seen = rules.seen();
-            case StartRules.Join(GroupView joined) -> group = joined;
+            case StartRules.Join(GroupView joined) -> {
+                group = joined;
+                hosts.stream()
+                        .filter(host -> rules.members().stream()
+                                .anyMatch(member -> member.host().equals(host.name)))
+                        .forEach(member -> known.addAll(member.known));
+            }
             case StartRules.Serve _ -> hasFiles = !witness;
             case StartRules.Conflict _ -> {} // The node stays reachable until the test stops it.
         }
@@ -126,6 +147,17 @@ final class SimulatedHost {
                     && new StartRules.Serve(Endpoint.of(master.name, 6379)).equals(last)) {
                 assertTrue(master.writes.startsWith(writes), master + " replaces the data of " + this);
                 writes = master.writes;
+                discover(hosts);
+            }
+        }
+    }
+
+    /** Sentinels exchange hellos through the servers. */
+    private void discover(List<SimulatedHost> hosts) {
+        for (SimulatedHost other : hosts) {
+            if (other.group != null) {
+                known.add(other);
+                other.known.add(this);
             }
         }
     }

@@ -19,8 +19,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -222,7 +224,9 @@ class ForwarderIT {
             strings = {
                 "role:slave",
                 "role:master\r\nmaster_failover_state:waiting-for-sync",
-                "role:master\r\nquorum_status:waiting"
+                "role:master\r\nquorum_status:waiting",
+                "role:master\r\nquorum_status:blocked\r\nquorum_blocked_reason:replicas_unresponsive",
+                "role:master\r\nquorum_status:blocked\r\nquorum_blocked_reason:waiting_for_voters"
             })
     void newClientsWaitThroughAFailoverUnlessTheyGiveUp(String info) throws Exception {
         start("");
@@ -231,7 +235,8 @@ class ForwarderIT {
         Socket patient = send("PING");
         Socket impatient = send("PING");
         impatient.shutdownOutput();
-        assertReply("before the client closed its side", impatient);
+        assertEquals(-1, impatient.getInputStream().read());
+        log.await("before the client closed its side");
         awaitField("waiting_clients:1");
         switchTo(second, 2);
         assertReply(second.port, patient);
@@ -269,8 +274,59 @@ class ForwarderIT {
         waitMillis = 100;
         sentinel.close();
         start("");
-        assertReply("MASTERDOWN No master was available for 100 ms: no sentinel has named a master", send("PING"));
+        assertEquals(-1, send("AUTH").getInputStream().read());
+        log.await("no master was available for 100 ms: no sentinel has named a master");
         awaitField("rejected_connections:1");
+    }
+
+    @Test
+    void aMasterThatIsOutOfMemoryStillGetsClients() throws Exception {
+        first.info = "role:master\r\nquorum_status:blocked\r\nquorum_blocked_reason:out_of_memory";
+        start("");
+        assertReply(first.port, send("PING"));
+    }
+
+    @Test
+    void aUserWithoutInfoStillNoticesADemotion() throws Exception {
+        first.infoError = "-NOPERM no info";
+        start("");
+        Eventually.equal("the reason", "", forwarder::notReadyReason);
+        first.info = "role:slave";
+        Eventually.equal("the reason", "the master has become a replica", forwarder::notReadyReason);
+    }
+
+    @Test
+    void isNotReadyWhileItCannotCheckTheMasterOrFollowAFailover() throws Exception {
+        first.infoError = "-NOAUTH Authentication required.";
+        start("");
+        assertReply(first.port, send("PING"));
+        Eventually.match("the reason", forwarder::notReadyReason, reason -> reason.contains("NOAUTH"));
+        first.infoError = "";
+        Eventually.equal("the reason", "", forwarder::notReadyReason);
+        sentinel.close();
+        Eventually.match("the reason", forwarder::notReadyReason, reason -> reason.startsWith("no sentinel"));
+    }
+
+    @ParameterizedTest
+    @FieldSource("TRANSPORTS")
+    void shortConnectionsReuseTheirSourcePortsAndKeepTheirReplies(String transport) throws Exception {
+        start(transport);
+        Set<Integer> sourcePorts = new HashSet<>();
+        int reused = 0;
+        // The kernel too reuses a port on loopback, but rarely many in a row.
+        while (reused < 50) {
+            Ends ends = connect();
+            reused = sourcePorts.add(ends.server.getPort()) ? 0 : reused + 1;
+            try (Socket client = ends.client;
+                    Socket server = ends.server) {
+                client.shutdownOutput();
+                assertEquals(-1, server.getInputStream().read());
+                server.getOutputStream().write('r');
+                server.shutdownOutput();
+                assertArrayEquals(new byte[] {'r'}, client.getInputStream().readAllBytes());
+            }
+            assertTrue(sourcePorts.size() < 10_000, "no port is reused");
+        }
     }
 
     @ParameterizedTest

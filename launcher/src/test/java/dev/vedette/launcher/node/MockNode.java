@@ -25,6 +25,7 @@ final class MockNode implements AutoCloseable {
     final AtomicInteger polls = new AtomicInteger();
     volatile String info = "role:master";
     volatile String refusal = "";
+    volatile String infoError = "";
     volatile boolean announces;
     volatile View view = new View(this, 0);
     volatile List<MockNode> sentinels = List.of();
@@ -98,8 +99,9 @@ final class MockNode implements AutoCloseable {
                 }
                 case "INFO" -> {
                     String text = "# Replication\r\n" + info + "\r\n";
-                    writeLine(peer, "$" + text.length() + "\r\n" + text);
+                    writeLine(peer, infoError.isEmpty() ? "$" + text.length() + "\r\n" + text : infoError);
                 }
+                case "HELLO" -> peer.send("role", info.contains("role:master") ? "master" : "replica");
                 default -> writeLine(peer, "+" + port);
             }
         }

@@ -1,0 +1,38 @@
+package dev.vedette.launcher;
+
+import dev.vedette.client.Login;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The flags with the credentials for both servers and sentinels. Each call reads the password files again. */
+final class MemberLogins {
+
+    @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
+    private @Nullable String sentinelUser;
+
+    @Option(
+            names = "--sentinel-password",
+            paramLabel = "PASSWORD",
+            description = "Password on the sentinels. Default: that of the servers")
+    private @Nullable String sentinelPassword;
+
+    @Option(names = "--sentinel-password-file", paramLabel = "FILE", description = "File with that password.")
+    private @Nullable Path sentinelPasswordFile;
+
+    @Mixin
+    CredentialOptions access = new CredentialOptions();
+
+    Login ofServers() throws ToolException {
+        return access.serverLogin();
+    }
+
+    Login ofSentinels() throws ToolException {
+        Login given = CredentialOptions.login(sentinelUser, sentinelPassword, sentinelPasswordFile);
+        Login servers = ofServers();
+        return given.password() != null ? given : new Login(given.user(), servers.password(), true, servers.doubt());
+    }
+}

@@ -1,0 +1,152 @@
+package dev.vedette.launcher;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.Logins;
+import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.status.Reading;
+import dev.vedette.console.status.StatusReport;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.tools.backup.ConnectionOptions;
+import dev.vedette.tools.backup.Connector;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code vedette status}: applies the console's rules to one {@link Reading} of a deployment. */
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        versionProvider = VedetteMain.Versions.class,
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        modelTransformer = ForwardCommand.WithoutTimeout.class,
+        header = "Shows whether a deployment is healthy, and a remedy for each problem.",
+        description =
+                "%nIt works with nodes, Sentinel, cluster mode and plain replication, also of Redis and Valkey.%n",
+        exitCodeOnExecutionException = StatusCommand.UNKNOWN,
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:Healthy",
+            "1:Writes succeed, but there is a problem",
+            "2:Invalid arguments",
+            "3:Unknown: no address replies, or the deployment is starting",
+            "4:Writes fail"
+        })
+final class StatusCommand implements Callable<Integer> {
+
+    static final int UNKNOWN = 3;
+
+    private static final long RETRY_MILLIS = 500;
+
+    @Parameters(
+            paramLabel = "HOST[:PORT]",
+            split = ",",
+            description =
+                    "Any server, sentinel or master port. A host alone means its ports 26379 and 6379. Default: 127.0.0.1")
+    private List<String> members = List.of("127.0.0.1");
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Option(
+            names = "--wait",
+            arity = "0..1",
+            fallbackValue = "60",
+            paramLabel = "SECONDS",
+            description =
+                    "Repeat until the deployment is healthy, for at most this long. Without a value: ${FALLBACK-VALUE}")
+    private int waitSeconds;
+
+    @Mixin
+    private MemberLogins logins = new MemberLogins();
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        picocli.CommandLine output = Objects.requireNonNull(spec).commandLine();
+        try {
+            StatusReport report = read();
+            if (json) {
+                output.getOut().println(StatusOutput.json(report).encodePrettily());
+            } else {
+                StatusOutput.print(report, output.getOut());
+            }
+            return switch (report.health()) {
+                case HEALTHY -> 0;
+                case DEGRADED -> 1;
+                case UNKNOWN -> UNKNOWN;
+                case UNAVAILABLE -> 4;
+            };
+        } catch (ToolException failure) {
+            if (json) {
+                output.getOut()
+                        .println(StatusOutput.json(String.valueOf(failure.getMessage()))
+                                .encodePrettily());
+            }
+            output.getErr().println("vedette status: " + failure.getMessage());
+            return failure.status();
+        }
+    }
+
+    private StatusReport read() throws ToolException, InterruptedException {
+        logins.access.validate();
+        CredentialOptions.require(waitSeconds >= 0, "--wait must not be negative");
+        List<String> addresses = addresses();
+        ConsoleOptions options = new ConsoleOptions()
+                .withLogins(new Logins(ofConsole(logins.ofServers()), ofConsole(logins.ofSentinels()), Map.of()));
+        ConsoleCertificates tls = new ConsoleCertificates(null, logins.access.encryption());
+        Vertx vertx = NodeVertx.start(1, Connector.logOnlyWarnings());
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+        while (true) {
+            Future<StatusReport> reading = Future.future(result -> vertx.runOnContext(_ -> Future.succeededFuture()
+                    .compose(_ -> Reading.take(vertx, options, tls, addresses))
+                    .onComplete(result)));
+            StatusReport report = reading.otherwiseEmpty().await();
+            boolean late = System.nanoTime() - endNanos >= 0;
+            if (reading.succeeded() && (late || report.health() == StatusReport.Health.HEALTHY)) {
+                return report;
+            } else if (late) {
+                throw ToolException.failed("cannot reach "
+                        + logins.ofServers().explain(reading.cause().getMessage()));
+            }
+            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+        }
+    }
+
+    private List<String> addresses() throws ToolException {
+        Set<String> addresses = new LinkedHashSet<>();
+        for (String member : members) {
+            for (int port : List.of(SentinelConfig.DEFAULT_PORT, ConnectionOptions.DEFAULT_PORT)) {
+                if (ConnectionOptions.parse(member, port) instanceof Endpoint.Tcp tcp) {
+                    addresses.add(tcp.host() + ":" + tcp.port());
+                }
+            }
+        }
+        return List.copyOf(addresses);
+    }
+
+    private static Logins.Login ofConsole(Login login) {
+        return new Logins.Login(
+                Objects.requireNonNullElse(login.user(), ""), Objects.requireNonNullElse(login.password(), ""));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.vedette.tools.group;
+
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.ConnectionOptions;
+import dev.vedette.tools.backup.Connector;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.Tool;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** A subcommand that sends one SENTINEL NODE command. */
+@Command(mixinStandardHelpOptions = true, modelTransformer = NodeRequest.DashedValues.class)
+abstract class NodeRequest extends Tool {
+
+    private static final int SENTINEL_PORT = 26379;
+    private static final String REDIRECT = "REDIRECT ";
+    private static final String REFUSED = "REFUSED ";
+
+    @Option(
+            names = "--node",
+            paramLabel = "HOST[:PORT]",
+            description = "Any running node, with its --sentinel-port if that is not 26379. Default: ${DEFAULT-VALUE}")
+    private String node = "127.0.0.1";
+
+    @Mixin
+    private CredentialOptions access = new CredentialOptions();
+
+    /** Takes a rule such as {@code -append} for a parameter, instead of for {@code -a} with a password. */
+    static final class DashedValues implements CommandLine.IModelTransformer {
+
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            command.parser().posixClusteredShortOptionsAllowed(false).unmatchedOptionsArePositionalParams(true);
+            return command;
+        }
+    }
+
+    /** Returns the arguments after SENTINEL NODE. */
+    abstract List<String> request() throws ToolException;
+
+    @Override
+    public String commandName() {
+        return "group " + super.commandName();
+    }
+
+    @Override
+    protected int run(PrintWriter out) throws ToolException {
+        Endpoint first = ConnectionOptions.parse(node, SENTINEL_PORT);
+        byte[][] command = Stream.concat(Stream.of("SENTINEL", "NODE"), request().stream())
+                .map(word -> ByteText.bytes(ByteText.encode(word)))
+                .toArray(byte[][]::new);
+        Connector.logOnlyWarnings();
+        try (Connector connector = new Connector(access)) {
+            Reply reply = call(connector, first, command);
+            if (reply instanceof Reply.Error(String error)
+                    && error.startsWith(REDIRECT)
+                    && first instanceof Endpoint.Tcp tcp) {
+                reply = call(connector, Endpoint.of(error.substring(REDIRECT.length()), tcp.port()), command);
+            }
+            if (reply instanceof Reply.Error(String error)) {
+                throw failure(first, error);
+            }
+            (reply instanceof Reply.Array(List<Reply> lines) ? lines : List.of(reply))
+                    .forEach(line -> out.println(line.text()));
+            return 0;
+        }
+    }
+
+    private static Reply call(Connector connector, Endpoint node, byte[][] command) throws ToolException {
+        try (BlockingConnection connection = connector.open(node)) {
+            return connection.call(command);
+        } catch (IOException lost) {
+            throw ToolException.failed(node + " did not reply (" + lost.getMessage()
+                    + "). The outcome is unknown; repeating the command is safe");
+        }
+    }
+
+    private static ToolException failure(Endpoint node, String error) {
+        if (error.startsWith(REFUSED)) {
+            return ToolException.refused(error.substring(REFUSED.length()));
+        } else if (error.startsWith("ERR unknown command")) {
+            return ToolException.usage(node + " is a server. Pass the host alone, or with the node's --sentinel-port");
+        } else if (error.startsWith("ERR unknown subcommand")) {
+            return ToolException.refused(
+                    node + " is not a node of a version with 'vedette group'. Upgrade all nodes first");
+        }
+        return ToolException.failed(error.replaceFirst("^ERR ", ""));
+    }
+}
