@@ -104,7 +104,7 @@ test-history-round:
 	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
 		$(KEEP_BUILD) bench/check_history.py --kinds quorum,shards --cases partition,kill-master,pause --pause 8 --rounds 1 && \
 		$(KEEP_BUILD) bench/check_history.py --kinds nodes --rounds 1 \
-			--cases planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all; fi
+			--cases planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host; fi
 
 coverage: ## Run the Java tests, or only T=Class,Class, and write a JaCoCo report to target/coverage.
 	@$(MAVEN_ENV) scripts/coverage.sh '$(T)' $(FIRST_SEEDS) $(ARGS)

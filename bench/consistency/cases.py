@@ -10,6 +10,7 @@ from fixture.deployment import HAZELCAST_PORT, HAZELCAST_PORT_COUNT, SENTINEL_PO
 from fixture.group import MASTER_NAME, Group, master_as_seen_by
 from fixture.network import Link, Namespaces
 from fixture.node import Node
+from fixture.node_group import NodeGroup
 from fixture.replicated import Layout, Replicated
 from fixture.waiting import LIMIT_S, eventually, require, until
 
@@ -263,6 +264,22 @@ def wiped_host(this: Round) -> None:
         this.await_failover()
 
 
+def replace_host(this: Round) -> None:
+    """Replaces a dead host: the master's in odd rounds, and a replica's in even ones. Then needs the new node for a failover."""
+    group = this.deployment
+    assert isinstance(group, NodeGroup)
+    victim = this.master if this.number % 2 else this.replicas[0]
+    victim.kill()
+    if victim is this.master:
+        this.await_failover()
+    new = group.start_replacement(victim)
+    eventually(f"the removal of {victim}", lambda: group.remove_host(victim))
+    group.await_healthy()
+    this.master = group.master(this.tag)
+    with next(node for node in (this.master, *group.servers) if node is not new).killed():
+        this.workload.await_writes(this.tag, this.workload.now(), count=5)
+
+
 def rolling_restart(this: Round) -> None:
     """Restarts the master first in odd rounds, and last in even ones. The other nodes must accept writes while one is down."""
     for node in [this.master, *this.replicas] if this.number % 2 else [*this.replicas, this.master]:
@@ -312,5 +329,6 @@ CASES = {
     "wiped-host": Case(wiped_host, lambda layout: layout.nodes),
     "rolling-restart": Case(rolling_restart, lambda layout: layout.nodes),
     "crash-all": Case(crash_all, lambda layout: layout.nodes),
+    "replace-host": Case(replace_host, lambda layout: layout.nodes),
     "pause": Case(pause),
 }

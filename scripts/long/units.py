@@ -60,7 +60,7 @@ def deployments() -> Iterator[Unit]:
     yield Unit("transfers/memory", java("FlatMemory"))
     yield Unit("search", java("SearchOracleIT", "search.rounds=200", f"sim.seed={SEED}"))
     yield Unit("large-quorum", java("LargeQuorumIT", "quorum.megabytes=3072"), needs="large_machine")
-    yield Unit("jobs", java("JobQueuesIT", "jobs.long=true"), needs="celery")
+    yield Unit("jobs", java("JobQueuesIT,NodeJobsIT", "jobs.long=true"), needs="celery")
     yield Unit("embedded-soak/leaks", java("LeakSoakIT", "soak.starts=500"))
     yield Unit("embedded-soak/failovers", java("FailoverSoakIT", "soak.rounds=100"))
     yield Unit("gradle", java("GradleExample"), needs="gradle")

@@ -2,7 +2,6 @@ package dev.vedette.system.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.jobs.ScriptQueue.Target;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -175,9 +173,7 @@ class JobQueuesIT {
 
     private void awaitNewJobs() throws IOException {
         for (JobQueue queue : queues) {
-            int added = queue.progress().added().size();
-            Eventually.match(
-                    queue + " processes new jobs", () -> queue.progress().done().size(), done -> done > added + 5);
+            queue.awaitNewJobs();
         }
     }
 
@@ -200,14 +196,7 @@ class JobQueuesIT {
     }
 
     private static void checkJobs(JobQueue queue) throws IOException {
-        queue.stopAdding();
-        Eventually.holds(queue + " has processed every job", () -> {
-            JobQueue.Progress progress = queue.progress();
-            assertTrue(progress.stopped());
-            Set<String> missing = new HashSet<>(progress.added());
-            progress.done().forEach(missing::remove);
-            assertEquals(Set.of(), missing);
-        });
+        queue.finish();
         // BullMQ and Celery may deliver a job again after a reconnection.
         if (queue instanceof LettuceQueue) {
             List<String> done = queue.progress().done();

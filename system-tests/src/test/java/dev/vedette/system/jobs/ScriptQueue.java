@@ -27,6 +27,10 @@ record ScriptQueue(String name, RunningProgram process, Path stopFile) implement
         static Target url(int port, int database) {
             return new Target("url", List.of("redis://127.0.0.1:" + port + "/" + database));
         }
+
+        static Target url(int port, String password) {
+            return new Target("url", List.of("redis://:" + password + "@127.0.0.1:" + port + "/0"));
+        }
     }
 
     static JobQueue bullMq(Target target, Path directory) throws Exception {
