@@ -1,5 +1,6 @@
 """The faults. Each case verifies that its fault took effect, and undoes it before it returns."""
 import contextlib
+import functools
 import itertools
 import time
 from collections.abc import Callable, Iterator
@@ -273,7 +274,7 @@ def replace_host(this: Round) -> None:
     if victim is this.master:
         this.await_failover()
     new = group.start_replacement(victim)
-    eventually(f"the removal of {victim}", lambda: group.remove_host(victim))
+    eventually(f"the removal of {victim}", functools.partial(group.remove_host, victim))
     group.await_healthy()
     this.master = group.master(this.tag)
     with next(node for node in (this.master, *group.servers) if node is not new).killed():
