@@ -129,7 +129,10 @@ public final class Configuration {
     /** Returns the settings of CONFIG GET that the servers of a group are expected to share. */
     public static Map<String, String> shared(Map<String, String> settings) {
         Map<String, String> shared = new TreeMap<>(settings);
-        shared.keySet().removeIf(name -> INDIVIDUAL.contains(name) || isAlias(name, settings));
+        shared.keySet()
+                .removeIf(name -> INDIVIDUAL.contains(name)
+                        || name.matches("aclfile|tls-.*-(file|dir)")
+                        || isAlias(name, settings));
         return shared;
     }
 
