@@ -2,6 +2,7 @@ package dev.vedette.file;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
@@ -20,10 +21,12 @@ public record BuildCommit(String id, boolean modified) {
 
     private static BuildCommit read() {
         CodeSource jar = BuildCommit.class.getProtectionDomain().getCodeSource();
+        // The test library's class loader gives its classes no location.
+        URL location = jar == null ? null : jar.getLocation();
         try {
-            return jar == null || !jar.getLocation().getProtocol().equals("file")
+            return location == null || !location.getProtocol().equals("file")
                     ? UNKNOWN
-                    : parse(Files.readString(Path.of(jar.getLocation().toURI()).resolveSibling("commit")));
+                    : parse(Files.readString(Path.of(location.toURI()).resolveSibling("commit")));
         } catch (IOException | URISyntaxException | IllegalArgumentException notInstalled) {
             return UNKNOWN;
         }
