@@ -74,7 +74,11 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
         Optional<String> only = bindAddresses.size() == 1
                 ? Optional.of(normalize(LocalPorts.bindHost(bindAddresses.getFirst())))
                 : Optional.empty();
-        return only.filter(host -> resolve(host).stream().anyMatch(address -> !address.isAnyLocalAddress()));
+        // Members on other hosts could not reach a loopback address.
+        boolean local =
+                listed.stream().flatMap(host -> resolve(host).stream()).anyMatch(InetAddress::isLoopbackAddress);
+        return only.filter(host -> resolve(host).stream()
+                .anyMatch(address -> !address.isAnyLocalAddress() && (local || !address.isLoopbackAddress())));
     }
 
     /** Gives each spelling of a host the same text. */
