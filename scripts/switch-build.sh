@@ -17,7 +17,7 @@ for build in dist/builds/*; do
 done
 
 # For --version and INFO. The file is empty for sources without a repository of their own.
-{ [ ! -e "$vedette_home/.git" ] || git describe --always --dirty --abbrev=8 --exclude='*' 2> /dev/null || true; } > staged/lib/commit
+{ [ ! -e ../../.git ] || git describe --always --dirty --abbrev=8 --exclude='*' 2> /dev/null || true; } > staged/lib/commit
 
 # An unchanged build keeps its AOT caches.
 if [ ! -h dist/lib ] || ! diff -r -x aot -x commit staged/lib dist/lib/ > /dev/null 2>&1; then
