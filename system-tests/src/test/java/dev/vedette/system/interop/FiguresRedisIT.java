@@ -164,6 +164,10 @@ class FiguresRedisIT {
         if (expected.equals(actual)) {
             return true;
         }
+        // Each build names its own commit, whose hexadecimal digits may or may not look like a number.
+        if (name.startsWith("redis_git_")) {
+            return actual.matches(name.equals("redis_git_dirty") ? "[01]" : "[0-9a-f]{8}");
+        }
         if (Kind.of(expected) != Kind.of(actual)) {
             return false;
         }
