@@ -165,7 +165,7 @@ final class ForwardCommand implements Callable<Integer> {
 
     private void readPasswords() throws ToolException {
         ofServers = logins.ofServers();
-        ofSentinels = logins.ofSentinels();
+        ofSentinels = logins.ofSentinels(ofServers);
     }
 
     private ForwarderOptions options() throws ToolException {

@@ -30,9 +30,9 @@ final class MemberLogins {
         return access.serverLogin();
     }
 
-    Login ofSentinels() throws ToolException {
+    /** @param servers the result of {@link #ofServers}, whose password is the default */
+    Login ofSentinels(Login servers) throws ToolException {
         Login given = CredentialOptions.login(sentinelUser, sentinelPassword, sentinelPasswordFile);
-        Login servers = ofServers();
         return given.password() != null ? given : new Login(given.user(), servers.password(), true, servers.doubt());
     }
 }

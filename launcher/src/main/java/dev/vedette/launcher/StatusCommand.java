@@ -112,8 +112,9 @@ final class StatusCommand implements Callable<Integer> {
         logins.access.validate();
         CredentialOptions.require(waitSeconds >= 0, "--wait must not be negative");
         List<String> addresses = addresses();
+        Login servers = logins.ofServers();
         ConsoleOptions options = new ConsoleOptions()
-                .withLogins(new Logins(ofConsole(logins.ofServers()), ofConsole(logins.ofSentinels()), Map.of()));
+                .withLogins(new Logins(ofConsole(servers), ofConsole(logins.ofSentinels(servers)), Map.of()));
         ConsoleCertificates tls = new ConsoleCertificates(null, logins.access.encryption());
         Vertx vertx = NodeVertx.start(1, Connector.logOnlyWarnings());
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
@@ -126,8 +127,8 @@ final class StatusCommand implements Callable<Integer> {
             if (reading.succeeded() && (late || report.health() == StatusReport.Health.HEALTHY)) {
                 return report;
             } else if (late) {
-                throw ToolException.failed("cannot reach "
-                        + logins.ofServers().explain(reading.cause().getMessage()));
+                throw ToolException.failed(
+                        "cannot reach " + servers.explain(reading.cause().getMessage()));
             }
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         }

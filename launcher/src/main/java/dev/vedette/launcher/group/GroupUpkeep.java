@@ -80,8 +80,9 @@ final class GroupUpkeep {
 
     private synchronized SentinelControl.Group compare(SentinelControl.Group group) {
         hosts.update(group.sentinels());
-        if (!hosts.all().equals(lastHosts)) {
-            lastHosts = hosts.all();
+        List<String> current = hosts.all();
+        if (!current.equals(lastHosts)) {
+            lastHosts = current;
             listener.hostsChanged(lastHosts);
         }
         if (hadMap != (group.definitions() != null)) {
