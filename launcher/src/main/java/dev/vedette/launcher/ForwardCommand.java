@@ -146,7 +146,9 @@ final class ForwardCommand implements Callable<Integer> {
                 });
         while (true) { // until a signal or a failure exits the process
             TimeUnit.SECONDS.sleep(PASSWORD_RELOAD_SECONDS);
-            rereadPasswords();
+            if (logins.canReread()) {
+                rereadPasswords();
+            }
         }
     }
 

@@ -3,7 +3,9 @@ package dev.vedette.launcher;
 import dev.vedette.client.Login;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +27,12 @@ final class MemberLogins {
 
     @Mixin
     CredentialOptions access = new CredentialOptions();
+
+    /** Returns false if a password comes from a pipe, which is empty after the first read. */
+    boolean canReread() {
+        return Stream.concat(Stream.ofNullable(access.passwordFile()), Stream.ofNullable(sentinelPasswordFile))
+                .allMatch(Files::isRegularFile);
+    }
 
     Login ofServers() throws ToolException {
         return access.serverLogin();

@@ -137,6 +137,10 @@ public final class CredentialOptions {
         }
     }
 
+    public @Nullable Path passwordFile() {
+        return passwordFile;
+    }
+
     public Login serverLogin() throws ToolException {
         Login given = login(user, password, passwordFile);
         String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
