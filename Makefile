@@ -16,7 +16,9 @@ ROUND = -DexcludedGroups=long-round -Dvedette.short=true -Dvedette.sample=$(SAMP
 VERIFY = -T 2 verify -Dvedette.caches.options=--quick $(FIRST_SEEDS) $(ROUND) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 WITH_PEERS = $(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp $(if $(SEED),-Dvedette.peers.seed=$(SEED)) \
 	-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
-LONG = $(MAVEN_ENV) scripts/long/runner.py
+# With hybrid cgroups, buildah cannot start containers.
+BUILDAH_ENV = BUILDAH_ISOLATION=$(or $(BUILDAH_ISOLATION),chroot)
+LONG = $(MAVEN_ENV) $(BUILDAH_ENV) scripts/long/runner.py
 UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
 	transfers search large-quorum jobs embedded-soak gradle hosts history redis-suite upgrade packages image kubernetes)
 
@@ -85,7 +87,8 @@ lint: ## Lint and type-check the Python, shell and JavaScript files and the work
 	@$(TOOLS) if $(NEED) python 'make lint'; then scripts/lint/lint.py; fi
 
 test-checker: ## Unit-test the history checker, the benchmark suite and the runner of test-long.
-	@$(TOOLS) if $(NEED) python 'make test-checker'; then python3 -m unittest discover -s bench && python3 -m unittest discover -b -s scripts/long; fi
+	@$(TOOLS) if $(NEED) python 'make test-checker'; then \
+		python3 -m unittest discover -s system-tests && python3 -m unittest discover -s bench && python3 -m unittest discover -b -s scripts/long; fi
 
 test-chart: ## Test the rendered Helm chart and the image's scripts, after a build. Needs neither root nor the image.
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'the rendered chart'; then \
@@ -93,7 +96,7 @@ test-chart: ## Test the rendered Helm chart and the image's scripts, after a bui
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'nodes.yaml' && $(NEED) linux 'nodes.yaml' && $(NEED) util_linux 'nodes.yaml'; then \
 		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_command_lines; fi
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) linux "the image's scripts" && $(NEED) util_linux "the image's scripts"; then \
-		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_scaling test_member; fi
+		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_scaling test_silence test_member; fi
 
 test-peers: ## Run only the comparisons with Redis 8.8 and Valkey 9.1, which micromamba installs. SEED=42 varies the writes.
 	@rm -f target/not-run
@@ -102,8 +105,8 @@ test-peers: ## Run only the comparisons with Redis 8.8 and Valkey 9.1, which mic
 
 test-history-round:
 	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
-		$(KEEP_BUILD) bench/check_history.py --kinds quorum,shards --cases partition,kill-master,pause --pause 8 --rounds 1 && \
-		$(KEEP_BUILD) bench/check_history.py --kinds nodes --rounds 1 \
+		$(KEEP_BUILD) system-tests/check_history.py --kinds quorum,shards --cases partition,kill-master,pause --pause 8 --rounds 1 && \
+		$(KEEP_BUILD) system-tests/check_history.py --kinds nodes --rounds 1 \
 			--cases planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host; fi
 
 coverage: ## Run the Java tests, or only T=Class,Class, and write a JaCoCo report to target/coverage.

@@ -36,15 +36,26 @@
     <module>libraries/keyspace</module>
     <module>libraries/lua</module>
     <module>libraries/client</module>
+    <module>libraries/forward</module>
     <module>store-verticle</module>
     <module>extensions/json</module>
     <module>extensions/probabilistic</module>
+    <module>extensions/timeseries</module>
+    <module>extensions/vectorset</module>
+    <module>extensions/array</module>
     <module>extensions/search</module>
     <module>extensions/all</module>
     <module>replication-verticle</module>
     <module>sentinel-verticle</module>
     <module>web-console</module>
     <module>tools</module>
+    <module>runtime/assembly</module>
+    <module>runtime/process</module>
+    <module>runtime/membership</module>
+    <module>runtime/server</module>
+    <module>runtime/training</module>
+    <module>runtime/node</module>
+    <module>runtime/demo</module>
     <module>launcher</module>
     <module>embedding/vertx</module>
     <module>embedding/embedded</module>
@@ -126,6 +137,9 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-search</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-timeseries</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-vectorset</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-array</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><version>${project.version}</version></dependency>
@@ -136,6 +150,14 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-process</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-membership</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-training</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-demo</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-assembly</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>

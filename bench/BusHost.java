@@ -1,9 +1,9 @@
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.ClusterMember;
-import dev.vedette.launcher.membership.Membership;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.HazelcastMember;
+import dev.vedette.membership.Membership;
+import dev.vedette.process.log.ServerLog;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.ProcessVertx;
 import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,14 +30,14 @@ final class BusHost {
     private BusHost() {}
 
     public static void main(String[] arguments) throws Exception {
-        NodeLog log = new NodeLog("host");
+        ServerLog log = new ServerLog("host");
         ProcessLog.install(log);
-        ClusterFile file = ClusterFile.read(Path.of(arguments[0]));
-        Membership.begin(file, NodeVertx.options(1), "", log, member -> new BusHost().begin(member, arguments[1]));
+        HazelcastFile file = HazelcastFile.read(Path.of(arguments[0]));
+        Membership.begin(file, ProcessVertx.options(1), "", log, member -> new BusHost().begin(member, arguments[1]));
         Thread.currentThread().join();
     }
 
-    private void begin(ClusterMember member, String name) {
+    private void begin(HazelcastMember member, String name) {
         EventBus bus = member.vertx().eventBus();
         bus.<String>consumer(ADDRESS, message -> heard.put(message.body(), System.currentTimeMillis()));
         member.vertx().setPeriodic(0, PERIOD_MILLIS, tick -> {

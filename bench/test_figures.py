@@ -1,4 +1,4 @@
-"""Checks that the manual and the comments have no measured figures other than those that `bench/run summary --publish` writes.
+"""Checks that the manual and the comments have no measured figures other than those that `bench/run` with `--publish` writes.
 
 The patterns find the usual ways to report a measurement. They cannot tell every measurement from a limit or a default.
 """
@@ -8,10 +8,11 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from suite import page, publishing, results
+from suite import page, production_page, publishing, results
 from suite.programs import HOME
 
 PUBLISHED = results.load(HOME / "docs/benchmarks/results.json")
+PRODUCTION = production_page.documents(results.load(HOME / production_page.RESULTS), HOME)
 # These commits name versions: Vedette's releases, Redis's test suite, the build that ran it, and the JSONPath compliance suite.
 VERSIONS = {"e6a9a1d", "eb1c6ed", "44afb3a", "ece5beb", "d3358ee", "2b06c35", "f9b7fa0a9", "f9883849", "7be7c1f"}
 COMMIT = re.compile(r"(?<![\w-])(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,12}(?![\w-])")
@@ -29,11 +30,12 @@ MEASUREMENT = re.compile("|".join([
 
 def written_pages() -> Iterator[tuple[str, str]]:
     """Yields the path and the prose of each page, without generated text and code blocks."""
-    generated = publishing.documents(PUBLISHED, HOME).keys() - page.BLOCKS.keys()
+    generated = (publishing.documents(PUBLISHED, HOME) | PRODUCTION).keys() - page.BLOCKS.keys()
     for file in [HOME / "README.md", HOME / "CONTRIBUTING.md", HOME / "bench/README.md", *HOME.glob("docs/**/*.md")]:
         path, text = str(file.relative_to(HOME)), file.read_text(encoding="utf-8")
         if path not in generated:
             text = page.with_block(path, text, "") if path in page.BLOCKS else text
+            text = page.with_block(path, text, "", production_page.BLOCK) if path in PRODUCTION else text
             yield path, " ".join(re.sub(r"(?s)```.*?```", "", text).split())
 
 
@@ -49,12 +51,12 @@ class FiguresTest(unittest.TestCase):
     maxDiff = None
 
     def test_the_published_figures_are_those_of_the_results_file(self) -> None:
-        for path, text in publishing.documents(PUBLISHED, HOME).items():
+        for path, text in [*publishing.documents(PUBLISHED, HOME).items(), *PRODUCTION.items()]:
             with self.subTest(path):
                 self.assertEqual(text, (HOME / path).read_text(encoding="utf-8"), "`bench/run page` generates this text")
 
     def test_there_are_no_other_result_pages_or_charts(self) -> None:
-        self.assertEqual({"README.md", "bottlenecks.md", "latest.md", "tables.md", *page.chart_specs(PUBLISHED)},
+        self.assertEqual({"README.md", "bottlenecks.md", "latest.md", "production.md", "tables.md", *page.chart_specs(PUBLISHED)},
                          {file.name for file in HOME.glob("docs/benchmarks/**/*") if file.suffix in (".md", ".svg")})
 
     def test_written_pages_cite_commits_only_as_versions(self) -> None:

@@ -138,6 +138,20 @@ class AggregationTest(unittest.TestCase):
             with self.subTest(ours=ours, theirs=theirs):
                 self.assertEqual(verdict, tables.verdict(Row("c", "t", metric, {OURS: ours, "peer": theirs}), "peer"))
 
+    def test_a_verdict_in_words_has_a_direction_and_hides_no_difference(self) -> None:
+        for metric, ours, theirs, words in [
+                (RATE, [74], [100], "1.4 times slower"), (P99, [60], [100], "1.7 times faster"), (RESIDENT, [124], [12], "10 times more"),
+                (RATE, [9, 10, 12], [10, 11, 12], "about the same"), (P99, [None], [1], "behind"),
+                (RATE, [12, 17, 21], [19, 26, 28], "1.5 times slower, but the rounds overlap")]:
+            self.assertEqual(words, tables.in_words(Row("c", "t", metric, {OURS: ours, "peer": theirs}), "peer"))
+
+    def test_rounds_continue_until_a_difference_is_confirmed(self) -> None:
+        for ours, expected in [([10] * 20, 3), ([19] * 20, 3), ([30] + [10] * 19, 7), ([10, 10, 30] * 7, 11)]:
+            run, rates = empty_run(), iter(ours)
+            for server in turns([OURS, "peer"], 3, lambda: run.is_inconclusive("c")):
+                run.add("c", "t", server, {RATE: next(rates) if server == OURS else 20})
+            self.assertEqual(expected, len(run.rows[0].values(OURS)))
+
     def test_a_tie_with_an_erratic_peer_does_not_hide_a_loss(self) -> None:
         self.assertEqual("steady", Row("c", "t", RATE, {OURS: [5, 6, 7], "erratic": [1, 20, 21], "steady": [8, 9, 10]}).best_peer())
 
@@ -274,7 +288,7 @@ class PageTest(unittest.TestCase):
         change(run, failovers.KILL, failovers.FIRST_WRITE, OURS, None)
         change(run, "commands/set/p1", RATE, OURS, 300)
         self.assertRegex(page.summary(run), r"ahead:\s1;\stied:\s\d+;\sbehind:\s2\.")
-        self.assertRegex(page.headline(run), r"Large values.* 200 \| +behind, 0.50")
+        self.assertRegex(page.headline(run), r"Large values.* 200 \| +2.0 times slower")
         json.dumps(page.chart_specs(run), allow_nan=False)
 
     def test_the_headline_shows_the_worst_large_dataset_of_each_metric(self) -> None:
@@ -282,8 +296,8 @@ class PageTest(unittest.TestCase):
         for metric in (RATE, P99):
             change(run, "large/blobs", metric, OURS, 50)
             change(run, "large/mixed", metric, OURS, 300)
-        self.assertRegex(page.headline(run), r"large/blobs\), requests/s.*behind, 0.50")
-        self.assertRegex(page.headline(run), r"large/mixed\), another client's p99.*behind, 3.00")
+        self.assertRegex(page.headline(run), r"large/blobs\), requests/s.*2.0 times slower")
+        self.assertRegex(page.headline(run), r"large/mixed\), another client's p99.*3.0 times slower")
 
     def test_the_headline_has_only_published_cases(self) -> None:
         self.assertLessEqual({case for _, case, _ in page.HEADLINE}, set(session.PUBLISHED_CASES))

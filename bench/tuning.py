@@ -19,10 +19,10 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from suite.usage import anonymous_mib, cpu_seconds  # first, because it puts the fixture on the path
 from fixture.deployment import Deployment
 from fixture.node import Node
 from fixture.program import HOME, vedette
-from suite.usage import anonymous_mib, cpu_seconds
 
 IDLE_SECONDS = 8
 TIMEOUT_SECONDS = 200

@@ -11,8 +11,9 @@
   <name>Vedette: launcher</name>
 
   <properties>
-    <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle,org.apache.lucene,commons-codec</indirectly.used>
-    <transitive.in.tests>io.netty,:vedette-client,:vertx-redis-client</transitive.in.tests>
+    <listed.for.order>:vedette-json,:vedette-probabilistic,:vedette-search,:vedette-timeseries,:vedette-vectorset,:vedette-array,:replication-verticle,:vedette-metrics,:vedette-socket,:vertx-hazelcast,:hazelcast</listed.for.order>
+    <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle,org.apache.lucene,commons-codec,${listed.for.order}</indirectly.used>
+    <transitive.in.tests>${listed.for.order},io.netty,:vedette-topology,:vedette-client,:vertx-redis-client</transitive.in.tests>
   </properties>
 
   <!-- In class path order. The server's own jars come first, because every opened jar stays in memory. -->
@@ -21,10 +22,20 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-search</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-timeseries</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-vectorset</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-array</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-assembly</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-process</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-membership</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-server</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-training</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-node</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId><classifier>linux-x86_64</classifier></dependency>
@@ -34,6 +45,7 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-demo</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -53,10 +65,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <resource><directory>..</directory><includes><include>cluster.xml</include></includes></resource>
-    </resources>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin>

@@ -97,6 +97,9 @@ probe() {
     namespaces)
       remedy="Network namespaces. Install iproute2 and nftables and run as root; a container needs --privileged."
       on_path ip nsenter && unshare --net --mount nft add table inet probe ;;
+    cgroups)
+      remedy="A writable cgroup. Run as root; with cgroup v2, set VEDETTE_CGROUP to one that delegates its controllers."
+      [ -w /sys/fs/cgroup/memory/tasks ] || grep -w memory "${VEDETTE_CGROUP:-/none}/cgroup.subtree_control" ;;
     environments)
       remedy="A C compiler, Python, TUN devices and the C library's German messages. On Debian, install gcc, libc6-dev, python3 and locales."
       on_path cc localedef python3 && [ -c /dev/net/tun ] && [ -f /usr/share/i18n/locales/de_DE ] \

@@ -3,14 +3,14 @@
 
 Usage: scripts/rolling_upgrade.py OLD_INSTALLATION [sentinel|quorum|cluster]...
 
-The default is every mode that the old build has. The scenarios are in bench/upgrade. They run on loopback, need redis-cli and take a
-few minutes.
+The default is every mode that the old build has. The scenarios are in system-tests/upgrade. They run on loopback, need redis-cli and
+take a few minutes.
 """
 import subprocess
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "bench"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "system-tests"))
 from fixture.network import interrupt_on_signals  # noqa: E402
 from fixture.waiting import Unmet  # noqa: E402
 from upgrade import sentinels, voters  # noqa: E402

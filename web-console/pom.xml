@@ -30,8 +30,9 @@
 
     <!-- Browser libraries, served from the jars so that the page works offline. The page's URLs repeat these versions;
          PageTest fails if they differ. -->
-    <!-- 10.28.0 drops E when a keyed list changes from S C M X R K to R E. -->
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.27.2</version><scope>runtime</scope></dependency>
+    <!-- Every later WebJar, up to 10.28.0, has CVE-2026-22028. Its fixes, 10.27.3 and 10.28.2, have no WebJar.
+         10.28.0 also drops E when a keyed list changes from S C M X R K to R E. -->
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.26.4</version><scope>runtime</scope></dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><version>4.5.1</version><scope>runtime</scope>
       <!-- Already inside chart.umd.js. -->

@@ -46,6 +46,14 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - name: Delegate the container's cgroup to the tests' Kubernetes and Docker
+        working-directory: /sys/fs/cgroup
+        run: |
+          mkdir job
+          pids=$(cat cgroup.procs)
+          for pid in $pids; do [ ! -d "/proc/$pid" ] || echo "$pid" > job/cgroup.procs; done
+          sed -E 's/\w+/+&/g' cgroup.controllers > cgroup.subtree_control
+          echo "VEDETTE_CGROUP=$PWD" >> "$GITHUB_ENV"
       - run: .ci/run
         if: matrix.shard == 'ci'
       # Hosted runners have too little memory for large-quorum, and no Redis source for redis-suite.

@@ -12,7 +12,7 @@ from fixture.waiting import require
 
 from .programs import HOME
 
-TABLE = HOME / "launcher/src/main/resources/dev/vedette/launcher/node/every-command.txt"
+TABLE = HOME / "runtime/training/src/main/resources/dev/vedette/training/jit/every-command.txt"
 PREFIXES = ("each", "beside", "payload", "waits", "refused", "ends", "long")
 
 

@@ -31,7 +31,7 @@ def newest(paths: Iterable[Path]) -> float:
 
 def is_built() -> bool:
     """True if the server has its fully trained AOT cache, and no source file of the server is newer than the build."""
-    modules = ["launcher", "libraries", "extensions", "store-verticle", "replication-verticle", "sentinel-verticle"]
+    modules = ["launcher", "runtime", "libraries", "extensions", "store-verticle", "replication-verticle", "sentinel-verticle"]
     sources = [HOME / name for name in git("ls-files", *modules).splitlines() if "/src/main/" in name and "/testkit/" not in name]
     # The jars in dist/ have a fixed modification time, so the build's last outputs date it.
     outputs = [*HOME.glob("launcher/target/*.jar"), *HOME.glob("launcher/target/*.tar.gz")]

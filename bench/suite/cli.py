@@ -153,7 +153,11 @@ def write_page(arguments: Sequence[str]) -> None:
         skipped = select(session.ALL_CASES, given.skip)
     except ValueError as problem:
         parser.error(str(problem))
-    publishing.publish([results.load(path) for path in given.files], skipped=skipped)
+    runs = [results.load(path) for path in given.files]
+    if all(run.plan == "production" for run in runs):
+        production_page.publish(runs[-1])
+    else:
+        publishing.publish(runs, skipped=skipped)
 
 
 def run_java(name: str, arguments: Sequence[str]) -> None:

@@ -43,7 +43,7 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
         runs = []
         for index, program in enumerate(each for each in pool.programs if each.name == OURS or not each.is_vedette):
             kind, output = "quorum" if program.is_vedette else "redis", Path(directory, f"{index}.json")
-            command = [sys.executable, str(HOME / "bench/check_history.py"), "--kinds", kind, "--output", str(output), *options]
+            command = [sys.executable, str(HOME / "system-tests/check_history.py"), "--kinds", kind, "--output", str(output), *options]
             process = stack.enter_context(subprocess.Popen(command, env={**os.environ, "PEER": program.path}))
             stack.callback(process.terminate)
             runs.append((program.name, kind, output, process))

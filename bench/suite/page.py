@@ -7,7 +7,7 @@ from . import charts, cold, eviction, failovers, footprint, large, quorums, sing
 from .programs import OURS
 from .results import P99, RATE, RESIDENT, SINGLE_RUN_NOISE, Results, Row
 from .session import PUBLISHED_CASES, SECTIONS, table_of
-from .tables import cell, comparison, number, table, verdict
+from .tables import comparison, in_words, number, table
 
 TITLES = {"commands": "Commands", "cold": "A cold server", "workloads": "Scripts", "large": "Large datasets", "memory": "Resident memory",
           "eviction": "Eviction", "failover": "Failover", "quorum": "Quorum mode", "single-client": "One client in quorum mode",
@@ -104,8 +104,9 @@ def headline(results: Results) -> str:
     rows = [(label, row) for label, case, metric in HEADLINE if (row := results.find(case, metric))]
     rows += [(f"Large values, worst case ({row.title}), {label}", row)
              for metric, label in WORST_LARGE.items() if (row := worst_large(results, metric))]
-    lines = [[label, *(cell(row, name) for name in results.versions), verdict(row, row.best_peer())] for label, row in rows]
-    return (paragraph(f"{provenance(results)} {LEGEND} The [results page](docs/benchmarks/latest.md) has more cases.")
+    lines = [[label, *(number(row.median(name)) for name in results.versions), in_words(row, row.best_peer())] for label, row in rows]
+    return (paragraph(f"Servers without `vedette node`, with a warm JVM unless stated. {provenance(results)} The figures are medians; the"
+                      " [results page](docs/benchmarks/latest.md) has their ranges and more cases.")
             + "\n\n" + table(["", *results.versions, "Against the best peer"], lines))
 
 

@@ -1,9 +1,10 @@
 """The sizes of a run, and the selection of its cases."""
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar
 
 T = TypeVar("T")
+ROUNDS_MAX = 11
 
 
 @dataclass(frozen=True)
@@ -96,9 +97,11 @@ def select(cases: Sequence[str], terms: Sequence[str]) -> list[str]:
     return [case for case in cases if any(matches(term, case) for term in terms)]
 
 
-def turns(contenders: Iterable[T], rounds: int) -> Iterator[T]:
+def turns(contenders: Iterable[T], rounds: int, needs_more: Callable[[], bool] = lambda: False) -> Iterator[T]:
     """Yields every contender once per round. Each round starts with the next contender, so that none is always first."""
     order = list(contenders)
-    for _ in range(rounds):
+    for done in range(max(rounds, ROUNDS_MAX)):
+        if done >= rounds and not needs_more():
+            return
         yield from order
         order = order[1:] + order[:1]

@@ -5,7 +5,7 @@ from . import page, production
 from .production import IDLE_CPU, MEDIAN
 from .programs import HOME, OURS
 from .results import RATE, Results
-from .tables import cell, measured_servers, section_table, table, verdict
+from .tables import in_words, measured_servers, number, section_table, table
 
 RESULTS, PAGE = "docs/benchmarks/production.json", "docs/benchmarks/production.md"
 BLOCK = "Production figures"
@@ -16,12 +16,12 @@ HEADLINE = [("production/delayed/get-1", MEDIAN), ("production/delayed/get-50", 
 def headline(results: Results) -> str:
     rows = [row for case, metric in HEADLINE if (row := results.find(case, metric))]
     servers = measured_servers(results, rows)
-    lines = [[f"{row.title.removesuffix(', slow disk')}, {row.metric}", *(cell(row, name) for name in servers),
-              *(verdict(row, peer) for peer in servers[1:])] for row in rows]
+    lines = [[f"{row.title.removesuffix(', slow disk')}, {row.metric}", *(number(row.median(name)) for name in servers),
+              *(in_words(row, peer) for peer in servers[1:])] for row in rows]
     text = ("Three default nodes, beside other systems that fsync each write on three hosts. Every fsync is delayed by"
             f" {production.DELAY_MS} ms, as on a cloud disk. Reads are linearizable in Vedette and etcd, and unconfirmed in Valkey, whose"
-            " writes use WAITAOF."
-            f" {page.provenance(results)} See the [method and all cases]({PAGE}).")
+            " writes use WAITAOF. A lone WAITAOF waits for the replicas' acknowledgement, which they send once per second."
+            f" {page.provenance(results)} The figures are medians; see the [method and all cases]({PAGE}).")
     return page.paragraph(text) + "\n\n" + table(["", *servers, *(f"Against {peer}" for peer in servers[1:])], lines)
 
 

@@ -46,9 +46,20 @@ class Row:
     def median(self, server: str) -> float:
         return statistics.median(self.values(server))
 
+    def typical(self, server: str) -> list[float]:
+        """Returns the samples around the median. From seven rounds on, the extremes are left out, so that more rounds narrow the range."""
+        values = sorted(self.values(server))
+        dropped = max(0, (len(values) - 3) // 4)
+        return values[dropped:len(values) - dropped]
+
+    def is_inconclusive(self, peer: str) -> bool:
+        """True if the medians differ by more than a tie allows, but the rounds vary too much to confirm that."""
+        ratio = self.ratio(peer)
+        return self.standing(peer) == "tie" and ratio is not None and max(ratio, 1 / ratio) > 1 + SINGLE_RUN_NOISE
+
     def standing(self, peer: str) -> str:
         """Returns "ahead", "behind" or "tie". Overlapping ranges are a tie; a single run has no range, and gets a margin instead."""
-        ours, theirs = self.values(OURS), self.values(peer)
+        ours, theirs = self.typical(OURS), self.typical(peer)
         margin = 1 + (SINGLE_RUN_NOISE if min(len(ours), len(theirs)) == 1 else 0)
         if min(ours) <= max(theirs) * margin and min(theirs) <= max(ours) * margin:
             return "tie"
@@ -91,6 +102,10 @@ class Results:
 
     def has(self, case: str) -> bool:
         return any(row.belongs_to(case) for row in self.rows)
+
+    def is_inconclusive(self, case: str) -> bool:
+        row = self.find(case, RATE)
+        return row is not None and OURS in row.samples and any(map(row.is_inconclusive, row.samples))
 
     def find(self, case: str, metric: str) -> Row | None:
         return next((row for row in self.rows if (row.case, row.metric) == (case, metric)), None)

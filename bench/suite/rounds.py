@@ -28,7 +28,7 @@ def compare(case: str, title: str, servers: Sequence[Node], run: Callable[[Node,
         else:
             for _ in range(plan.warm_up_rounds):
                 run(server, plan.seconds)
-    for server in turns(servers, plan.rounds):
+    for server in turns(servers, plan.rounds, lambda: plan.publishes and results.is_inconclusive(case)):
         # Background work, such as JIT compilation, would take CPU time from the next server's round.
         jit.await_idle(lambda: sum(map(cpu_seconds, nodes)))
         results.add(case, title, server.name, run(server, plan.seconds))

@@ -1,5 +1,6 @@
 """Formats results as Markdown tables that are also readable in a terminal."""
 import math
+import re
 from collections.abc import Sequence
 
 from .programs import OURS
@@ -25,7 +26,7 @@ def cell(row: Row, server: str) -> str:
     """Returns the median, with the range if there are several rounds."""
     if server not in row.samples:
         return ""
-    values = row.values(server)
+    values = row.typical(server)
     return number(row.median(server)) + (f" ({number(min(values))}–{number(max(values))})" if len(values) > 1 else "")
 
 
@@ -33,7 +34,25 @@ def verdict(row: Row, peer: str) -> str:
     if not {OURS, peer} <= row.samples.keys():
         return ""
     standing, ratio = row.standing(peer), row.ratio(peer)
-    return standing if standing == "tie" or ratio is None else f"{standing}, {ratio:.2f}"
+    if standing == "tie" or ratio is None:
+        return standing
+    return f"{standing}, {ratio:.2f}" if ratio >= 0.005 else f"{standing}, {ratio:.2g}"
+
+
+def in_words(row: Row, peer: str) -> str:
+    """Returns a verdict that needs no legend."""
+    standing, ratio = row.standing(peer), row.ratio(peer)
+    if standing == "tie" and not row.is_inconclusive(peer):
+        return "about the same"
+    if ratio is None:
+        return standing
+    if row.higher_is_better or re.search(r"\bms\b", row.metric):
+        direction = "faster" if (ratio > 1) == row.higher_is_better else "slower"
+    else:
+        direction = "more" if ratio > 1 else "less"
+    factor = max(ratio, 1 / ratio)
+    digits = 0 if factor >= 10 else 1 if factor >= 1.05 else 2
+    return f"{factor:,.{digits}f} times {direction}" + (", but the rounds overlap" if standing == "tie" else "")
 
 
 def comparison(rows: Sequence[Row], servers: Sequence[str], peers: Sequence[str] | None = None) -> str:

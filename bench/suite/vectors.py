@@ -1,4 +1,4 @@
-"""HNSW search with FT.SEARCH, beside the peer's VADD and VSIM without quantization."""
+"""HNSW search with FT.SEARCH and with VSIM, beside the peer's VADD and VSIM without quantization."""
 import itertools
 import multiprocessing
 import random
@@ -23,7 +23,8 @@ from .results import CPU, RATE, RESIDENT, Metrics, Results
 from .usage import cpu_seconds, resident_mib
 
 CASE = "vectors/hnsw"
-CASES = [CASE]
+SET_CASE = "vectors/sets"
+CASES = [CASE, SET_CASE]
 VECTORS = 100_000
 K = 10
 RECALL = 0.95
@@ -186,10 +187,10 @@ def restart_seconds(server: Node, search: Command) -> float:
     return time.monotonic() - server.started_at
 
 
-def measure_changes(server: Node, commands: Commands, searches: Sequence[Command], updates: Sequence[bytes], plan: Plan,
+def measure_changes(case: str, server: Node, commands: Commands, searches: Sequence[Command], updates: Sequence[bytes], plan: Plan,
                     results: Results) -> None:
     def compare(name: str, title: str, before: Callable[[], Sequence[Command]]) -> None:
-        rounds.compare(f"{CASE}/{name}", title, [server],
+        rounds.compare(f"{case}/{name}", title, [server],
                        lambda node, seconds: rounds.one_by_one(node, seconds, lambda: [*before(), rng.choice(searches)]), plan, results)
 
     rng, count = random.Random(2), plan.key_count(VECTORS)
@@ -199,6 +200,11 @@ def measure_changes(server: Node, commands: Commands, searches: Sequence[Command
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
+    for case in cases:
+        measure_case(case, plan, pool, results)
+
+
+def measure_case(case: str, plan: Plan, pool: Pool, results: Results) -> None:
     count, programs = plan.key_count(VECTORS), sorted(pool.programs, key=lambda program: program.is_vedette)
     require(count >= 10 * K and not programs[0].is_vedette, f"this needs at least {10 * K} vectors, and a peer with VSIM")
     generated = clustered(QUERIES + count + REPLACEMENTS, plan.dimensions, max(1, count // CLUSTER_SIZE))
@@ -206,7 +212,7 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
     title = f"{count:,} vectors of {plan.dimensions} dimensions"
     truth: list[set[bytes]] = []
     for program in programs:
-        commands = search_commands(plan.dimensions) if program.is_vedette else vector_set_commands()
+        commands = search_commands(plan.dimensions) if program.is_vedette and case == CASE else vector_set_commands()
         with Deployment() as deployment:
             server = deployment.server(program, f"save {TTL_SECONDS} 1", warm_up=plan.warm_up).warmed_up()
             build_seconds, p99_millis = build(server, commands, vectors)
@@ -214,10 +220,10 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                                         commands.reply_lines)
             ef, recall = smallest_ef(server.port, commands, queries, truth)
             requests = [encode(*commands.search(query, ef)) for query in queries]
-            rounds.compare(CASE, title, [server], lambda node, seconds: query_round(node, requests, commands.reply_lines, seconds),
+            rounds.compare(case, title, [server], lambda node, seconds: query_round(node, requests, commands.reply_lines, seconds),
                            plan, results)
-            results.add(CASE, title, server.name, {"build, s": build_seconds, "p99 of PING during the build, ms": p99_millis,
+            results.add(case, title, server.name, {"build, s": build_seconds, "p99 of PING during the build, ms": p99_millis,
                                                    "EF": ef, f"recall@{K}": recall, RESIDENT: resident_mib(server)})
             searches = [commands.search(query, ef) for query in queries]
-            measure_changes(server, commands, searches, updates, plan, results)
-            results.add(f"{CASE}/restart", "A restart", server.name, {"until the first result, s": restart_seconds(server, searches[0])})
+            measure_changes(case, server, commands, searches, updates, plan, results)
+            results.add(f"{case}/restart", "A restart", server.name, {"until the first result, s": restart_seconds(server, searches[0])})

@@ -19,15 +19,12 @@
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-search</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId></dependency>
     <!-- Embedded sentinels vote over RESP only. -->
     <dependency>
-      <groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId>
+      <groupId>dev.vedette</groupId><artifactId>vedette-assembly</artifactId>
       <exclusions>
         <exclusion><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></exclusion>
       </exclusions>

@@ -21,7 +21,7 @@ import urllib.parse
 import urllib.request
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "..", "bench"))
+sys.path.insert(0, os.path.join(HERE, "..", "..", "system-tests"))
 from fixture.deployment import Deployment
 from fixture.network import interrupt_on_signals
 

@@ -24,6 +24,9 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-search</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-timeseries</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-vectorset</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-array</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: config
     app.kubernetes.io/instance: vedette
 data:
-  # vedette-member adds the master address, host names and passwords.
+  # The master address, host names and passwords are added at each start.
   redis.conf: |
     appendonly yes
     min-replicas-to-write 1

@@ -43,10 +43,12 @@ metadata:
     app.kubernetes.io/instance: vedette
   annotations:
     vedette.dev/replicas: "3"
+    checksum/pods: 5c91d3b7ec597bb4978445c23be732f90708c858766467aca5d6710319edafbe
 spec:
   serviceName: vedette-sentinel
   replicas: 3
   podManagementPolicy: Parallel
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   minReadySeconds: 15
   selector:
     matchLabels:
@@ -60,6 +62,7 @@ spec:
       annotations:
         checksum/config: 66a6cee700b8409115252c0e9d803bf696b80e64db2f6481ddc62c436e3bf017
     spec:
+      terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -99,6 +102,7 @@ spec:
               value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
             - name: ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            - {name: PEER_WAIT_SECONDS, value: "150"}
             - {name: CONFIG, value: /config/sentinel.conf}
             - {name: DOWN_AFTER_MILLISECONDS, value: "5000"}
             # The initial master. After that, the sentinels track the current one.
@@ -126,6 +130,9 @@ spec:
             exec: {command: [vedette-member, ready]}
             periodSeconds: 5
             timeoutSeconds: 7
+          lifecycle:
+            preStop:
+              exec: {command: [vedette-member, leave]}
           image: "vedette:latest"
           imagePullPolicy: IfNotPresent
           securityContext:

@@ -43,12 +43,13 @@ metadata:
     app.kubernetes.io/instance: vedette
   annotations:
     vedette.dev/replicas: "3"
+    checksum/pods: 7de95638b9420834239fcaec1c4e203c31267da8da5bb7e31a6b6a58f6e1523c
 spec:
   serviceName: vedette
   replicas: 3
   # Any pod may be the master, so pods must not start in order.
   podManagementPolicy: Parallel
-  # In a rolling update, the others must recognize a restarted server before the next one stops.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   minReadySeconds: 15
   selector:
     matchLabels:
@@ -103,6 +104,7 @@ spec:
               value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
             - name: ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            - {name: PEER_WAIT_SECONDS, value: "150"}
             - {name: CONFIG, value: /config/redis.conf}
           ports:
             - {name: redis, containerPort: 6379}

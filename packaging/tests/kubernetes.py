@@ -1,262 +1,120 @@
-"""A real Kubernetes control plane on a private network, and a minimal stand-in for the kubelet.
-
-The API server validates, admits and authorizes, and the real controllers create the pods. The stand-in runs their containers,
-probes and hooks from the image. There is no scheduler, Service proxy or NetworkPolicy enforcement.
-"""
-import atexit
-import base64
-import functools
+"""A namespace in the cluster that kubectl is set up for. All access goes through the API server, so any cluster works."""
 import json
 import os
-import re
-import signal
-import subprocess
-from concurrent.futures import Future, ThreadPoolExecutor
-from pathlib import Path
+import secrets
 from typing import Any
 
-from containers import GATEWAY, Container, engine
-from support import DIE_WITH_TEST, attempt, run, wait_until
+from support import Result, attempt, checked, run, wait_until
 
 Json = dict[str, Any]
-API_PORT = 6443
-ZONES = 3
+ROLLOUT_SECONDS_MAX = 480
 
 
-def make_certificate(key: Path, certificate: Path) -> None:
-    """Writes a self-signed certificate for servers and clients."""
-    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
-        "-addext", f"subjectAltName=IP:{GATEWAY}", "-keyout", key, "-out", certificate)
-
-
-@functools.cache
-def control_plane() -> Path:
-    """Starts etcd, the API server and the controllers, and points KUBECONFIG at them. Returns their directory."""
-    home = engine().new_volume()
-    key, certificate, server = home / "key", home / "certificate", f"https://{GATEWAY}:{API_PORT}"
-    make_certificate(key, certificate)
-    (home / "tokens").write_text("test,admin,admin,system:masters\n")
-    (home / "kubeconfig").write_text(json.dumps({
-        "apiVersion": "v1", "kind": "Config", "current-context": "test", "users": [{"name": "test", "user": {"token": "test"}}],
-        "clusters": [{"name": "test", "cluster": {"server": server, "certificate-authority": str(certificate)}}],
-        "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}))
-    (home / "kubeconfig").chmod(0o600)
-    os.environ.update(KUBECONFIG=str(home / "kubeconfig"), KUBECACHEDIR=str(home / "cache"))
-
-    def start(*command: str) -> subprocess.Popen[bytes]:
-        with open(home / f"{command[0]}.log", "w") as log:
-            process = subprocess.Popen([*DIE_WITH_TEST, *command], stdout=log, stderr=log, cwd=home, start_new_session=True)
-        atexit.register(process.wait)
-        atexit.register(process.kill)
-        return process
-
-    def is_ready() -> bool:
-        assert api.poll() is None, (home / "kube-apiserver.log").read_text()[-2000:]
-        return attempt("kubectl", "get", "--raw=/readyz").returncode == 0
-
-    start("etcd", "--unsafe-no-fsync")
-    api = start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--advertise-address={GATEWAY}", f"--secure-port={API_PORT}",
-                f"--tls-cert-file={certificate}", f"--tls-private-key-file={key}", "--token-auth-file=tokens", "--authorization-mode=RBAC",
-                f"--service-account-key-file={certificate}", f"--service-account-signing-key-file={key}",
-                f"--service-account-issuer={server}", "--service-cluster-ip-range=10.96.0.0/16")
-    wait_until("the API server is ready", is_ready)
-    start("kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0", f"--root-ca-file={certificate}",
-          "--controllers=statefulset,job,serviceaccount,disruption,root-ca-cert-publisher,garbagecollector")
-    run("kubectl", "create", "priorityclass", "high", "--value=1000")
-    for number in range(ZONES):
-        run("kubectl", "create", "-f", "-", stdin=json.dumps({"apiVersion": "v1", "kind": "Node", "metadata": {
-            "name": f"node-{number}", "labels": {"topology.kubernetes.io/zone": f"zone-{number}"},
-            "annotations": {"padding": "for a chunked response " * 1000}}}))
-    return home
+def is_ready(pod: Json) -> bool:
+    return "deletionTimestamp" not in pod["metadata"] and any(
+        each["type"] == "Ready" and each["status"] == "True" for each in pod["status"].get("conditions", []))
 
 
 class Namespace:
-    """A namespace under the restricted Pod Security Standard, and its running pods."""
+    """A new namespace under the restricted Pod Security Standard."""
 
-    def __init__(self, name: str) -> None:
-        control_plane()
-        self.name = name
-        self.pods: dict[str, Pod] = {}
-        self.claims: dict[str, Path] = {}
-        self.job_logs = ""
-        run("kubectl", "create", "namespace", name)
-        run("kubectl", "label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted",
+    def __init__(self) -> None:
+        assert os.environ.get("KUBECONFIG") or os.environ.get("SANDBOX"), "set KUBECONFIG, or use sandbox/run.sh"
+        self.name = f"test-{secrets.token_hex(3)}"
+        run("kubectl", "create", "namespace", self.name)
+        run("kubectl", "label", "namespace", self.name, "pod-security.kubernetes.io/enforce=restricted",
             "pod-security.kubernetes.io/warn=restricted")
+        wait_until("the namespace admits pods", lambda: self.attempt("get", "serviceaccount/default").returncode == 0)
+
+    def attempt(self, *arguments: object, stdin: str = "") -> Result:
+        return attempt("kubectl", f"--namespace={self.name}", *arguments, stdin=stdin)
 
     def kubectl(self, *arguments: object, stdin: str = "") -> str:
-        return run("kubectl", f"--namespace={self.name}", *arguments, stdin=stdin)
+        return checked(self.attempt(*arguments, stdin=stdin))
 
     def get(self, *arguments: object) -> Json:
         return dict(json.loads(self.kubectl("get", "--output=json", *arguments)))
 
-    def sync(self, env: dict[str, str]) -> bool:
-        """Stops deleted pods, starts new ones with `env` added, and reports their status. Returns whether all work is done."""
-        objects = self.get("statefulsets,jobs,pods,services")["items"]
-        sets, jobs, pods, services = ([item for item in objects if item["kind"] == kind]
-                                      for kind in ("StatefulSet", "Job", "Pod", "Service"))
-        wanted = {pod["metadata"]["uid"]: pod for pod in pods
-                  if pod["status"]["phase"] in ("Pending", "Running") and "deletionTimestamp" not in pod["metadata"]}
-        for pod in list(self.pods.values()):
-            if pod.metadata["uid"] not in wanted:
-                pod.stopping = pod.stopping or ThreadPoolExecutor().submit(pod.stop, graceful=not pod.is_job)
-                if pod.is_job or pod.stopping.done():
-                    pod.stopping.result()
-                    self.job_logs += pod.logs() if pod.is_job else ""
-                    del self.pods[pod.name]
-        new = [Pod(self, pod, env) for pod in wanted.values() if pod["metadata"]["name"] not in self.pods]
-        self.pods.update({pod.name: pod for pod in new})
-        engine().set_hosts({pod.address: " ".join(pod.host_names(services)) for pod in self.pods.values()})
-        for pod in new:
-            pod.start()
-        for pod in self.pods.values():
-            if not (pod.stopping or pod.was_ready):
-                pod.report_status()
-        return (all(pod.was_ready and not pod.stopping for pod in self.pods.values())
-                and all(job["status"].get("conditions") for job in jobs)
-                and all(each["status"].get("observedGeneration") == each["metadata"]["generation"]
-                        and each["status"].get("updatedReplicas") == each["status"].get("readyReplicas") == each["spec"]["replicas"]
-                        for each in sets))
+    def apply(self, kind: str, name: str, **fields: object) -> None:
+        self.kubectl("apply", "--filename=-", stdin=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields}))
 
-    def start_pods(self, count: int, env: dict[str, str]) -> None:
-        """Runs the pods until that many are ready and up to date, and all Jobs have ended."""
-        wait_until(f"{count} pods are ready", lambda: self.sync(env) and len(self.pods) == count, seconds_max=240)
+    def execute(self, pod: str, *command: object, stdin: str = "") -> Result:
+        """Runs a command in the pod's first container."""
+        return self.attempt("exec", "--quiet", f"--stdin={bool(stdin)}", pod, "--", *command, stdin=stdin)
+
+    def pods(self) -> dict[str, Json]:
+        """Returns the pods of all StatefulSets."""
+        return {pod["metadata"]["name"]: pod for pod in self.get("pods", "--selector=statefulset.kubernetes.io/pod-name")["items"]}
+
+    def restarts(self) -> dict[str, int]:
+        """Returns the restarts of containers, for the pods that had any."""
+        counts = {name: sum(each["restartCount"] for each in pod["status"].get("containerStatuses", []))
+                  for name, pod in self.pods().items()}
+        return {name: count for name, count in counts.items() if count}
+
+    def start_pod(self, name: str, volumes: dict[str, Json]) -> None:
+        """Starts an idle pod of the image, with each volume at /NAME."""
+        self.apply("Pod", name, spec={
+            "securityContext": {"runAsNonRoot": True, "runAsUser": 999, "fsGroup": 999, "seccompProfile": {"type": "RuntimeDefault"}},
+            "volumes": [{"name": volume, **source} for volume, source in volumes.items()],
+            "containers": [{"name": name, "image": os.environ["IMAGE"], "imagePullPolicy": "IfNotPresent",
+                            "args": ["tini", "sleep", "3600"], "resources": {"requests": {"cpu": "100m"}},
+                            "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
+                            "volumeMounts": [{"name": volume, "mountPath": f"/{volume}"} for volume in volumes]}]})
+        self.kubectl("wait", "--for=condition=Ready", "--timeout=120s", f"pod/{name}")
+
+    def await_pods(self, count: int) -> None:
+        """Waits until the StatefulSets have exactly that many pods, all ready and up to date, and every Job has ended."""
+        def is_settled() -> bool:
+            objects = self.get("statefulsets,jobs,pods")["items"]
+            sets, jobs, pods = ([item for item in objects if item["kind"] == kind] for kind in ("StatefulSet", "Job", "Pod"))
+            pods = [pod for pod in pods if "subdomain" in pod["spec"]]
+            return (len(pods) == count and all(map(is_ready, pods)) and all(job["status"].get("conditions") for job in jobs)
+                    and all(each["status"].get("observedGeneration") == each["metadata"]["generation"]
+                            and each["status"].get("updatedReplicas") == each["spec"]["replicas"] for each in sets))
+        wait_until(f"{count} pods are ready", is_settled, ROLLOUT_SECONDS_MAX)
+
+    def signal(self, pod: str, name: str) -> None:
+        """Signals all processes in the pod's first container, except PID 1."""
+        result = self.execute(pod, "bash", "-c", f"kill -{name} -1")
+        assert result.returncode in (0, 137), result.stdout  # The container may end before the shell.
+
+    def kill(self, pod: str) -> None:
+        before = self.restarts().get(pod, 0)
+        self.signal(pod, "KILL")
+        wait_until(f"the kubelet has restarted {pod}", lambda: self.restarts().get(pod, 0) > before)
+
+    def delete_pod(self, *names: str, graceful: bool = True) -> None:
+        """Returns when the pods have stopped. Unless `graceful`, they can neither fail over nor save."""
+        if not graceful:
+            for name in names:
+                self.signal(name, "STOP")
+        self.kubectl("delete", "pod", *names, f"--grace-period={-1 if graceful else 1}")
 
     def lose_volume(self, pod: str) -> None:
-        del self.claims[f"data-{pod}"]
+        def volume() -> str:
+            return self.kubectl("get", "pvc", f"data-{pod}", "--ignore-not-found", "--output=jsonpath={.spec.volumeName}")
+        lost = volume()
+        self.kubectl("delete", "pvc", f"data-{pod}", "--wait=false")
         self.delete_pod(pod, graceful=False)
+        wait_until(f"{pod} has a new volume", lambda: volume() not in ("", lost))
 
-    def delete_pod(self, name: str, graceful: bool) -> None:
-        self.pods.pop(name).stop(graceful)
-        self.kubectl("delete", "pod", name)
+    def evict(self, pod: str) -> Result:
+        return self.attempt("create", f"--raw=/api/v1/namespaces/{self.name}/pods/{pod}/eviction", "--filename=-",
+                            stdin=json.dumps({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}}))
 
     def endpoints(self, service: str) -> list[str]:
-        """Returns the names of the pods that a Service selects. The EndpointSlice controller would need Node objects."""
-        selector = ",".join(f"{name}={value}" for name, value in self.get("service", service)["spec"]["selector"].items())
-        return [pod["metadata"]["name"] for pod in self.get("pods", f"--selector={selector}")["items"]]
+        """Returns the pods to which a Service sends new connections."""
+        slices = self.get("endpointslices", f"--selector=kubernetes.io/service-name={service}")["items"]
+        return [end["targetRef"]["name"] for each in slices for end in each["endpoints"] or [] if end["conditions"]["ready"]]
 
-    def logs(self) -> str:
-        return "".join(pod.logs() for pod in self.pods.values()) + self.job_logs
+    def describe(self) -> str:
+        """Returns the state and the logs of all pods, for a failed test."""
+        commands = [["get", "pods", "--output=wide"], ["events", "--types=Warning"]]
+        commands += [["logs", pod, "--all-containers", "--prefix", "--tail=60"] for pod in self.kubectl("get", "pods", "-oname").split()]
+        commands += [["logs", pod, "--previous", "--prefix", "--tail=20"] for pod in self.restarts()]
+        return "\n".join(self.attempt(*command).stdout for command in commands)
 
     def close(self) -> None:
-        for pod in self.pods.values():
-            pod.stop(graceful=False)
-
-
-class Pod:
-
-    def __init__(self, namespace: Namespace, pod: Json, env: dict[str, str]) -> None:
-        self.namespace, self.metadata, self.spec, self.name = namespace, pod["metadata"], pod["spec"], pod["metadata"]["name"]
-        self.address = engine().new_address()
-        self.volumes = {volume["name"]: self._new_volume(volume) for volume in self.spec["volumes"]}
-        self.refresh_volumes()
-        self.containers: dict[str, Container] = {}
-        self.arguments: dict[str, list[str]] = {}
-        self.is_job = self.spec["restartPolicy"] != "Always"
-        self.was_ready = False
-        self.stopping: Future[None] | None = None
-        for container in self.spec.get("initContainers", []) + self.spec["containers"]:
-            variables = {"KUBERNETES_SERVICE_HOST": GATEWAY, "KUBERNETES_SERVICE_PORT": str(API_PORT), **env}
-            for variable in container["env"]:
-                variables[variable["name"]] = self._value(variable, variables)
-            mounts = {mount["mountPath"]: self.volumes[mount["name"]] for mount in container["volumeMounts"]}
-            self.containers[container["name"]] = Container(self.address, mounts, variables, self.spec["securityContext"]["runAsUser"])
-            self.arguments[container["name"]] = [self._expand(argument, variables) for argument in container["args"]]
-        self.init_containers = {init["name"]: self.containers.pop(init["name"]) for init in self.spec.get("initContainers", [])}
-        self.main = self.containers[self.spec["containers"][0]["name"]]
-
-    @staticmethod
-    def _expand(text: str, variables: dict[str, str]) -> str:
-        return re.sub(r"\$\((\w+)\)", lambda match: variables.get(match[1], match[0]), text)
-
-    def _value(self, variable: Json, variables: dict[str, str]) -> str:
-        if "valueFrom" not in variable:
-            return self._expand(variable["value"], variables)
-        if field := variable["valueFrom"].get("fieldRef"):
-            if field["fieldPath"] == "spec.nodeName":
-                return f"node-{int(self.name.rpartition('-')[2]) % ZONES}"
-            if label := re.fullmatch(r"metadata\.labels\['(.*)'\]", field["fieldPath"]):
-                return str(self.metadata["labels"].get(label[1], ""))
-            return str(self.metadata[field["fieldPath"].removeprefix("metadata.")])
-        secret = variable["valueFrom"]["secretKeyRef"]
-        return self._files({"secret": secret})[secret["key"]].decode()
-
-    def _new_volume(self, volume: Json) -> Path:
-        directory = engine().new_volume(0, self.spec["securityContext"]["fsGroup"], 0o2775)
-        claim = volume.get("persistentVolumeClaim")
-        return self.namespace.claims.setdefault(claim["claimName"], directory) if claim else directory
-
-    def _files(self, source: Json) -> dict[str, bytes]:
-        if "projected" in source:
-            return {path: data for part in source["projected"]["sources"] for path, data in self._files(part).items()}
-        if token := source.get("serviceAccountToken"):
-            return {token["path"]: self.namespace.kubectl("create", "token", self.spec["serviceAccountName"]).encode()}
-        for kind in ("secret", "configMap"):
-            if reference := source.get(kind):
-                data = self.namespace.get(kind.lower(), reference.get("secretName") or reference["name"])["data"]
-                items = reference.get("items", [{"key": key, "path": key} for key in data])
-                decoded = {key: base64.b64decode(text) if kind == "secret" else text.encode() for key, text in data.items()}
-                return {item["path"]: decoded[item["key"]] for item in items}
-        return {}
-
-    def refresh_volumes(self) -> None:
-        """Projects the current Secrets and ConfigMaps, as the kubelet does periodically."""
-        for volume in self.spec["volumes"]:
-            for path, data in self._files(volume).items():
-                new = self.volumes[volume["name"]] / "..new"
-                new.write_bytes(data)
-                new.chmod(0o440)
-                new.rename(new.with_name(path))
-
-    def host_names(self, services: list[Json]) -> list[str]:
-        own = [f"{self.name}.{self.spec['subdomain']}.{self.namespace.name}.svc"] if "subdomain" in self.spec else [self.name]
-        return own + [service["metadata"]["name"] for service in services
-                      if service["spec"]["clusterIP"] == "None" and service["spec"]["selector"].items() <= self.metadata["labels"].items()]
-
-    def logs(self) -> str:
-        return "".join(f"== {self.name} {name}\n{container.log.read_text(errors='replace')[-3000:]}\n"
-                       for name, container in self.containers.items())
-
-    def start(self) -> None:
-        for name, container in self.init_containers.items():
-            container.run(*self.arguments[name])
-        for name, container in self.containers.items():
-            container.start(*self.arguments[name])
-
-    def report_status(self) -> None:
-        """Reports a passed readiness probe, or the end of a Job's pod, to the API server."""
-        status: Json
-        if self.is_job:
-            if self.main.is_running():
-                return
-            failed = self.main.stop() != 0
-            if failed and self.spec["restartPolicy"] == "OnFailure":
-                self.start()
-                return
-            status = {"phase": "Failed" if failed else "Succeeded"}
-        else:
-            self.was_ready = self._is_ready()
-            if not self.was_ready:
-                return
-            # The date is old, so that a rolling update does not wait for minReadySeconds.
-            status = {"phase": "Running", "podIP": self.address, "podIPs": [{"ip": self.address}],
-                      "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2020-01-01T00:00:00Z"}]}
-        # This fails if a controller has deleted or replaced the pod meanwhile.
-        attempt("kubectl", f"--namespace={self.namespace.name}", "patch", "pod", self.name, "--subresource=status",
-                "--patch", json.dumps({"metadata": {"uid": self.metadata["uid"]}, "status": status}))
-
-    def _is_ready(self) -> bool:
-        assert all(container.is_running() for container in self.containers.values()), self.logs()
-        probe = self.spec["containers"][0]["readinessProbe"]
-        if "exec" in probe:
-            return self.main.attempt(*probe["exec"]["command"]).returncode == 0
-        return attempt("curl", "-sf", f"http://{self.address}:8080{probe['httpGet']['path']}").returncode == 0
-
-    def is_alive(self) -> bool:
-        return self.main.attempt(*self.spec["containers"][0]["livenessProbe"]["exec"]["command"]).returncode == 0
-
-    def stop(self, graceful: bool) -> None:
-        for container in reversed(self.spec["containers"]):
-            running = self.containers[container["name"]]
-            if graceful and "lifecycle" in container:
-                running.run(*container["lifecycle"]["preStop"]["exec"]["command"])
-            running.stop(signal.SIGTERM if graceful else signal.SIGKILL)
+        self.kubectl("delete", "statefulsets,jobs,pods", "--all", "--grace-period=1", "--wait=false")
+        run("kubectl", "delete", "namespace", self.name, "--wait=false")

@@ -8,7 +8,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 CHART = ROOT / "packaging/helm/vedette"
 MANIFESTS = ROOT / "packaging/kubernetes"
-MODES = ["standalone", "sentinel", "quorum", "cluster"]
+MODES = ["standalone", "sentinel", "quorum", "cluster", "nodes"]
 OPTIONS = f"--values={ROOT}/packaging/tests/all-options.yaml"
 WAIT_SECONDS_MAX = 120
 Result = subprocess.CompletedProcess[str]

@@ -1,19 +1,14 @@
-"""The Helm chart: the published schemas, and each mode running against a real API server."""
+"""The Helm chart: the published schemas, and each mode running on a real cluster."""
 import contextlib
-import json
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-from containers import engine
-from kubernetes import Namespace, make_certificate
-from support import CHART, DIE_WITH_TEST, MANIFESTS, MODES, OPTIONS, ROOT, attempt, run, wait_until
+from chart_case import ChartCase
+from support import CHART, MANIFESTS, MODES, OPTIONS, attempt, checked, run, wait_until
 
-QUICK = {"PASSWORD_GRACE_SECONDS": "15"}
 RELEASES = ["44afb3a", "ece5beb"]
 CONSOLE = "vedette-console-0"
-POD_TLS = ["--tls", "--cacert", "/tls/ca.crt", "--cert", "/tls/tls.crt", "--key", "/tls/tls.key"]
 KEYS = "abcdefghijklmnopqrstuvwxyz"
 
 
@@ -31,62 +26,7 @@ class ChartSchemaTest(unittest.TestCase):
             print(" ", run(MANIFESTS / "check.sh", *Path(directory).iterdir()))
 
 
-class ChartRunningTest(unittest.TestCase):
-
-    @contextlib.contextmanager
-    def namespace(self, name, tls=False):
-        self.space, self.tls = Namespace(name), []
-        self.password = "a\"b 'c' $(d) \\"
-        self.set_password(self.password)
-        if tls:
-            key, certificate = (engine().new_volume() / name for name in ("key", "certificate"))
-            make_certificate(key, certificate)
-            self.space.kubectl("create", "secret", "generic", "tls", f"--from-file=tls.key={key}", f"--from-file=tls.crt={certificate}",
-                               f"--from-file=ca.crt={certificate}")
-            self.tls = ["--tls", "--cacert", certificate, "--cert", certificate, "--key", key]
-        try:
-            yield self.space
-        except BaseException:
-            print(self.space.logs())
-            raise
-        finally:
-            self.space.close()
-
-    def set_password(self, password):
-        self.space.kubectl("apply", "-f", "-", stdin=json.dumps(
-            {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "login"}, "stringData": {"password": password}}))
-
-    def helm(self, values, chart=CHART):
-        values = "auth.existingSecret=login,server.config=warm-up no," + values
-        values += ",tls.enabled=true,tls.existingSecret=tls" if self.tls else ""
-        return ["helm", "upgrade", "--install", "vedette", str(chart), f"--namespace={self.space.name}", f"--set={values}"]
-
-    def rollback(self, revision: int) -> list[str]:
-        return ["helm", "rollback", "vedette", str(revision), f"--namespace={self.space.name}"]
-
-    def deploy(self, command: list[str], pods: int, status: int = 0) -> None:
-        """Runs Helm together with the pods that it waits for, and then waits for the rollout."""
-        helm = subprocess.Popen([*DIE_WITH_TEST, *command], stdout=subprocess.DEVNULL)
-        self.addCleanup(helm.kill)
-
-        def has_finished() -> bool:
-            self.space.sync(QUICK)
-            return helm.poll() is not None
-        wait_until(f"helm {command[1]} has finished", has_finished, seconds_max=240)
-        self.assertEqual(status, helm.returncode)
-        self.space.start_pods(pods, QUICK)
-
-    def assert_fails(self, message: str, *command: str) -> None:
-        result = attempt(*command)
-        self.assertNotEqual(0, result.returncode, result.stdout)
-        self.assertIn(message, result.stdout)
-
-    def assert_backs_up(self, key: bytes, files: int = 1) -> None:
-        self.space.kubectl("create", "job", "now", "--from=cronjob/vedette-backup")
-        self.space.start_pods(len(self.space.pods), QUICK)
-        dumps = [file.read_bytes() for file in self.space.claims["vedette-backup"].rglob("*.rdb")]
-        self.assertEqual(files, len(dumps))
-        self.assertIn(key, b"".join(dumps))
+class ChartRunningTest(ChartCase):
 
     def slots(self) -> list[list[str]]:
         return sorted(line.split()[8:] for line in self.cli("vedette-0", "cluster", "nodes").splitlines() if "master" in line)
@@ -94,31 +34,39 @@ class ChartRunningTest(unittest.TestCase):
     @contextlib.contextmanager
     def changing_password(self):
         """Changes the Secret, runs the block, and waits for the end of the rotation."""
-        old, self.password = self.password, "the new one"
-        self.set_password(self.password)
-        for pod in self.space.pods.values():
-            pod.refresh_volumes()
+        old, nodes = self.password, set(self.space.pods()) - {CONSOLE}
+        self.set_password("the new one")
+        # A changed pod makes the kubelet refresh its volumes.
+        self.space.kubectl("annotate", "pods", "--all", "password=changed")
+        wait_until("the new password is accepted", lambda: all(self.cli(pod, "ping") == "PONG" for pod in nodes))
         yield
-        nodes = [name for name, pod in self.space.pods.items() if "sidecar" in pod.containers]
+
+        def set_age(minutes: int) -> None:
+            """Shortens the grace periods."""
+            for pod in nodes:
+                checked(self.space.execute(pod, "touch", f"--date={minutes} minutes ago", "/data/password"))
+
+        def sends_new_password(pod: str) -> bool:
+            if "sentinel" in pod:
+                return self.space.execute(pod, "grep", f"sentinel-pass.*{self.password}", "/data/sentinel.conf").returncode == 0
+            return self.password in self.cli(pod, "config", "get", "masterauth")
+        set_age(3)
+        wait_until("the new password is sent", lambda: all(map(sends_new_password, nodes)))
+        set_age(6)
         wait_until("only the new password is accepted", lambda: all(
             self.cli(pod, "ping") == "PONG" and "WRONGPASS" in self.cli(pod, "auth", old) for pod in nodes))
 
     def in_pod(self, pod, *command):
         """Runs a cluster client in a pod, where the announced host names resolve."""
-        tls = POD_TLS if self.tls else []
-        return self.space.pods[pod].main.run("env", f"REDISCLI_AUTH={self.password}", "redis-cli", "-c", *tls, *command)
+        return self.cli(pod, "-c", *command)
 
-    def masters(self, pods):
-        return [pod for pod in pods if self.cli(pod, "role").startswith("master")]
-
-    def cli(self, pod, *command):
-        return attempt("env", f"REDISCLI_AUTH={self.password}", "redis-cli", *self.tls, "-h", self.space.pods[pod].address,
-                       "-p", 26379 if "sentinel" in pod else 6379, *command).stdout.strip()
+    def is_alive(self, pod: str) -> bool:
+        return self.space.execute(pod, *self.space.pods()[pod]["spec"]["containers"][0]["livenessProbe"]["exec"]["command"]).returncode == 0
 
     def await_master(self, other_than=None):
         def selected():
             pods = self.space.endpoints("vedette-master")
-            return len(pods) == 1 and pods != [other_than] and pods[0] in self.space.pods and self.cli(pods[0], "incr", "n").isdigit()
+            return len(pods) == 1 and pods != [other_than] and self.cli("client", "-h", "vedette-master", "incr", "n").isdigit()
         wait_until("the master Service selects one pod, which accepts writes", selected)
         return self.space.endpoints("vedette-master")[0]
 
@@ -132,44 +80,36 @@ class ChartRunningTest(unittest.TestCase):
         wait_until("the cluster is up", lambda: all("cluster_state:ok" in self.cli(pod, "cluster", "info") for pod in servers))
         wait_until("the replicas are in sync", lambda: sum("master_link_status:up" in self.cli(pod, "info") for pod in servers) == replicas)
 
-    def await_console(self, nodes):
-        def shown():
-            return [line for line in self.metrics(CONSOLE, 8080).splitlines() if line.startswith("redis_up{")]
-        wait_until(f"the console reaches {nodes} nodes", lambda: sum(line.endswith(" 1.0") for line in shown()) >= nodes)
-        self.assertEqual(nodes, len(shown()), shown())
-
-    def metrics(self, pod, port):
-        return attempt("curl", "-s", f"http://{self.space.pods[pod].address}:{port}/metrics").stdout
-
     def test_the_plain_manifests_apply(self):
-        with self.namespace("plain") as space:
+        with self.namespace() as space:
             space.kubectl("apply", "--validate=strict", "--warnings-as-errors", "-f", MANIFESTS)
-            wait_until("seven pods are admitted", lambda: len(space.get("pods")["items"]) == 7)
+            wait_until("seven pods are admitted", lambda: len(space.pods()) == 7)
 
     def test_standalone(self):
-        with self.namespace("standalone") as space:
+        with self.namespace() as space:
             space.kubectl("create", "secret", "generic", "users", "--from-literal=users.acl=user app on >app ~* +@all")
             values = "mode=standalone,server.config=warm-up no\naclfile /extra/users.acl"
-            self.deploy([*self.helm(values), OPTIONS, '--set-json=server.extraVolumes=[{"name":"extra","secret":{"secretName":"users"}}]'],
-                        pods=2)
-            self.assertIn("NOAUTH", run("redis-cli", "-h", space.pods["vedette-0"].address, "ping"))
+            self.deploy([*self.helm(values), *self.all_options(),
+                         '--set-json=server.extraVolumes=[{"name":"extra","secret":{"secretName":"users"}}]'], pods=2)
+            self.assertIn("NOAUTH", space.execute("client", "redis-cli", "-h", space.pods()["vedette-0"]["status"]["podIP"], "ping").stdout)
             self.assertEqual("OK", self.cli("vedette-0", "auth", "app", "app"))
-            self.assertEqual("availability-zone\nzone-0", self.cli("vedette-0", "config", "get", "availability-zone"))
+            zone = space.pods()["vedette-0"]["spec"]["nodeName"]
+            self.assertEqual(f"availability-zone\n{zone}", self.cli("vedette-0", "config", "get", "availability-zone"))
             self.assertEqual("OK", self.cli(self.await_master(), "set", "kept", "yes"))
             self.assertIn("vedette_jvm_heap_max_bytes", self.metrics("vedette-0", 9121))
             wait_until("the console shows the server", lambda: "redis_db_keys" in self.metrics(CONSOLE, 8080))
-            self.assertTrue(all(pod.is_alive() for pod in space.pods.values()))
+            self.assertTrue(all(map(self.is_alive, space.pods())))
             space.delete_pod("vedette-0", graceful=True)
-            space.start_pods(2, QUICK)
+            space.await_pods(2)
             self.assertEqual("yes", self.cli("vedette-0", "get", "kept"))
             self.assert_backs_up(b"kept")
 
     def test_sentinel_with_tls_and_a_changed_password(self):
-        with self.namespace("sentinel", tls=True) as space:
+        with self.namespace(tls=True) as space:
             command = self.helm("mode=sentinel,sentinel.downAfterMilliseconds=10000,backup.enabled=true")
             run(*command)
             generated = space.get("secret", "vedette-cluster")["data"]
-            space.start_pods(7, QUICK)
+            space.await_pods(7)
             self.assertEqual("vedette-0", self.await_master())
             self.await_sentinels()
             self.await_console(6)
@@ -177,10 +117,9 @@ class ChartRunningTest(unittest.TestCase):
             with self.changing_password():
                 run(*command)
                 self.assertEqual(generated, space.get("secret", "vedette-cluster")["data"])
-                self.assertFalse(space.pods[CONSOLE].is_alive(), "the kubelet must restart the console")
-                space.delete_pod(CONSOLE, graceful=True)
-                space.delete_pod("vedette-sentinel-2", graceful=True)
-                space.start_pods(7, QUICK)
+                wait_until("the liveness probe of the console fails", lambda: not self.is_alive(CONSOLE))
+                space.delete_pod(CONSOLE, "vedette-sentinel-2", graceful=True)
+                space.await_pods(7)
             self.await_sentinels()
             self.await_console(6)
             self.assertEqual("vedette-0", self.await_master())
@@ -188,14 +127,14 @@ class ChartRunningTest(unittest.TestCase):
             self.assertEqual("OK", self.cli("vedette-0", "set", "kept", "yes"))
             space.delete_pod("vedette-0", graceful=True)
             self.assertEqual(1, len(self.masters(["vedette-1", "vedette-2"])), "the failover must finish before the pod stops")
-            space.start_pods(7, QUICK)
+            space.await_pods(7)
             self.assertEqual("yes", self.cli(self.await_master(other_than="vedette-0"), "get", "kept"))
             self.assert_backs_up(b"kept")
 
     def test_quorum(self):
-        with self.namespace("quorum") as space:
+        with self.namespace() as space:
             run(*self.helm("mode=quorum,console.enabled=false"))
-            space.start_pods(6, QUICK)
+            space.await_pods(6)
             master = self.await_master()
             with self.changing_password():
                 pass
@@ -203,16 +142,23 @@ class ChartRunningTest(unittest.TestCase):
                 self.await_sentinels()
                 wait_until("all servers are in sync", lambda: "quorum_in_sync_count:3" in self.cli(master, "info", "replication"))
                 self.assertEqual("OK", self.cli(master, "set", "kept", master))
-                # The pod object stays at first, with its label, as when its node is lost.
-                space.pods.pop(master).stop(graceful)
+                if graceful:
+                    space.delete_pod(master)
+                else:
+                    # The pod stays at first, with its label, as when its node is lost.
+                    space.kubectl("exec", master, "--container=sidecar", "--", "bash", "-c", "kill -STOP -1")
+                    space.signal(master, "STOP")
                 previous, master = master, self.await_master(other_than=master)
                 self.assertEqual(previous, self.cli(master, "get", "kept"))
-                space.kubectl("delete", "pod", previous)
-                space.start_pods(6, QUICK)
+                if not graceful:
+                    self.assertNotIn("vedette.dev/role", space.pods()[previous]["metadata"]["labels"])
+                    space.delete_pod(previous, graceful=False)
+                space.await_pods(6)
 
     def test_cluster_with_tls(self):
-        with self.namespace("cluster", tls=True) as space:
-            self.deploy([*self.helm("mode=cluster,cluster.shards=2"), OPTIONS], pods=5)
+        with self.namespace(tls=True) as space:
+            options = self.all_options()
+            self.deploy([*self.helm("mode=cluster,cluster.shards=2"), *options], pods=5)
             servers = [f"vedette-{i}" for i in range(4)]
             self.await_cluster(servers, replicas=2)
             self.await_console(4)
@@ -225,13 +171,13 @@ class ChartRunningTest(unittest.TestCase):
             space.delete_pod(master, graceful=True)
             self.assertEqual(2, len(self.masters(set(servers) - {master})), "the failover must finish before the pod stops")
 
-            # Every server returns at another address.
-            for pod in list(space.pods):
-                space.delete_pod(pod, graceful=False)
-            space.start_pods(5, QUICK)
+            # Every server returns at another address. Only a running container can be signalled.
+            wait_until(f"{master} runs again", lambda: space.pods().get(master, {}).get("status", {}).get("phase") == "Running")
+            space.delete_pod(*space.pods(), graceful=False)
+            space.await_pods(5)
             self.await_cluster(servers, replicas=2)
 
-            self.deploy([*self.helm("mode=cluster,cluster.shards=3"), OPTIONS], pods=7)
+            self.deploy([*self.helm("mode=cluster,cluster.shards=3"), *options], pods=7)
             self.await_cluster(servers + ["vedette-4", "vedette-5"], replicas=3)
             self.assertNotEqual("0", self.cli("vedette-4", "dbsize"))
             self.assertEqual(list(KEYS), [self.in_pod(master, "get", key) for key in KEYS])
@@ -242,10 +188,10 @@ class ChartRunningTest(unittest.TestCase):
             self.assert_backs_up(b"\x01z\x01z", files=2)
 
     def test_cluster_with_a_write_quorum(self):
-        with self.namespace("cluster-quorum") as space:
+        with self.namespace() as space:
             # The job must run while Helm waits for the servers.
             values = "mode=cluster,console.enabled=false,cluster.shards=1,cluster.replicasPerShard=2,cluster.writeQuorum=true"
-            self.deploy([*self.helm(values), "--wait"], pods=3)
+            self.deploy(self.helm(values), pods=3)
             servers = [f"vedette-{i}" for i in range(3)]
             master = self.masters(servers)[0]
             wait_until("all servers are in sync", lambda: "quorum_in_sync_count:3" in self.cli(master, "info", "replication"))
@@ -256,20 +202,20 @@ class ChartRunningTest(unittest.TestCase):
             self.assertEqual("yes", self.cli(successor, "get", "kept"))
 
     def test_cluster_scaling(self) -> None:
-        with self.namespace("cluster-scaling") as space:
+        with self.namespace() as space:
             values = "mode=cluster,console.enabled=false,scaleDownPolicy.enabled=true,cluster.shards="
             servers = [f"vedette-{i}" for i in range(6)]
             self.deploy(self.helm(values + "3"), pods=6)
             for key in KEYS:
                 self.assertEqual("OK", self.in_pod("vedette-0", "set", key, key))
-            space.pods["vedette-0"].main.run("vedette", "cluster", "rebalance", "127.0.0.1:6379", "--password-file=/secrets/password",
-                                             f"--weight={self.cli('vedette-0', 'cluster', 'myid')}=2")
+            checked(space.execute("vedette-0", "vedette", "cluster", "rebalance", "127.0.0.1:6379", "--password-file=/secrets/password",
+                                  f"--weight={self.cli('vedette-0', 'cluster', 'myid')}=2"))
             weighted = self.slots()
             self.deploy(self.helm(values + "3"), pods=6)
             self.assertEqual(weighted, self.slots())
 
             space.lose_volume(self.masters(servers)[0])
-            space.start_pods(6, QUICK)
+            space.await_pods(6)
             self.await_cluster(servers, replicas=3)
 
             for pod in servers:
@@ -305,34 +251,35 @@ class ChartRunningTest(unittest.TestCase):
             self.assertIn("num-slaves\n2\nnum-other-sentinels\n2", self.cli(f"vedette-sentinel-{i}", "sentinel", "master", "mymaster"))
         master = self.await_master()
         self.space.lose_volume(master)
-        self.space.start_pods(6, QUICK)
+        self.space.await_pods(6)
         self.await_master(other_than=master)
         self.assertEqual(["yes"] * 3, [self.cli(f"vedette-{i}", "get", "kept") for i in range(3)])
 
     def test_shrinking_in_sentinel_mode(self) -> None:
-        with self.namespace("sentinel-scaling"):
+        with self.namespace():
             self.shrink_group("sentinel", 4)
             # The removed pods return with their old volumes.
             self.deploy(self.rollback(1), pods=8)
             self.assertEqual("yes", self.cli("vedette-3", "get", "kept"))
 
     def test_shrinking_in_quorum_mode(self) -> None:
-        with self.namespace("quorum-scaling"):
+        with self.namespace():
             self.shrink_group("quorum", 5)
             status = self.cli("vedette-sentinel-0", "sentinel", "quorum", "status", "mymaster")
             self.assertIn("\nmin-in-sync\n2\n", status)
             self.assertIn("\nvoters\n3\n", status)
 
     def test_upgrades_of_released_charts(self) -> None:
-        # No pod runs here. The API server checks the immutable fields.
+        # No pod can be scheduled here. The API server checks the immutable fields.
         for commit in RELEASES:
-            old = engine().new_volume()
-            run("git", "-C", ROOT, "archive", f"--output={old}/chart.tgz", f"{commit}:packaging/helm")
-            for mode in MODES:
-                with self.namespace(f"{mode}-{commit}") as space:
-                    run(*self.helm(f"mode={mode}", old / "chart.tgz"), "--no-hooks")
-                    upgrade = ["helm", "upgrade", "vedette", str(CHART), f"--namespace={space.name}", "--reuse-values", "--timeout=20s"]
-                    run(*upgrade)
+            old = self.released_chart(commit)
+            for mode in sorted(set(MODES) - {"nodes"}):
+                with self.namespace():
+                    run(*self.helm(f"mode={mode}", old), "--no-hooks",
+                        *(f"--set={part}.nodeSelector.missing=label" for part in ("server", "sentinel", "console")))
+                    upgrade = self.upgrade("--timeout=20s")
+                    run(*upgrade, "--set=pauseRollout=true", "--server-side=false")
+                    run(*upgrade, "--set=pauseRollout=false")
                     run(*upgrade, OPTIONS)
                     run(*self.rollback(1))
                     if mode == "cluster":

@@ -1,10 +1,9 @@
-"""Runs the services of compose.yaml and nodes.yaml as Docker Compose resolves them."""
-import json
+"""Runs the services of compose.yaml and nodes.yaml with Docker Compose."""
 import signal
 import unittest
 from pathlib import Path
 
-from containers import Container, engine
+from containers import DOCKER_RUN, IMAGE, Container
 from support import ROOT, attempt, run, wait_until
 
 SERVERS = ["server-1", "server-2", "server-3"]
@@ -19,23 +18,17 @@ class Project(unittest.TestCase):
 
     def setUp(self):
         self.running = {}
-        self.volumes = {name: engine().new_volume(999, 999) for name in self.names}
-        self.addCleanup(lambda: self.stop(*self.running, how=signal.SIGKILL))
+        self.addCleanup(self.compose, "down", "--volumes", "--timeout=0")
+
+    def compose(self, *arguments: str) -> str:
+        return run("env", f"VEDETTE_IMAGE={IMAGE}", f"VEDETTE_PASSWORD={self.password}", f"VEDETTE_CLUSTER_SECRET={'s' * 32}",
+                   "docker-compose", "-f", ROOT / "packaging/compose" / self.file, *arguments)
 
     def start(self, password, *names):
         self.password = password
-        services = json.loads(run("env", f"VEDETTE_PASSWORD={password}", f"VEDETTE_CLUSTER_SECRET={'s' * 32}", "docker-compose",
-                                  "-f", ROOT / "packaging/compose" / self.file, "config", "--format=json"))["services"]
-        self.assertEqual(set(self.volumes), set(services))
-        for name in names:
-            mounts = {volume["target"]: self.volumes[volume["source"]] for volume in services[name].get("volumes", [])}
-            self.running[name] = Container(engine().new_address(), mounts, services[name]["environment"], user=999)
-        engine().set_hosts({container.address: name for name, container in self.running.items()})
-        for name in names:
-            self.running[name].start(*services[name]["command"], *(["--warm-up", "no"] if name in SERVERS + NODES else []))
-        for name in sorted(set(names) - {"console"}):
-            wait_until(f"{name} is healthy", lambda: self.running[name].attempt(*services[name]["healthcheck"]["test"][1:]).returncode == 0
-                       or self.assertTrue(self.running[name].is_running(), self.running[name].log.read_text()))
+        self.assertEqual(set(self.names), set(self.compose("config", "--services").split()))
+        self.compose("up", "--detach", "--wait", "--wait-timeout=300", "--pull=never", *names)
+        self.running.update({name: Container(self.compose("ps", "--quiet", name)) for name in names})
 
     def stop(self, *names, how=signal.SIGTERM):
         for name in names:
@@ -56,7 +49,7 @@ class ComposeTest(Project):
         return reported.pop() if len(reported) == 1 else None
 
     def test_failover_and_a_restart_with_another_password(self):
-        self.start('a"b c\\', *self.volumes)
+        self.start('a"b c\\', *self.names)
         wait_until("the sentinels know all nodes", lambda: all(
             "num-slaves\n2\nnum-other-sentinels\n2" in self.cli(name, "sentinel", "master", "mymaster") for name in SENTINELS))
         self.assertEqual("OK", self.cli("server-1", "set", "kept", "yes"))
@@ -71,7 +64,7 @@ class ComposeTest(Project):
 
         self.stop(*reversed(SERVERS[1:] + SENTINELS))
         self.start("it's #new", *SERVERS, *SENTINELS)
-        logs = "".join(f"\n{name}:\n{container.log.read_text()}" for name, container in self.running.items())
+        logs = "".join(f"\n{name}:\n{container.log()}" for name, container in self.running.items())
         self.assertEqual(["yes"] * 3, [self.cli(name, "get", "kept") for name in SERVERS], logs)
         self.assertEqual(master, self.master(), logs)
         self.assertIn("master_link_status:up", self.cli("server-1", "info", "replication"), logs)
@@ -87,11 +80,12 @@ class NodesTest(Project):
     def test_one_address_through_a_failover_and_a_restart_with_another_password(self):
         self.start('a"b c\\', *self.names)
         self.assertEqual("OK", self.cli("master", "set", "kept", "yes"))
+        self.assertIn("NOAUTH", run("redis-cli", "-p", 6390, "ping"), "the published port")
         self.assertIn("NOAUTH", attempt("redis-cli", "-h", self.running["master"].address, "-p", 6390, "ping").stdout)
         for container in self.running.values():
             self.assertNotIn(self.password, Path(f"/proc/{container.pid()}/cmdline").read_text())
         node = self.running["node-1"]
-        wait_until("the cluster uses the secret", lambda: "records sealed" in node.log.read_text())
+        wait_until("the cluster uses the secret", lambda: "records sealed" in node.log())
         wait_until("the console replies", lambda: "redis_up{" in attempt("curl", "-s", f"http://{node.address}:8080/metrics").stdout)
 
         first = self.master()
@@ -100,6 +94,9 @@ class NodesTest(Project):
 
         # The nodes get new addresses, which the running forwarder must resolve.
         self.stop(*set(NODES) - {first})
+        # Docker assigns the lowest free address, so this container takes one of theirs.
+        run(*DOCKER_RUN, "--detach", "--name=filler", "--network=vedette-nodes_default", IMAGE, "sleep", 600)
+        self.addCleanup(run, "docker", "rm", "--force", "filler")
         self.start(self.password, *NODES)
         wait_until("the forwarder finds the group", lambda: self.cli("master", "mget", "kept", "later") == "yes\nyes")
 

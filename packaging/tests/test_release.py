@@ -37,7 +37,8 @@ class ReleaseTest(unittest.TestCase):
         for artifact in ("vedette-junit5", "vedette-embedded", "vedette-vertx"):
             for ending in (".pom", ".jar", "-sources.jar", "-javadoc.jar"):
                 self.assertIn(f"dev/vedette/{artifact}/{self.version}/{artifact}-{self.version}{ending}", maven)
-        for artifact in ("vedette-socket", "store-verticle", "vedette-store", "vedette-json", "vedette-probabilistic", "vedette-search"):
+        for artifact in ("vedette-socket", "store-verticle", "vedette-store", "vedette-json", "vedette-probabilistic", "vedette-search",
+                         "vedette-timeseries", "vedette-vectorset", "vedette-array"):
             for ending in (".pom", ".jar"):
                 self.assertIn(f"dev/vedette/{artifact}/{self.version}/{artifact}-{self.version}{ending}", maven)
         self.assertIn(f'"vedette:{self.version}"', run("helm", "template", self.file("-chart.tgz")))

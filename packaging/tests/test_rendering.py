@@ -55,7 +55,7 @@ class RenderingTest(unittest.TestCase):
                               [subject["name"] for subject in objects["ClusterRoleBinding/vedette.default.zone"]["subjects"]])
 
     def test_the_hook_precedes_upgrades_and_rollbacks(self) -> None:
-        for mode, servers in [("sentinel", 3), ("quorum", 3), ("cluster", 6)]:
+        for mode, servers in [("sentinel", 3), ("quorum", 3), ("cluster", 6), ("nodes", 3)]:
             hook = render(f"--set=mode={mode}")["Job/vedette-shrink"]
             self.assertEqual("pre-upgrade,pre-rollback", hook["metadata"]["annotations"]["helm.sh/hook"])
             self.assertEqual(servers, len(environment(hook["spec"]["template"]["spec"])["NODES"].split()))
@@ -64,11 +64,22 @@ class RenderingTest(unittest.TestCase):
         self.assertEqual(*(render(f"--set=mode=cluster,cluster.shards={shards}")["StatefulSet/vedette"]["spec"]["template"]
                            for shards in (3, 4)))
 
+    def test_nodes_need_one_container_and_no_permissions(self) -> None:
+        objects = render("--set=mode=nodes")
+        self.assertEqual(["StatefulSet/vedette"], [name for name in objects if re.search("StatefulSet|Role|ServiceAccount", name)])
+        spec, service = objects["StatefulSet/vedette"]["spec"], objects["Service/vedette-master"]["spec"]
+        container, = spec["template"]["spec"]["containers"]
+        self.assertEqual(["vedette", "node"], container["args"][:2])
+        self.assertEqual(spec["selector"]["matchLabels"], service["selector"])
+        self.assertIn({"name": service["ports"][0]["targetPort"], "containerPort": 6390}, container["ports"])
+        self.assertIn({"port": 6390}, objects["NetworkPolicy/vedette"]["spec"]["ingress"][1]["ports"])
+        self.assertEqual(spec["template"], render("--set=mode=nodes,server.replicas=5")["StatefulSet/vedette"]["spec"]["template"])
+
     def test_reused_values_of_an_older_chart_get_the_same_defaults(self) -> None:
         values, = parse((CHART / "values.yaml").read_text())
         for section in [values, values["server"], values["sentinel"], values["console"], values["cluster"]]:
             for key in ("zone", "scaleDownPolicy", "backup", "jobs", "rebalance", "podLabels", "priorityClassName",
-                        "topologySpreadConstraints", "extraVolumes", "extraVolumeMounts"):
+                        "topologySpreadConstraints", "extraVolumes", "extraVolumeMounts", "clusterDomain", "pauseRollout"):
                 section.pop(key, None)
         with tempfile.TemporaryDirectory() as directory:
             chart = shutil.copytree(CHART, Path(directory, "vedette"))
@@ -83,6 +94,9 @@ class RenderingTest(unittest.TestCase):
     def test_unsafe_values_are_refused(self) -> None:
         for values, message in [("mode=quorum,server.persistence.enabled=false", "needs server.persistence"),
                                 ("mode=quorum,server.replicas=2", "at least 3"), ("tls.enabled=true", "needs tls.existingSecret"),
+                                ("mode=nodes,server.replicas=2", "at least 3"), ("mode=nodes,server.persistence.enabled=false", "needs"),
+                                ("mode=nodes,server.config=ACLFILE a", "password"),
+                                ("mode=nodes,server.config=hz 5\nuser default on nopass", "password"),
                                 ("mode=shards", "mode"), ("sentinel.replica=3", "replica"), ("backup.keep=0", "keep"),
                                 (r"server.podLabels.vedette\.dev/role=master", "cannot set"),
                                 ("server.extraVolumes[0].name=data", "extraVolumes")]:

@@ -36,7 +36,8 @@ class ScalingTest(unittest.TestCase):
     def member(self, role: str, *env: str) -> Result:
         (self.data / "sent").write_text("")
         return attempt("env", f"PATH={self.data}:{os.environ['PATH']}", f"DATA={self.data}", "NAME=v-0.v", "NODES=v-0.v v-1.v",
-                       "REPLICAS=0", "WAIT_SECONDS=0", "CREATE_JOB=create", *env, self.data / "vedette-member", role)
+                       "REPLICAS=0", "WAIT_SECONDS=0", "CREATE_JOB=create", "KUBERNETES_SERVICE_HOST=", *env,
+                       self.data / "vedette-member", role)
 
     def sent(self) -> str:
         return (self.data / "sent").read_text()
@@ -54,6 +55,20 @@ class ScalingTest(unittest.TestCase):
         self.assert_refused("cannot find out whether v-2.v owns slots")
         self.assert_refused("v-0.v is not ready", SENTINELS)
         self.assertNotIn("CONFIG SET", self.sent())
+
+    def test_a_dns_outage_does_not_hide_a_surplus_pod(self) -> None:
+        self.assert_refused("cannot find out whether v-2.v", "KUBERNETES_SERVICE_HOST=127.0.0.1")
+        self.reply("kubernetes", "DNS")
+        checked(self.member("shrink", "KUBERNETES_SERVICE_HOST=127.0.0.1"))
+
+    def test_nodes_are_removed_by_their_group_or_not_at_all(self) -> None:
+        checked(self.member("remove-nodes"))
+        self.reply("v-2", "DNS")
+        self.assertIn("refusing", self.member("remove-nodes").stdout)
+        self.reply("v-1", "SENTINEL NODE SHOW", "".join(f"host v-{number}.v\n" for number in range(4)))
+        self.reply("v-3", "SENTINEL MYID")
+        self.assertRegex(checked(self.member("remove-nodes")), "^.*v-2.v is removed\n.*v-3.v is removed$")
+        self.assertEqual(1, self.member("remove-nodes", "STATUS=4").returncode)
 
     def test_a_pod_that_never_joined_needs_no_draining(self) -> None:
         self.reply("v-0", "CLUSTER NODES", cluster_nodes(0, 1))
@@ -78,6 +93,10 @@ class ScalingTest(unittest.TestCase):
     def test_only_an_added_shard_leaves_a_rebalancing_to_resume(self) -> None:
         self.reply("v-0 v-1", "CLUSTER INFO")
         self.reply("v-0 v-1", "CLUSTER NODES", cluster_nodes(0, 1))
+        self.assertIn("v-0.v replies to ACL USERS", self.member("create-cluster").stdout)
+        self.assertNotIn("DELUSER", self.sent())
+        for request in ("USERS", "SETUSER vedette-rebalancing off", "DELUSER vedette-rebalancing"):
+            self.reply("v-0 v-1", f"ACL {request}")
         self.assertIn("--rebalance-if-grown", checked(self.member("create-cluster")))
         self.assertNotIn("SETUSER", self.sent())
 
@@ -95,12 +114,24 @@ class ScalingTest(unittest.TestCase):
         self.assertIn("v-1 ACL DELUSER vedette-rebalancing", self.sent())
         self.assertIn("--no-rebalance", checked(self.member("create-cluster", "REBALANCE=false")))
 
+    def test_the_job_repeats_a_failed_attempt_without_exiting(self) -> None:
+        self.reply("v-0 v-1", "CLUSTER INFO")
+        self.reply("v-0 v-1", "ACL DELUSER vedette-rebalancing")
+        self.reply("v-0 v-1", "ACL USERS")
+        (self.data / "vedette").write_text('#!/bin/sh\necho attempt\n[ -e "$DATA/failed" ] || { touch "$DATA/failed"; exit 3; }\n')
+        self.assertEqual(2, checked(self.member("create-cluster", "REBALANCE=false", "RETRY_SECONDS=0")).count("attempt"))
+
     def test_only_a_master_with_an_empty_volume_waits_for_a_failover(self) -> None:
         self.reply("s-0", "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "v-0.v\n6379")
+        self.assertIn("waiting for a failover", checked(self.member("server", SENTINELS)))
+        (self.data / "redis.conf").unlink()
         self.reply("s-0", "SENTINEL REPLICAS mymaster", "ip\nv-1.v")
         self.assertIn("waiting for a failover", checked(self.member("server", SENTINELS)))
         (self.data / "redis.conf").unlink()
         self.reply("v-1", "PING", "PONG")
+        self.assertIn("waiting for a failover", checked(self.member("server", SENTINELS)))
+        (self.data / "redis.conf").unlink()
+        self.reply("v-1", "INFO keyspace", "# Keyspace")
         self.assertNotIn("waiting for a failover", checked(self.member("server", SENTINELS)))
         (self.data / "redis.conf").unlink()
         self.reply("v-1", "INFO keyspace", "db0:keys=1")
@@ -111,7 +142,7 @@ class ScalingTest(unittest.TestCase):
         self.reply("s-0", "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "v-1.v\n6379")
         for request in ("MASTER", "SENTINELS", "REPLICAS"):
             self.reply("s-0", f"SENTINEL {request} mymaster")
-        for state, ping, waits in [("off", "", True), ("ok", "", False), ("off", "LOADING", False), ("off", "PONG", False)]:
+        for state, ping, waits in [("off", "", True), ("", "", True), ("ok", "", False), ("off", "LOADING", False), ("off", "PONG", False)]:
             self.reply("s-0", "SENTINEL QUORUM STATUS mymaster", f"state\n{state}")
             self.reply("v-1", "PING", ping)
             output = checked(self.member("server", SENTINELS, "WAIT_SECONDS=8"))

@@ -45,7 +45,7 @@ def files_to_check() -> dict[str, list[str]]:
         skipped = SKIPPED_ANYWHERE | SKIPPED_AT_ROOT if directory == "." else SKIPPED_ANYWHERE
         subdirectories[:] = sorted(set(subdirectories) - skipped)
         for path in (Path(directory, name) for name in sorted(names)):
-            if path.is_file() and str(path) not in exempt:
+            if path.is_file() and not path.is_symlink() and str(path) not in exempt:
                 found.setdefault(language(path), []).append(str(path))
     return found
 

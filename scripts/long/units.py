@@ -13,6 +13,8 @@ SEED = "${SEED:-$FIRST_SEED}"
 SIMULATED = "-Dvedette.sim.first=$FIRST_SEED ${SEED:+-Dvedette.sim.seed=$SEED}"
 PEERS = "scripts/with-peers.sh "
 PACKAGING = "cd packaging/tests && python3 -m unittest -v $ARGS "
+SANDBOXED = "cd packaging/tests && sandbox/run.sh {} python3 -m unittest -v $ARGS "
+PREVIOUS_CHART = "2b06c35"
 
 
 class Unit(NamedTuple):
@@ -69,13 +71,15 @@ def deployments() -> Iterator[Unit]:
 
 def programs() -> Iterator[Unit]:
     if os.environ.get("ARGS"):
-        yield Unit("history", "bench/check_history.py $ARGS", "build", "namespaces")
+        yield Unit("history", "system-tests/check_history.py $ARGS", "build", "namespaces")
     else:
         for kind in "redis", "quorum", "hazelcast", "five", "shards", "nodes":
             for part, (first, rounds) in enumerate([(1, 2), (3, 2), (5, 1)], 1):
-                yield Unit(f"history/{kind}-{part}", f"bench/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
+                yield Unit(f"history/{kind}-{part}",
+                           f"system-tests/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
                            "build", "namespaces")
-        yield Unit("history/slow-disks", "bench/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20", "build", "namespaces")
+        yield Unit("history/slow-disks", "system-tests/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20",
+                   "build", "namespaces")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
     for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee 2b06c35").split():
@@ -84,14 +88,26 @@ def programs() -> Iterator[Unit]:
 
 def packages() -> Iterator[Unit]:
     yield Unit("packages", PACKAGING + "test_package test_takeover", "packaging-tools packages", "namespaces")
-    yield Unit("image", PACKAGING + "test_image test_compose", "packaging-tools image", "namespaces")
-    tests = re.findall(r"def test_(\w+)", (ROOT / "packaging/tests/test_chart.py").read_text())
-    selections = {"selected": "test_rendering"} if os.environ.get("ARGS") else {test: f"-k '*.test_{test}'" for test in tests}
+    for part in "image", "compose":
+        yield Unit(f"image/{part}", SANDBOXED.format("docker") + f"test_{part}", "packaging-tools image", "namespaces cgroups")
+
+
+def chart() -> Iterator[Unit]:
+    """With KUBECONFIG, the units use that cluster, which must have the images $IMAGE and $OLD_IMAGE."""
+    own_cluster = not os.environ.get("KUBECONFIG")
+    files = sorted(ROOT.glob("packaging/tests/test_chart*.py"))
+    selections = {test: f"-k '*.test_{test}' {file.stem}" for file in files for test in re.findall(r"def test_(\w+)", file.read_text())}
+    if os.environ.get("ARGS"):
+        selections = {"selected": " ".join(["test_rendering", *(file.stem for file in files)])}
     for part, selection in selections.items():
-        # check.sh fetches the schemas first, because the tests move into a network namespace of their own.
-        yield Unit(f"kubernetes/{part}", f"packaging/kubernetes/check.sh && {PACKAGING}{selection} test_chart",
-                   "packaging-tools image", "namespaces")
+        # check.sh fetches the schemas first, because the sandbox has no network.
+        steps = ["packaging/kubernetes/check.sh"]
+        if own_cluster and "test_chart_upgrades" in selection:
+            steps += [f"export OLD_IMAGE=localhost/vedette:{PREVIOUS_CHART}", f"old=$(scripts/build-commit.sh {PREVIOUS_CHART})",
+                      "TAG=$OLD_IMAGE $old/packaging/image.sh"]
+        command = " && ".join([*steps, SANDBOXED.format("kubernetes") + selection])
+        yield Unit(f"kubernetes/{part}", command, *(("packaging-tools image", "namespaces cgroups") if own_cluster else ("", "helm")))
 
 
 def all_units() -> list[Unit]:
-    return [*simulations(), *full_size(), *deployments(), *programs(), *packages()]
+    return [*simulations(), *full_size(), *deployments(), *programs(), *packages(), *chart()]

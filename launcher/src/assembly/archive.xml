@@ -10,7 +10,7 @@
       <includes>
         <include>cluster.xml</include><include>LICENSE</include><include>NOTICE</include><include>*.md</include><include>docs/**</include>
         <include>examples/**</include>
-        <include>bench/fixture/*.py</include> <!-- for examples/monitoring/try-alerts.py -->
+        <include>system-tests/fixture/*.py</include> <!-- for examples/monitoring/try-alerts.py -->
         <include>packaging/compose/**</include><include>packaging/helm/**</include><include>packaging/kubernetes/*.yaml</include>
       </includes>
     </fileSet>

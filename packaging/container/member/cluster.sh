@@ -15,41 +15,59 @@ create_cluster() {
   done
   if [ "${REBALANCE:-true}" != true ]; then
     options=(--no-rebalance)
-  elif query_all ACL USERS | grep -qx $marker; then
+  elif query_all ACL USERS && grep -qx $marker <<< "$replies"; then
     note "resuming the addition of a shard"
     touch "$data/reconcile.state" || exit
   elif lacks_shard; then
-    query_all ACL SETUSER $marker off > /dev/null
+    query_all ACL SETUSER $marker off
   fi
   vedette cluster reconcile "${nodes[@]/%/:$port}" --replicas "${REPLICAS:-1}" "${options[@]}" "${tls_options[@]}" &
   trap 'kill $!' TERM INT HUP
   wait $! || exit
-  query_all ACL DELUSER $marker > /dev/null
+  query_all ACL DELUSER $marker
 }
 
+# CREATE_JOB resolves only while this container runs. If the kubelet restarted it, a shrink could start between two attempts.
+create_cluster_with_retries() {
+  local status
+  trap 'kill $!; exit 143' TERM INT HUP
+  until create_cluster & wait $!; do
+    status=$?
+    [ -n "${RETRY_SECONDS:-}" ] || exit $status
+    note "trying again in $RETRY_SECONDS s"
+    sleep "$RETRY_SECONDS" & wait $!
+  done
+}
+
+# Sets `replies` to those of all servers, and exits if one is missing.
 query_all() {
   local node
-  for node in "${nodes[@]}"; do query "$node" "$@" || true; done
+  replies=''
+  for node in "${nodes[@]}"; do
+    await "$node replies to $1 $2" query "$node" "$@" > /dev/null
+    replies+=$awaited$'\n'
+  done
 }
 
 # Succeeds if every server lists fewer masters than the cluster should have.
 lacks_shard() {
-  local node view
+  local node
   for node in "${nodes[@]}"; do
-    view=$(query "$node" CLUSTER NODES) || return 1
-    [ "$(cut -d ' ' -f 3 <<< "$view" | grep -c master)" -lt $((${#nodes[@]} / (${REPLICAS:-1} + 1))) ] || return 1
+    await "$node replies to CLUSTER NODES" query "$node" CLUSTER NODES > /dev/null
+    [ "$(cut -d ' ' -f 3 <<< "$awaited" | grep -c master)" -lt $((${#nodes[@]} / (${REPLICAS:-1} + 1))) ] || return 1
   done
 }
 
-# Requests a failover from one of this master's replicas. Fails if it has none.
+# Requests a failover from one of this master's replicas. Fails only if it is known to have none that runs.
 fail_over_shard() {
-  local id address flags link
-  id=$(own CLUSTER MYID) || return 1
-  while read -r _ address flags _ _ _ _ link _; do
-    [[ $flags != *fail* && $link == connected ]] || continue
+  local id replicas address flags status=1
+  id=$(own CLUSTER MYID) || { [[ $id != ERR* ]]; return; } # ERR: cluster mode is off.
+  replicas=$(own CLUSTER REPLICAS "$id") || return 0
+  while read -r _ address flags _; do
     address=${address%%@*}
-    "$ask" "${address%:*}" "$port" CLUSTER FAILOVER
-    return 0
-  done < <(own CLUSTER REPLICAS "$id")
-  return 1
+    [[ -n $address && ,$flags, != *,fail,* ]] || continue
+    ! query "${address%:*}" CLUSTER FAILOVER || return 0
+    has_stopped "${address%:*}" "$port" || status=0
+  done <<< "$replicas"
+  return $status
 }

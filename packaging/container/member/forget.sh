@@ -7,7 +7,7 @@ forget_removed() {
   views=$(group_views)
   [ -n "$views" ] || fail "no sentinel replies"
   for host in $(surplus "${nodes[@]}" <<< "$views"); do
-    await "$host has stopped" has_stopped "$host"
+    await "$host has stopped" has_stopped "$host" "$port"
     await "$host is forgotten" forget_member "$host" "$port"
   done
   for host in $(surplus "${sentinels[@]}" <<< "$views"); do
@@ -16,8 +16,6 @@ forget_removed() {
   reset_sentinels "${nodes[@]}"
   reset_sentinels "${sentinels[@]}"
 }
-
-has_stopped() { [ -z "$(query "$1" PING)" ]; }
 
 # Prints one sentinel's description of all servers and sentinels.
 sentinel_view() {
@@ -28,6 +26,14 @@ group_views() {
   local sentinel
   for sentinel in "${sentinels[@]}"; do
     sentinel_view "$sentinel" && query_sentinel "$sentinel" QUORUM STATUS "$family"
+  done
+}
+
+# Like group_views, but fails if a reply is missing.
+complete_views() {
+  local sentinel
+  for sentinel in "${sentinels[@]}"; do
+    { sentinel_view "$sentinel" && query_sentinel "$sentinel" QUORUM STATUS "$family"; } || fail "$sentinel does not reply"
   done
 }
 
@@ -49,7 +55,8 @@ forget_member() {
 # reset_sentinels HOST...: resets, one at a time, the sentinels that list further pods of the hosts' StatefulSet.
 reset_sentinels() {
   local sentinel
-  [ -n "$(group_views | surplus "$@")" ] || return 0
+  await "all sentinels reply" complete_views
+  [ -n "$(surplus "$@" <<< "$awaited")" ] || return 0
   for sentinel in "${sentinels[@]}"; do
     await "$sentinel lists exactly the pods that stay" reset_sentinel "$sentinel" "$@"
   done

@@ -4,18 +4,21 @@
 labelled=unknown
 checked_at=0
 
-# set_label POD JSON_VALUE: succeeds also if the pod does not exist.
+# set_label POD JSON_VALUE: succeeds also if the pod does not exist, or if a shrink has removed that other pod from the Role.
 set_label() {
   api_request PATCH "/api/v1/namespaces/$NAMESPACE/pods/$1" "{\"metadata\":{\"labels\":{\"vedette.dev/role\":$2}}}"
-  [[ $api_status == 200* || $api_status == 404* ]] && return
+  [[ $api_status == 200* || $api_status == 404* || ($api_status == 403* && $1 != "$POD") ]] && return
   note "cannot label the pod $1: $api_status" >&2
   sleep 2
   return 1
 }
 
 label_master() {
-  local pod current
-  if [ "$(own ROLE 2> /dev/null | head -n 1)" = master ]; then
+  local pod current state
+  state=$(own_role)
+  if [ -z "$state" ]; then
+    is_replaced || return 0
+  elif [ "$state" = master ]; then
     [ "$labelled" != yes ] || [ $((EPOCHSECONDS - checked_at)) -ge 10 ] || return 0
     # A deposed master may not know it yet. Without a majority of sentinels, the labels stay as they are.
     current=$(master $((${#sentinels[@]} / 2 + 1))) || return 0

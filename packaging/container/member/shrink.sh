@@ -5,7 +5,12 @@
 
 refuse() { fail "refusing to remove pods: $*"; }
 
-resolves() { getent hosts "$1" > /dev/null; }
+# Also succeeds while the cluster's DNS is down, because getent reports that like a name that does not exist.
+resolves() {
+  getent hosts "$1" > /dev/null && return
+  [ -n "${KUBERNETES_SERVICE_HOST:-}" ] || return 1
+  ! getent hosts kubernetes.default.svc > /dev/null || getent hosts "$1" > /dev/null
+}
 
 # pod_host HOST NUMBER: prints the host name of another pod of the same StatefulSet.
 pod_host() {
@@ -25,13 +30,13 @@ next_pod() {
   resolves "$host" && echo "$host"
 }
 
-# await DESCRIPTION COMMAND...: repeats the command until it succeeds. Exits with its last output after WAIT_SECONDS.
+# await DESCRIPTION COMMAND...: repeats the command until it succeeds, and sets `awaited` to its output. Exits after WAIT_SECONDS.
 await() {
-  local description=$1 deadline=$((SECONDS + ${WAIT_SECONDS:-120})) output
+  local description=$1 deadline=$((SECONDS + ${WAIT_SECONDS:-120}))
   shift
   note "waiting until $description"
-  until output=$("$@" 2>&1); do
-    [ $SECONDS -lt $deadline ] || fail "gave up waiting until $description${output:+: $output}"
+  until awaited=$("$@" 2>&1); do
+    [ $SECONDS -lt $deadline ] || fail "gave up waiting until $description${awaited:+: $awaited}"
     sleep 1
   done
 }
@@ -60,7 +65,7 @@ shrink_cluster() {
 create_job_has_ended() { ! resolves "$CREATE_JOB"; }
 
 shrink_group() {
-  local views leaving_servers leaving_sentinels host needed
+  local views leaving_servers leaving_sentinels host
   views=$(group_views; next_pod "${nodes[@]}"; next_pod "${sentinels[@]}")
   leaving_servers=$(surplus "${nodes[@]}" <<< "$views")
   leaving_sentinels=$(surplus "${sentinels[@]}" <<< "$views")
@@ -70,9 +75,14 @@ shrink_group() {
     note "no running member of $family is removed"
     return
   fi
-  needed=$(field min-in-sync <<< "$views" | sort -n | tail -n 1)
-  [ "${needed:-0}" -le ${#nodes[@]} ] || refuse "writes need at least $needed servers. Shrink in smaller steps, or lower write-quorum first"
+  require_min_in_sync "$views"
   await "the pods that stay are ready and in sync" staying_pods_are_ready
+  # The first views may lack replies.
+  await "all sentinels reply" complete_views
+  views+=$'\n'$awaited
+  require_min_in_sync "$views"
+  leaving_servers=$(surplus "${nodes[@]}" <<< "$views")
+  leaving_sentinels=$(surplus "${sentinels[@]}" <<< "$views")
 
   await "the master is on a pod that stays" move_master "$leaving_servers"
 
@@ -88,11 +98,17 @@ shrink_group() {
   reset_sentinels "${sentinels[@]}"
 }
 
+require_min_in_sync() {
+  local needed
+  needed=$(field min-in-sync <<< "$1" | sort -n | tail -n 1)
+  [ "${needed:-0}" -le ${#nodes[@]} ] || refuse "writes need at least $needed servers. Shrink in smaller steps, or lower write-quorum first"
+}
+
 staying_pods_are_ready() {
   local host reason
   for host in "${nodes[@]}"; do
     reason=$(PROBE_HOST=$host check_ready) || refuse "$host is ${reason#*: }"
-    [[ $(query "$host" INFO replication) != *master_link_status:down* ]] || refuse "$host is not connected to its master"
+    [[ $(query "$host" INFO replication) =~ role:master|master_link_status:up ]] || refuse "$host is not connected to its master"
   done
   for host in "${sentinels[@]}"; do
     reason=$(PROBE_HOST=$host port=26379 check_ready) || refuse "$host is ${reason#*: }"

@@ -38,10 +38,14 @@ start_node() {
 
 # Succeeds if this server has lost its volume, and one of its replicas has keys, or may have once it has started.
 needs_failover() {
-  local sentinel replica
+  local sentinel replica reply replicas=''
   [ -z "$(find "$data" -maxdepth 1 \( -name redis.conf -o -name '*.rdb' -o -name 'appendonly*' \))" ] || return 1
-  for replica in $(for sentinel in "${sentinels[@]}"; do query_sentinel "$sentinel" REPLICAS "$family"; done | field ip | sort -u); do
-    [[ $(query "$replica" PING) == PONG && $(query "$replica" INFO keyspace) != *keys=* ]] || return 0
+  for sentinel in "${sentinels[@]}"; do
+    reply=$(query_sentinel "$sentinel" REPLICAS "$family") && replicas+=$reply$'\n'
+  done
+  [ -n "$replicas" ] || return 0
+  for replica in $(field ip <<< "$replicas" | sort -u); do
+    [ "$(query "$replica" PING)" = PONG ] && reply=$(query "$replica" INFO keyspace) && [[ $reply != *keys=* ]] || return 0
   done
   return 1
 }
@@ -49,8 +53,11 @@ needs_failover() {
 # may_replicate HOST: a replica waits for its master. If the whole group restarts, the sentinels would otherwise promote the
 # first replica that runs, however stale. An empty master needs that failover, so this wait is shorter than the master's.
 may_replicate() {
+  local states
+  [ -z "$(query "$1" PING)" ] || return 0
   # Quorum mode promotes only in-sync copies.
-  has_stopped "$1" && [[ $(group_views | field state) == *off* ]] || return 0
+  states=$(group_views | field state)
+  [[ -z $states || $states == *off* ]] || return 0
   note "waiting for the master $1"
   [ $SECONDS -ge "${master_deadline:=$((SECONDS + ${WAIT_SECONDS:-120} / 4))}" ]
 }
@@ -89,6 +96,18 @@ start_cluster_node() {
   start_server "$@"
 }
 
+# Prints FIRST_MASTER, unless another sentinel runs and may know a later master.
+first_master() {
+  local sentinel reply
+  for sentinel in "${sentinels[@]}"; do
+    if [ "$sentinel" = "$NAME" ] || has_stopped "$sentinel" 26379; then continue; fi
+    if ! reply=$(query_sentinel "$sentinel" GET-MASTER-ADDR-BY-NAME "$family") || [ -n "$reply" ]; then
+      fail "waiting for $sentinel to name the master"
+    fi
+  done
+  echo "$FIRST_MASTER 6379"
+}
+
 # A sentinel's file holds its votes and its view of the group, which are kept. The settings below are replaced.
 start_sentinel() {
   local file=$data/sentinel.conf current state=''
@@ -99,7 +118,11 @@ start_sentinel() {
   fi
   # A sentinel that `shrink` has removed has a file, but no master.
   if [[ $state != *'sentinel monitor '* ]]; then
-    current=$(master 1) || current="$FIRST_MASTER 6379"
+    until current=$(master 1 || first_master); do
+      sleep 2
+      record_password
+      load_passwords
+    done
     note "a new sentinel; the master of $family is $current"
     until getent hosts "${current% *}" > /dev/null; do sleep 1; done
     state+=$'\n'"sentinel monitor $family $current $quorum"

@@ -1,3 +1,4 @@
+# nodes:      recommended. Three pods behind one Service, for any client. No acknowledged write is lost in a failover.
 # standalone: one server.
 # sentinel:   a master, replicas and sentinels. A failover may lose the latest writes.
 # quorum:     the same, but a write is acknowledged only when it survives a failover.
@@ -7,6 +8,12 @@ mode: sentinel
 
 # The prefix of all object names. Default: the release name, followed by "-vedette" unless it contains that.
 fullnameOverride: ""
+
+# The cluster's DNS domain. Nodes mode needs it for the pods' full host names.
+clusterDomain: cluster.local
+
+# With true, an upgrade restarts no server or sentinel; a pod gets the changes when you delete it.
+pauseRollout: false
 
 image:
   repository: vedette
@@ -34,7 +41,7 @@ tls:
   authClients: "yes"
 
 server:
-  # The number of servers in sentinel and quorum mode, including the master.
+  # The number of servers in nodes, sentinel and quorum mode, including the master.
   replicas: 3
   # Lines for redis.conf, which override the chart's. They cannot change the default user's password.
   config: ""
@@ -43,11 +50,11 @@ server:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
   persistence:
-    # false keeps the data only for the lifetime of the pod. Quorum mode and cluster mode need true.
+    # false keeps the data only for the lifetime of the pod. Nodes, quorum and cluster mode need true.
     enabled: true
     size: 4Gi
     storageClass: ""
-  # Includes the failover and the final snapshot.
+  # Includes the failover and the final snapshot. For up to half of it, a stopping pod waits for another that is down.
   terminationGracePeriodSeconds: 300
   podAnnotations: {}
   nodeSelector: {}
@@ -60,6 +67,7 @@ server:
   extraVolumes: []
   extraVolumeMounts: []
 
+# Nodes mode uses only masterName and downAfterMilliseconds.
 sentinel:
   replicas: 3
   masterName: mymaster
@@ -126,14 +134,14 @@ jobs:
   podLabels: {}
   podAnnotations: {}
 
-# The Service NAME-master, which always selects the current master. With sentinels, a sidecar labels the master's pod,
+# The Service NAME-master, which always leads to the current master. With sentinels, a sidecar labels the master's pod,
 # so the chart creates a Role that may patch the server pods. Not used in cluster mode.
 masterService:
   enabled: true
   type: ClusterIP
   annotations: {}
 
-# Applies a changed password without a restart, and labels the master.
+# Applies a changed password without a restart, and labels the master. Not used in nodes mode.
 sidecar:
   resources:
     requests: {cpu: 10m, memory: 32Mi}
@@ -143,11 +151,13 @@ metrics:
   # Port 9121 of each server, behind the Service NAME-metrics.
   enabled: true
   # Needs the Prometheus Operator. With the console, it scrapes that instead, which also covers the sentinels.
+  # In nodes mode, it scrapes every node.
   serviceMonitor:
     enabled: false
     interval: 30s
     labels: {}
 
+# In nodes mode, each node has a console, and only enabled, allowedHosts and extraArgs apply.
 console:
   enabled: true
   # Host names under which browsers reach it, besides the Service's and localhost.

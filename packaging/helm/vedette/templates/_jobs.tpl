@@ -27,7 +27,13 @@ spec:
       args: {{- toYaml .args | nindent 8 }}
       env:
         {{- include "vedette.memberEnv" (list .root $name 6379) | nindent 8 }}
+        {{- if eq $values.mode "nodes" }}
+        - {name: NODES, value: "{{ include "vedette.nodeHosts" (list .root $values.server.replicas) }}"}
+        - {name: SENTINELS, value: $(NODES)}
+        - {name: MASTER_NAME, value: {{ $values.sentinel.masterName | quote }}}
+        {{- else }}
         - {name: NODES, value: "{{ include "vedette.hosts" (list $name (include "vedette.serverCount" .root)) }}"}
+        {{- end }}
         {{- if eq $values.mode "cluster" }}
         - {name: REPLICAS, value: "{{ $values.cluster.replicasPerShard }}"}
         {{- end }}

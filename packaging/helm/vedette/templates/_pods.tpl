@@ -107,10 +107,23 @@ volumeMounts:
 {{- end }}
 {{- end }}
 
+{{/* The environment that a server has in every mode. */}}
+{{- define "vedette.serverEnv" -}}
+{{ include "vedette.zoneEnv" . }}
+- {name: PEER_WAIT_SECONDS, value: "{{ div .Values.server.terminationGracePeriodSeconds 2 }}"}
+{{- with .Values.server.javaOptions }}
+- {name: VEDETTE_JAVA_OPTS, value: {{ . | quote }}}
+{{- end }}
+{{- end }}
+
 {{/* The arguments for joining the Hazelcast cluster, as list items. */}}
 {{- define "vedette.busArgs" -}}
 - --cluster-config
 - /config/cluster.xml
+{{ include "vedette.busKeyArgs" . }}
+{{- end }}
+
+{{- define "vedette.busKeyArgs" -}}
 - --cluster-secret-file
 - /secrets/cluster-secret
 {{- if .Values.tls.enabled }}

@@ -15,18 +15,18 @@ apiVersion: batch/v1
 kind: Job
 metadata: {{- include "vedette.metadata" (list . (printf "-create-%s" (include "vedette.revision" .)) "create") | nindent 2 }}
 spec:
-  # An attempt can fail while a rolling update restarts the servers.
+  # An attempt can fail while a rolling update restarts the servers. Older images exit then.
   backoffLimit: 20
-  {{- $env := dict "REBALANCE" (ne (toString .Values.cluster.rebalance) "false") }}
+  {{- $env := dict "REBALANCE" (ne (toString .Values.cluster.rebalance) "false") "RETRY_SECONDS" 10 }}
   template: {{- include "vedette.jobPod" (dict "root" . "name" "create" "args" (list "vedette-member" "create-cluster") "env" $env) | nindent 4 }}
 ---
 # This name resolves while that Job runs, so that the shrink hook can wait for it without access to the API.
+# It must not publish unready addresses: Kubernetes can keep that of a completed pod.
 apiVersion: v1
 kind: Service
 metadata: {{- include "vedette.metadata" (list . "-create" "create") | nindent 2 }}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true
   selector:
     vedette.dev/client-of: {{ $name }}
     vedette.dev/job: create

@@ -1,23 +1,26 @@
 {{- $name := include "vedette.name" . }}
-{{- if and (has .Values.mode (list "quorum" "cluster")) (not .Values.server.persistence.enabled) }}
+{{- if and (has .Values.mode (list "nodes" "quorum" "cluster")) (not .Values.server.persistence.enabled) }}
 {{- fail (printf "%s mode needs server.persistence.enabled, because each server stores its identity" .Values.mode) }}
 {{- end }}
-{{- if and (eq .Values.mode "quorum") (lt (int .Values.server.replicas) 3) }}
-{{- fail "quorum mode needs server.replicas of at least 3, or no write is accepted while one server is down" }}
+{{- if and (has .Values.mode (list "nodes" "quorum")) (lt (int .Values.server.replicas) 3) }}
+{{- fail (printf "%s mode needs server.replicas of at least 3, or no write is accepted while one server is down" .Values.mode) }}
 {{- end }}
 {{- if and (eq .Values.mode "cluster") .Values.cluster.writeQuorum (lt (int .Values.cluster.replicasPerShard) 2) }}
 {{- fail "cluster.writeQuorum needs cluster.replicasPerShard of at least 2, or no write is accepted while one server is down" }}
+{{- end }}
+{{- if and (eq .Values.mode "nodes") (regexMatch "(?im)^[\\s\"']*(aclfile|user[\\s\"']+default)[\\s\"']" .Values.server.config) }}
+{{- fail "in nodes mode, an aclfile or a 'user default' line would replace the chart's password. Use 'user' lines for other users, or 'vedette group set-user'" }}
 {{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "vedette.metadata" (list . "" "config") | nindent 2 }}
 data:
-  # vedette-member adds the master address, host names and passwords.
+  # The master address, host names and passwords are added at each start.
   redis.conf: | {{- include "vedette.redisConf" . | nindent 4 }}
   {{- if include "vedette.hasSentinels" . }}
   sentinel.conf: | {{- include "vedette.sentinelConf" . | nindent 4 }}
   {{- end }}
-{{- if include "vedette.hasBus" . }}
+{{- if and (include "vedette.hasBus" .) (ne .Values.mode "nodes") }}
   cluster.xml: |
     <hazelcast xmlns="http://www.hazelcast.com/schema/config">
       <cluster-name>{{ $name }}</cluster-name>

@@ -5,9 +5,17 @@ apiVersion: v1
 kind: Service
 metadata: {{- include "vedette.metadata" (list . "-console" "console") | nindent 2 }}
 spec:
+  {{- if eq .Values.mode "nodes" }}
+  # Each node's console has its own users and sessions. It is needed most while the group is not ready.
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: {{ $servers }}-0
+  {{- else }}
   selector: {{- include "vedette.selector" (list . "console") | nindent 4 }}
+  {{- end }}
   ports:
     - {name: http, port: 8080}
+{{- if ne .Values.mode "nodes" }}
 ---
 # The first start logs the password of the user "admin".
 apiVersion: apps/v1
@@ -84,4 +92,5 @@ spec:
       volumes: {{- include "vedette.volumes" . | nindent 8 }}
         {{- with .Values.console.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   {{- include "vedette.claim" .Values.console.persistence | nindent 2 }}
+{{- end }}
 {{- end }}

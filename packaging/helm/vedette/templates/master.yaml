@@ -16,7 +16,7 @@ spec:
     vedette.dev/role: master
     {{- end }}
   ports:
-    - {name: redis, port: 6379}
+    - {name: redis, port: 6379{{ if eq .Values.mode "nodes" }}, targetPort: master{{ end }}}
 {{- end }}
 {{- if include "vedette.labelsMaster" . }}
 ---

@@ -14,6 +14,7 @@ spec:
 {{- if not (or .Values.metrics.enabled .Values.console.enabled) }}
 {{- fail "metrics.serviceMonitor.enabled needs metrics.enabled or console.enabled" }}
 {{- end }}
+{{- $console := and .Values.console.enabled (not (and (eq .Values.mode "nodes") .Values.metrics.enabled)) }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
@@ -23,9 +24,9 @@ metadata:
 spec:
   jobLabel: app.kubernetes.io/name
   selector:
-    matchLabels: {{- include "vedette.selector" (list . (ternary "console" "metrics" .Values.console.enabled)) | nindent 6 }}
+    matchLabels: {{- include "vedette.selector" (list . (ternary "console" "metrics" $console)) | nindent 6 }}
   endpoints:
-    - port: {{ ternary "http" "metrics" .Values.console.enabled }}
+    - port: {{ ternary "http" "metrics" $console }}
       interval: {{ .Values.metrics.serviceMonitor.interval }}
       honorLabels: true
 {{- end }}

@@ -4,7 +4,7 @@
 
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- $args := (first .spec.template.spec.containers).args }}
-{{- if or (and (has "cluster" $args) (ne $.Values.mode "cluster")) (and (has "server" $args) (not (include "vedette.hasSentinels" $))) }}
+{{- if or (ne (has "node" $args) (eq $.Values.mode "nodes")) (and (has "cluster" $args) (ne $.Values.mode "cluster")) (and (has "server" $args) (not (include "vedette.hasSentinels" $))) }}
 {{- fail (printf "this release cannot change to %s mode without losing data. Set its current mode, or install a new release and import the data" $.Values.mode) }}
 {{- end }}
 {{- end }}
@@ -37,6 +37,7 @@ spec:
   backoffLimit: 0
   {{- $refusal := printf "if getent hosts %s | grep .; then echo 'This image cannot drain pods. Upgrade it first.'; exit 1; fi" (join " " $nextPods) }}
   {{- $args := list "sh" "-c" (printf "%s\n%s" (printf $ifSupported "shrink") $refusal) }}
+  {{- if eq .Values.mode "nodes" }}{{ $args = list "vedette-member" "remove-nodes" }}{{ end }}
   {{- $env := dict "CREATE_JOB" (printf "%s-create" $name) }}
   template: {{- include "vedette.jobPod" (dict "root" . "name" "shrink" "args" $args "env" $env "restartPolicy" "Never" "isHook" true) | nindent 4 }}
 {{- end }}

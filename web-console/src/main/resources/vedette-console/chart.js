@@ -1,12 +1,13 @@
 // One line chart over time, with a mark for each failover.
 import {t} from './i18n.js';
-import {clock, minute, moment} from './words.js';
+import {clock, day, minute, moment} from './words.js';
 
 const {h} = window.preact;
 const {useEffect, useRef, useState} = window.preactHooks;
 
 const TICK_SECONDS = [5, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600];
 const TICKS_MAX = 5;
+const DAY_MILLIS = 86_400_000;
 /** A shorter drag is a click. */
 const DRAG_PIXELS_MIN = 8;
 
@@ -39,14 +40,15 @@ function drawMarks({ctx, chartArea: area, scales}, marks, ink) {
 
 /** Ticks at round times of the local clock. */
 function roundTicks(axis) {
-  const every = 1000 * TICK_SECONDS.find(seconds => (axis.max - axis.min) / (1000 * seconds) <= TICKS_MAX || seconds === TICK_SECONDS.at(-1));
+  const least = (axis.max - axis.min) / TICKS_MAX;
+  const every = TICK_SECONDS.map(seconds => 1000 * seconds).find(millis => millis >= least) ?? DAY_MILLIS * Math.ceil(least / DAY_MILLIS);
   const zone = new Date().getTimezoneOffset() * 60_000;
   axis.ticks = [];
   for (let value = Math.ceil((axis.min - zone) / every) * every + zone; value <= axis.max; value += every) axis.ticks.push({value});
 }
 
 /** lines are {label, colour, latest, data}; marks are times, oldest first. To follow a change of colours, give it another key. */
-export function LineChart({id, title, format, binary, max, fromZero = true, lines, marks, from, to, onZoom, empty}) {
+export function LineChart({id, title, format, binary, max, fromZero = true, fractions, lines, marks, from, to, onZoom, empty}) {
   const [drag, setDrag] = useState(null);
   const canvas = useRef(null);
   const chart = useRef(null);
@@ -56,6 +58,7 @@ export function LineChart({id, title, format, binary, max, fromZero = true, line
     const [text, line, alert] = ['soft', 'line', 'alert'].map(colour);
     window.Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
     const time = function (at) {
+      if (this.max - this.min > TICKS_MAX * 1000 * TICK_SECONDS.at(-1)) return day(at);
       return this.max - this.min <= 150_000 ? clock(at) : minute(at);
     };
     chart.current = new window.Chart(canvas.current, {
@@ -69,7 +72,7 @@ export function LineChart({id, title, format, binary, max, fromZero = true, line
         elements: {point: {radius: 0}, line: {borderWidth: 1.75, borderJoinStyle: 'round'}},
         scales: {
           x: {type: 'linear', afterBuildTicks: roundTicks, ticks: {color: text, maxRotation: 0, callback: time}, grid: {display: false}, border: {color: line}},
-          y: {beginAtZero: fromZero, max, border: {display: false}, ticks: {color: text, maxTicksLimit: 5, precision: 0, callback: value => format(value)}, grid: {color: line}},
+          y: {beginAtZero: fromZero, max, border: {display: false}, ticks: {color: text, maxTicksLimit: 5, precision: fractions ? undefined : 0, callback: value => format(value)}, grid: {color: line}},
         },
         plugins: {
           legend: false,
@@ -87,7 +90,7 @@ export function LineChart({id, title, format, binary, max, fromZero = true, line
       options.scales.y.ticks.stepSize = 2 ** Math.ceil(Math.log2(peak / 4));
     }
     data.datasets = lines.map((line, i) =>
-      Object.assign(data.datasets[i] || {}, {label: line.label, data: line.data, borderColor: line.colour,
+      Object.assign(data.datasets[i] || {}, {label: line.label, data: line.data, pointRadius: line.data.length === 1 ? 3 : 0, borderColor: line.colour,
         backgroundColor: lines.length === 1 ? `${line.colour}22` : line.colour, fill: lines.length === 1 ? 'start' : false}));
     chart.current.update('none');
   }, [lines, from, to]);

@@ -59,6 +59,7 @@ export function NodeTable({state, family}) {
   const [searchBox, matches] = useSearch('node-search');
   const rows = [...state.nodes.values()]
     .filter(({id}) => !family || family.members.includes(id) || family.sentinels.includes(id))
+    .map(node => (node.silent ? {...node, ops: -1, clients: -1} : node))
     .map(node => {
       const trouble = state.conditions.find(condition => condition.nodes.includes(node.id) && !OF_THE_GROUP.includes(condition.code));
       return {...node, trouble, rank: LEVELS.indexOf(trouble?.level ?? 'ok'), family: state.families.find(f => f.members.includes(node.id))?.name ?? ''};

@@ -53,6 +53,8 @@ const DAY = new Intl.DateTimeFormat(language === 'zh' ? 'zh-CN' : 'en-GB', {mont
 /** 24 Dec 14:03:07. */
 export const moment = millis => `${DAY.format(millis)} ${clock(millis)}`;
 
+export const day = millis => DAY.format(millis);
+
 /** Worst first. */
 export const LEVELS = ['alert', 'warn', 'unknown', 'info', 'ok'];
 

@@ -3,6 +3,7 @@ import {NodeCharts} from '../charts.js';
 import {t} from '../i18n.js';
 import {icon} from '../icons.js';
 import {Info} from '../info.js';
+import {NodeTable} from '../nodes.js';
 import {go, href} from '../route.js';
 import {may} from '../session.js';
 import {ago, bytes, count, LINK, ROLE} from '../words.js';
@@ -54,8 +55,8 @@ function summary(node, info, family) {
     node.master && [t('ui.lag'), bytes(node.lagBytes)],
     server && [t('ui.memory'), limit > 0 ? `${bytes(node.memory)} / ${bytes(limit)}` : bytes(node.memory)],
     server && [t('ui.keys'), may('operator') ? h('a', {href: href('keys', node.id)}, count(node.keys)) : count(node.keys)],
-    [t('ui.clients'), count(node.clients)],
-    [t('ui.operations-per-second'), count(node.ops)],
+    [t('ui.clients'), count(node.silent ? -1 : node.clients)],
+    [t('ui.operations-per-second'), count(node.silent ? -1 : node.ops)],
     info.uptime_in_seconds && [t('ui.uptime'), ago(1000 * info.uptime_in_seconds)],
     node.zone && [t('ui.zone'), node.zone],
     node.software && [t('ui.version'), node.software],
@@ -63,6 +64,7 @@ function summary(node, info, family) {
 }
 
 export function NodePage({state, path: [id, asked, detail]}) {
+  if (!id) return h(NodeTable, {state});
   const node = state.nodes.get(id);
   if (!node) return h('div', {class: 'operating'}, h(NoNode, {state, view: 'node', id}));
   const info = infoOf(state, id);

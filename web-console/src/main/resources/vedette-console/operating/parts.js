@@ -28,7 +28,7 @@ export const JSON_TYPE = 'ReJSON-RL';
 /** Readable names for the replies of TYPE to module types. */
 export const MODULE_TYPES = new Map([
   [JSON_TYPE, 'json'], ['MBbloom--', 'bloom'], ['MBbloomCF', 'cuckoo'], ['CMSk-TYPE', 'cms'], ['TopK-TYPE', 'top-k'], ['TDIS-TYPE', 't-digest'],
-  ['trietype0', 'suggestions'],
+  ['trietype0', 'suggestions'], ['TSDB-TYPE', 'time series'], ['vectorset', 'vector set'], ['array', 'array'],
 ]);
 
 export const typeOptions = types => types.map(type => [type, MODULE_TYPES.get(type) ?? type]);

@@ -5,11 +5,13 @@ import {bytes, count} from '../words.js';
 import {ConsumerGroups} from './consumer-groups.js';
 import {TYPES} from './edit.js';
 import {CopyButton, DOCUMENT_FORMATS, ExportButtons, readWhole} from './export.js';
+import {FirstElements} from './first-elements.js';
 import {asLiteral, hexDump, indentedJson, plainText} from './formats.js';
 import {JsonTree} from './json-tree.js';
 import {badge, data, facts, form, hint, input, JSON_TYPE, pending, problem, refresh, table, timeToLive, typeBadge} from './parts.js';
 import {useAnswer} from './requests.js';
 import {Sketch} from './sketch.js';
+import {TimeSeries} from './time-series.js';
 
 const {h} = window.preact;
 const {useEffect, useRef, useState} = window.preactHooks;
@@ -69,13 +71,14 @@ export function Value({node, master, db, name, version, change, onRead}) {
   const [rows, setRows] = useState();
   const [format, setFormat] = useState('text');
   const [part, setPart] = useState('entries');
+  const [zoom, setZoom] = useState();
   const known = useRef();
   const heading = useRef();
   const type = known.current?.type;
   // A SCAN cursor means nothing to another node; a position does.
   const cursors = paging.node === node || !(match || type === 'hash' || type === 'set') ? paging.cursors : [''];
   const whole = type === 'string' && format === 'json' && known.current.length <= JSON_BYTES_MAX;
-  const page = useAnswer('api/keys/value', {node, db, key: name, cursor: whole ? '' : cursors.at(-1), whole, match, rows, version: version?.at});
+  const page = useAnswer('api/keys/value', {node, db, key: name, cursor: whole ? '' : cursors.at(-1), whole, match, rows, version: version?.at, ...zoom});
   const gone = page.error?.status === 404;
   // The controls stay while the next page loads, so that the keyboard focus does.
   const value = known.current = gone ? undefined : page.answer ?? known.current;
@@ -103,6 +106,8 @@ export function Value({node, master, db, name, version, change, onRead}) {
     turn(searched || !typed ? [''] : ['', typed]);
   };
   const content = () => {
+    if (value.series) return h(TimeSeries, {series: value.series, zoomed: Boolean(zoom), zoom: setZoom});
+    if (value.firstElements) return h(FirstElements, {type: value.type, parameters: value.parameters, elements: value.firstElements});
     if (value.parameters) return h(Sketch, {type: value.type, parameters: value.parameters, estimates: value.estimates});
     return value.rows ? elements(value, button, format) : hint(t('ui.type-belongs-module-use'));
   };

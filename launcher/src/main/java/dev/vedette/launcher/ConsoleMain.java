@@ -6,18 +6,18 @@ import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.HostNode;
-import dev.vedette.launcher.config.ClusterKeyFile;
 import dev.vedette.launcher.config.RawArguments;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.ClusterKeys;
-import dev.vedette.launcher.membership.ClusterMember;
-import dev.vedette.launcher.membership.Membership;
-import dev.vedette.launcher.node.MemoryWatch;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.NotifySocket;
-import dev.vedette.launcher.node.Signals;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.HazelcastMember;
+import dev.vedette.membership.MemberKeyFile;
+import dev.vedette.membership.MemberKeys;
+import dev.vedette.membership.Membership;
+import dev.vedette.process.MemoryWatch;
+import dev.vedette.process.NotifySocket;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.Signals;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.tls.TrustedCas;
 import io.vertx.core.Future;
@@ -179,14 +179,14 @@ public final class ConsoleMain implements Callable<Integer> {
         @Option(
                 names = "--cluster-secret-file",
                 paramLabel = "FILE",
-                description = "Secret shared by all cluster members.")
+                description = "Secret shared by all Hazelcast members.")
         @Nullable
         Path secret;
 
         @Option(
                 names = "--cluster-cert-file",
                 paramLabel = "FILE",
-                description = "Certificate (PEM) for TLS between cluster members.")
+                description = "Certificate (PEM) for TLS between Hazelcast members.")
         @Nullable
         Path certificate;
 
@@ -201,7 +201,7 @@ public final class ConsoleMain implements Callable<Integer> {
         @Option(
                 names = "--cluster-ca-cert-file",
                 paramLabel = "FILE",
-                description = "CA certificates (PEM) for verifying cluster members.")
+                description = "CA certificates (PEM) for verifying Hazelcast members.")
         @Nullable
         Path ca;
     }
@@ -260,7 +260,7 @@ public final class ConsoleMain implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    private final NodeLog log = new NodeLog("console");
+    private final ServerLog log = new ServerLog("console");
 
     ConsoleMain() {}
 
@@ -288,11 +288,11 @@ public final class ConsoleMain implements Callable<Integer> {
                 "INT");
         Path clusterConfig = cluster.config;
         if (clusterConfig == null) {
-            deploy(NodeVertx.start(1, log), options, encryption);
+            deploy(ProcessVertx.start(1, log), options, encryption);
         } else {
-            ClusterFile file;
+            HazelcastFile file;
             try {
-                file = ClusterFile.read(clusterConfig).with(ClusterKeys.read(clusterKeys(), System.getenv()));
+                file = HazelcastFile.read(clusterConfig).with(MemberKeys.read(clusterKeys(), System.getenv()));
             } catch (IOException e) {
                 log.log(Level.WARNING, String.valueOf(e.getMessage()));
                 return 1;
@@ -308,14 +308,14 @@ public final class ConsoleMain implements Callable<Integer> {
      * Deploys the console in the Hazelcast cluster. If the cluster rejects it, as members of another Hazelcast version do during an
      * upgrade, a polling-only console runs until a later attempt succeeds. Blocks until then.
      */
-    private void joinAndDeploy(ClusterFile file, ConsoleOptions options, ConsoleTls encryption) {
-        CompletableFuture<ClusterMember> joined = new CompletableFuture<>();
-        if (!Membership.begin(file, NodeVertx.options(1), "", log, joined::complete)
+    private void joinAndDeploy(HazelcastFile file, ConsoleOptions options, ConsoleTls encryption) {
+        CompletableFuture<HazelcastMember> joined = new CompletableFuture<>();
+        if (!Membership.begin(file, ProcessVertx.options(1), "", log, joined::complete)
                 .awaitFirstAttempt()) {
             log.log(
                     Level.WARNING,
                     "Until it can join, the console shows only the nodes given by --sentinel and --node.");
-            Vertx standalone = NodeVertx.start(1, log);
+            Vertx standalone = ProcessVertx.start(1, log);
             deploy(standalone, options, encryption).otherwiseEmpty().await();
             joined.join();
             standalone.close().otherwiseEmpty().await();
@@ -324,7 +324,7 @@ public final class ConsoleMain implements Callable<Integer> {
     }
 
     /** Returns the console of the parsed flags, for {@code vedette node}. */
-    ConsoleVerticle verticle(HostNode node, NodeLog ownLog) {
+    ConsoleVerticle verticle(HostNode node, ServerLog ownLog) {
         return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, node, ownLog);
     }
 
@@ -337,16 +337,16 @@ public final class ConsoleMain implements Callable<Integer> {
         }
     }
 
-    private Map<ClusterKeyFile, String> clusterKeys() {
-        Map<ClusterKeyFile, String> given = new EnumMap<>(ClusterKeyFile.class);
-        put(given, ClusterKeyFile.SECRET, cluster.secret);
-        put(given, ClusterKeyFile.CERTIFICATE, cluster.certificate);
-        put(given, ClusterKeyFile.KEY, cluster.key);
-        put(given, ClusterKeyFile.AUTHORITIES, cluster.ca);
+    private Map<MemberKeyFile, String> clusterKeys() {
+        Map<MemberKeyFile, String> given = new EnumMap<>(MemberKeyFile.class);
+        put(given, MemberKeyFile.SECRET, cluster.secret);
+        put(given, MemberKeyFile.CERTIFICATE, cluster.certificate);
+        put(given, MemberKeyFile.KEY, cluster.key);
+        put(given, MemberKeyFile.AUTHORITIES, cluster.ca);
         return given;
     }
 
-    private static void put(Map<ClusterKeyFile, String> given, ClusterKeyFile which, @Nullable Path file) {
+    private static void put(Map<MemberKeyFile, String> given, MemberKeyFile which, @Nullable Path file) {
         if (file != null) {
             given.put(which, BytePath.text(file));
         }

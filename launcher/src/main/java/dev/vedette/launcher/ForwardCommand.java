@@ -2,19 +2,19 @@ package dev.vedette.launcher;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
-import dev.vedette.client.forward.Forwarder;
-import dev.vedette.client.forward.ForwarderOptions;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.node.MemoryWatch;
-import dev.vedette.launcher.node.MonitoringPort;
-import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.forward.Forwarder;
+import dev.vedette.forward.ForwarderOptions;
 import dev.vedette.machine.ProcessLimits;
+import dev.vedette.process.MemoryWatch;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.server.MonitoringPort;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ConnectionOptions;
-import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
+import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
@@ -22,6 +22,7 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -97,7 +98,7 @@ final class ForwardCommand implements Callable<Integer> {
     @Mixin
     private MemberLogins logins = new MemberLogins();
 
-    private final NodeLog log = new NodeLog("forward");
+    private final ServerLog log = new ServerLog("forward");
     private volatile Login ofServers = Login.NONE;
     private volatile Login ofSentinels = Login.NONE;
     private String passwordProblem = "";
@@ -121,7 +122,7 @@ final class ForwardCommand implements Callable<Integer> {
             return invalid.status();
         }
         MemoryWatch.begin(log, ProcessEnd::exit);
-        Vertx vertx = NodeVertx.start(1, log);
+        Vertx vertx = ProcessVertx.start(1, log);
         Encryption encryption = options.encryption();
         if (encryption != null) {
             CertificateWatch.start(vertx, encryption, RELOAD_SECONDS, log);
@@ -134,7 +135,7 @@ final class ForwardCommand implements Callable<Integer> {
                         metricsPort,
                         () -> Future.succeededFuture(forwarder.info()),
                         () -> Future.succeededFuture(forwarder.notReadyReason()),
-                        null)
+                        Map.of())
                 .compose(_ -> forwarder
                         .listen(host, port)
                         .recover(cause -> Future.failedFuture(

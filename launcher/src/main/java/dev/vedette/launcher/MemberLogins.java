@@ -1,8 +1,8 @@
 package dev.vedette.launcher;
 
 import dev.vedette.client.Login;
-import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CredentialOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.vedette.launcher;
 
 import dev.vedette.launcher.config.RawArguments;
-import dev.vedette.launcher.group.NodeOptions;
+import dev.vedette.node.NodeOptions;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.TlsSettings;

@@ -1,10 +1,13 @@
 package dev.vedette.launcher;
 
-import dev.vedette.client.forward.ForwarderOptions;
-import dev.vedette.launcher.group.NodeOptions;
-import dev.vedette.launcher.group.Peers;
+import dev.vedette.forward.ForwarderOptions;
+import dev.vedette.node.NodeOptions;
+import dev.vedette.node.Peers;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,8 +89,39 @@ final class NodeFlags {
     @Nullable
     Long downAfterMillis;
 
+    @Option(
+            names = "--requirepass-file",
+            paramLabel = "FILE",
+            description = "File whose first line is the value of requirepass. It overrides that directive.")
+    @Nullable
+    Path requirepassFile;
+
+    @Option(
+            names = "--instance-id",
+            paramLabel = "ID",
+            description =
+                    "Identifies this instance of the host, such as a pod's UID. If another instance was removed from the group,"
+                            + " the node moves the files in its dir to a subdirectory, and joins again.")
+    @Nullable
+    String instanceId;
+
     @Option(names = "--no-console", description = "Do not serve the web console.")
     boolean noConsole;
+
+    /** Returns the server's arguments that these flags stand for, one byte per char. */
+    List<String> serverArguments() throws IOException {
+        if (requirepassFile == null) {
+            return List.of();
+        }
+        String password = ByteText.of(Files.readAllBytes(requirepassFile))
+                .lines()
+                .findFirst()
+                .orElse("");
+        if (password.isEmpty()) {
+            throw new IOException("--requirepass-file " + requirepassFile + " has no password on its first line.");
+        }
+        return List.of("--requirepass", password);
+    }
 
     /** Validates the flags. The exception's message is for the operator. */
     NodeOptions options(List<String> bindAddresses) throws IOException {
@@ -105,6 +139,7 @@ final class NodeFlags {
                 sentinelPort,
                 masterPort,
                 masterWaitMillis,
-                downAfterMillis);
+                downAfterMillis,
+                instanceId);
     }
 }

@@ -4,16 +4,17 @@ import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.config.RawArguments;
-import dev.vedette.launcher.group.GroupNode;
-import dev.vedette.launcher.group.NodeOptions;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.ClusterKeys;
-import dev.vedette.launcher.membership.ClusterMember;
-import dev.vedette.launcher.membership.Membership;
-import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.machine.Jars;
+import dev.vedette.machine.OtherParts;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.HazelcastMember;
+import dev.vedette.membership.MemberKeys;
+import dev.vedette.membership.Membership;
+import dev.vedette.node.GroupNode;
+import dev.vedette.node.NodeOptions;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
@@ -38,7 +39,7 @@ import picocli.CommandLine.ParameterException;
 @ApiStatus.Internal
 public final class NodeMain {
 
-    private final NodeLog log = new NodeLog("main");
+    private final ServerLog log = new ServerLog("main");
     private final ServerMain server = new ServerMain(log);
 
     private NodeMain() {}
@@ -47,6 +48,7 @@ public final class NodeMain {
     public static void main(String[] arguments) {
         JdkPolicy.applyToProcess();
         JdkPolicy.beforeTlsUse();
+        OtherParts.NODE.declare();
         new NodeMain().run(RawArguments.of(arguments));
     }
 
@@ -79,10 +81,11 @@ public final class NodeMain {
             Path absolute = BytePath.resolve(BytePath.workingDirectory(), arguments.ofServer.get(directory));
             arguments.ofServer.set(directory, BytePath.text(Files.createDirectories(absolute)));
         }
+        arguments.ofServer.addAll(arguments.flags.serverArguments());
         CommandLine commandLine = CommandLine.ofBytes(arguments.ofServer);
         ServerConfig config = server.prepare(commandLine, true);
         NodeOptions options = arguments.flags.options(config.bindAddresses());
-        ClusterFile cluster = clusterFile(commandLine, options);
+        HazelcastFile cluster = clusterFile(commandLine, options);
         Consumer<List<String>> onHosts = commandLine.clusterConfig() == null ? cluster::setHosts : _ -> {};
         GroupNode node = new GroupNode(
                 config,
@@ -92,7 +95,7 @@ public final class NodeMain {
                 log,
                 logOf('X', config),
                 ProcessEnd::exit);
-        Promise<ClusterMember> member = Promise.promise();
+        Promise<HazelcastMember> member = Promise.promise();
         if (!arguments.flags.noConsole) {
             arguments.completeConsole(config, options);
             ConsoleVerticle console =
@@ -105,26 +108,26 @@ public final class NodeMain {
                                     + failure.getMessage()));
         }
         ShutdownSignals.handle(log, node::shutdown);
-        Membership.begin(cluster, NodeVertx.options(1), node.memberAttribute(), log, member::complete);
+        Membership.begin(cluster, ProcessVertx.options(1), node.memberAttribute(), log, member::complete);
         node.start(member.future()).onFailure(cause -> server.fail(config, cause));
         Jars.openOwn();
     }
 
-    private ClusterFile clusterFile(CommandLine commandLine, NodeOptions options) throws IOException {
-        ClusterFile given = ServerMain.clusterFile(commandLine, log);
+    private HazelcastFile clusterFile(CommandLine commandLine, NodeOptions options) throws IOException {
+        HazelcastFile given = ServerMain.clusterFile(commandLine, log);
         if (given != null) {
             return given;
         }
         // The port separates groups that share hosts.
-        return ClusterFile.ofHosts(
+        return HazelcastFile.ofHosts(
                         "vedette-" + options.sentinelPort(),
                         options.peers().hosts(),
                         options.peers().ownAddress())
-                .with(ClusterKeys.read(commandLine.clusterKeys(), System.getenv()));
+                .with(MemberKeys.read(commandLine.clusterKeys(), System.getenv()));
     }
 
-    private static NodeLog logOf(char role, ServerConfig config) {
-        NodeLog part = new NodeLog("node");
+    private static ServerLog logOf(char role, ServerConfig config) {
+        ServerLog part = new ServerLog("node");
         part.setRole(role);
         ServerMain.configure(part, config);
         return part;

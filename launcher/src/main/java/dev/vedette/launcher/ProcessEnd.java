@@ -1,8 +1,8 @@
 package dev.vedette.launcher;
 
-import dev.vedette.launcher.log.LogWriter;
-import dev.vedette.launcher.node.WarmUpDirectory;
+import dev.vedette.process.log.LogWriter;
 import dev.vedette.store.persistence.snapshot.UnfinishedFiles;
+import dev.vedette.training.jit.WarmUpDirectory;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -4,19 +4,19 @@ import static dev.vedette.launcher.ProcessEnd.exit;
 import static dev.vedette.launcher.ProcessEnd.standardError;
 
 import dev.vedette.launcher.config.CommandLine;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.log.Syslog;
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.Membership;
-import dev.vedette.launcher.node.Banner;
-import dev.vedette.launcher.node.Daemon;
-import dev.vedette.launcher.node.MemoryWatch;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.SentinelNode;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.Membership;
+import dev.vedette.process.Daemon;
+import dev.vedette.process.MemoryWatch;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
+import dev.vedette.process.log.Syslog;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
+import dev.vedette.server.Banner;
+import dev.vedette.server.HostedSentinel;
 import dev.vedette.syntax.BytePath;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SentinelMain {
 
-    private final NodeLog log;
+    private final ServerLog log;
 
-    SentinelMain(NodeLog log) {
+    SentinelMain(ServerLog log) {
         this.log = log;
     }
 
@@ -82,13 +82,13 @@ final class SentinelMain {
         throw exit(1);
     }
 
-    private void start(Path file, SentinelConfig config, @Nullable ClusterFile cluster) {
-        Vertx vertx = NodeVertx.start(1, log);
-        SentinelNode sentinel = new SentinelNode(vertx, config, file, log, ProcessEnd::exit);
+    private void start(Path file, SentinelConfig config, @Nullable HazelcastFile cluster) {
+        Vertx vertx = ProcessVertx.start(1, log);
+        HostedSentinel sentinel = new HostedSentinel(vertx, config, file, log, ProcessEnd::exit);
         sentinel.start()
                 .onSuccess(watching -> {
                     if (cluster != null) {
-                        Membership.begin(cluster, NodeVertx.options(1), "", log, sentinel::joined);
+                        Membership.begin(cluster, ProcessVertx.options(1), "", log, sentinel::joined);
                     }
                 })
                 .onFailure(cause -> {

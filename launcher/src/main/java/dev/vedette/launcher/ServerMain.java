@@ -3,33 +3,31 @@ package dev.vedette.launcher;
 import static dev.vedette.launcher.ProcessEnd.exit;
 import static dev.vedette.launcher.ProcessEnd.standardError;
 
+import dev.vedette.assembly.BundledExtensions;
 import dev.vedette.file.BuildCommit;
-import dev.vedette.json.JsonExtension;
 import dev.vedette.launcher.config.CommandLine;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.log.Syslog;
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.ClusterKeys;
-import dev.vedette.launcher.membership.Membership;
-import dev.vedette.launcher.node.Banner;
-import dev.vedette.launcher.node.Daemon;
-import dev.vedette.launcher.node.MemoryWatch;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.ServerNode;
-import dev.vedette.launcher.node.Version;
-import dev.vedette.launcher.node.WarmUpSwitch;
-import dev.vedette.launcher.system.StateFileLock;
 import dev.vedette.machine.Jars;
 import dev.vedette.machine.OperatingSystem;
-import dev.vedette.probabilistic.ProbabilisticExtension;
-import dev.vedette.search.SearchExtension;
+import dev.vedette.machine.OtherParts;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.MemberKeys;
+import dev.vedette.membership.Membership;
+import dev.vedette.process.Daemon;
+import dev.vedette.process.MemoryWatch;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.Version;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
+import dev.vedette.process.log.Syslog;
+import dev.vedette.process.system.StateFileLock;
 import dev.vedette.sentinel.clusterport.ClusterPortException;
+import dev.vedette.server.Banner;
+import dev.vedette.server.HostedServer;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
+import dev.vedette.training.jit.WarmUpSwitch;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.tls.JdkPolicy;
 import io.vertx.core.Vertx;
@@ -37,7 +35,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,16 +45,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerMain {
 
-    private final NodeLog log;
+    private final ServerLog log;
 
-    ServerMain(NodeLog log) {
+    ServerMain(ServerLog log) {
         this.log = log;
     }
 
     /** Starts a node asynchronously. It keeps running until the process exits. */
     public static void main(String[] arguments) {
         JdkPolicy.applyToProcess();
-        new ServerMain(new NodeLog("main")).run(arguments);
+        new ServerMain(new ServerLog("main")).run(arguments);
     }
 
     private void run(String... arguments) {
@@ -92,8 +89,7 @@ public final class ServerMain {
             System.getProperties()
                     .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
         }
-        InstalledExtensions.installOnce(
-                List.of(new JsonExtension(), new ProbabilisticExtension(), new SearchExtension()));
+        BundledExtensions.install();
         ServerConfig config = parse(commandLine);
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));
@@ -104,7 +100,7 @@ public final class ServerMain {
         return config;
     }
 
-    static void configure(NodeLog log, ServerConfig config) {
+    static void configure(ServerLog log, ServerConfig config) {
         log.configure(config::getString);
         log.writeTo(config.getString("logfile").isEmpty() ? null : config.getPath("logfile"));
         if (config.getBool("syslog-enabled")) {
@@ -139,14 +135,14 @@ public final class ServerMain {
     /**
      * Reads the {@code --cluster-config} file, or returns null if the option is absent. Exits if the file is unusable.
      */
-    static @Nullable ClusterFile clusterFile(CommandLine commandLine, NodeLog log) {
+    static @Nullable HazelcastFile clusterFile(CommandLine commandLine, ServerLog log) {
         String given = commandLine.clusterConfig();
         if (given == null) {
             return null;
         }
         try {
-            return ClusterFile.read(BytePath.of(given))
-                    .with(ClusterKeys.read(commandLine.clusterKeys(), System.getenv()));
+            return HazelcastFile.read(BytePath.of(given))
+                    .with(MemberKeys.read(commandLine.clusterKeys(), System.getenv()));
         } catch (IOException e) {
             log.log(Level.WARNING, String.valueOf(e.getMessage()));
             throw exit(1);
@@ -171,7 +167,7 @@ public final class ServerMain {
         exit(1);
     }
 
-    private void start(ServerConfig config, @Nullable ClusterFile cluster) {
+    private void start(ServerConfig config, @Nullable HazelcastFile cluster) {
         boolean hasPort = config.getInt("port") != 0 || config.getInt("tls-port") != 0;
         if ((!hasPort || config.bindAddresses().isEmpty())
                 && config.getString("unixsocket").isEmpty()) {
@@ -181,12 +177,15 @@ public final class ServerMain {
         if (config.getBool("cluster-enabled")) {
             lockStateFile(config.getPath("cluster-config-file"));
         }
-        Vertx vertx = NodeVertx.start(1, log);
-        ServerNode node = ServerNode.of(vertx, config, log, ProcessEnd::exit);
+        if (cluster != null) {
+            OtherParts.HAZELCAST_MEMBER.declare();
+        }
+        Vertx vertx = ProcessVertx.start(1, log);
+        HostedServer node = HostedServer.of(vertx, config, log, ProcessEnd::exit);
         node.start().onFailure(cause -> fail(config, cause)).onSuccess(serving -> {
             WarmUpSwitch.install(config, node, log);
             if (cluster != null) {
-                Membership.begin(cluster, NodeVertx.options(1), node.memberAttribute(), log, node::joined);
+                Membership.begin(cluster, ProcessVertx.options(1), node.memberAttribute(), log, node::joined);
             }
         });
         ShutdownSignals.handle(log, node::shutdown);

@@ -1,6 +1,6 @@
 package dev.vedette.launcher;
 
-import dev.vedette.launcher.node.Signals;
+import dev.vedette.process.Signals;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicInteger;

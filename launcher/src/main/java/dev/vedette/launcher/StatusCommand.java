@@ -7,12 +7,12 @@ import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.status.Reading;
 import dev.vedette.console.status.StatusReport;
-import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.process.ProcessVertx;
 import dev.vedette.sentinel.config.SentinelConfig;
-import dev.vedette.tools.backup.ConnectionOptions;
-import dev.vedette.tools.backup.Connector;
-import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
+import dev.vedette.tools.connection.Connector;
+import dev.vedette.tools.connection.CredentialOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.LinkedHashSet;
@@ -116,7 +116,7 @@ final class StatusCommand implements Callable<Integer> {
         ConsoleOptions options = new ConsoleOptions()
                 .withLogins(new Logins(ofConsole(servers), ofConsole(logins.ofSentinels(servers)), Map.of()));
         ConsoleCertificates tls = new ConsoleCertificates(null, logins.access.encryption());
-        Vertx vertx = NodeVertx.start(1, Connector.logOnlyWarnings());
+        Vertx vertx = ProcessVertx.start(1, Connector.logOnlyWarnings());
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
         while (true) {
             Future<StatusReport> reading = Future.future(result -> vertx.runOnContext(_ -> Future.succeededFuture()

@@ -2,7 +2,7 @@ package dev.vedette.launcher;
 
 import dev.vedette.console.condition.Condition;
 import dev.vedette.console.status.StatusReport;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;

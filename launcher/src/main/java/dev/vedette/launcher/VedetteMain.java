@@ -1,18 +1,18 @@
 package dev.vedette.launcher;
 
 import dev.vedette.file.BuildCommit;
-import dev.vedette.launcher.caches.CachesCommand;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.family.DemoCommand;
-import dev.vedette.launcher.node.Version;
+import dev.vedette.process.Version;
 import dev.vedette.tools.backup.BackupCommand;
-import dev.vedette.tools.backup.CheckCommand;
-import dev.vedette.tools.backup.ConvertCommand;
+import dev.vedette.tools.check.CheckCommand;
 import dev.vedette.tools.cli.CliCommand;
+import dev.vedette.tools.cluster.ClusterCommand;
+import dev.vedette.tools.convert.ConvertCommand;
 import dev.vedette.tools.group.GroupCommand;
-import dev.vedette.tools.shards.ClusterCommand;
-import dev.vedette.tools.shards.ImportCommand;
-import dev.vedette.tools.shards.RestoreCommand;
+import dev.vedette.tools.transfer.ImportCommand;
+import dev.vedette.tools.transfer.RestoreCommand;
+import dev.vedette.training.aot.CachesCommand;
 import dev.vedette.wire.resp.RedisVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

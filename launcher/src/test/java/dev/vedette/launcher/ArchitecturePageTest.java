@@ -1,6 +1,7 @@
 package dev.vedette.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Checkout;
@@ -22,6 +23,7 @@ import javax.xml.xpath.XPathFactory;
 import javax.xml.xpath.XPathNodes;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
+import picocli.CommandLine;
 
 /** Keeps the tables and diagrams of the architecture pages equal to the poms and the sources. */
 class ArchitecturePageTest {
@@ -46,6 +48,19 @@ class ArchitecturePageTest {
                             .collect(Collectors.toCollection(TreeSet::new)),
                     new TreeSet<>(matches(FIRST_COLUMN, section("architecture.md", "The store"))));
         }
+    }
+
+    @Test
+    void theOverviewLeadsToTheCodeOfEveryCommand() throws Exception {
+        String table = section("architecture.md", "The commands");
+        Set<String> commands = new TreeSet<>(
+                new CommandLine(VedetteMain.class).getSubcommands().keySet());
+        commands.remove("help");
+        assertEquals(commands, new TreeSet<>(matches("`vedette (\\w+)`", table)));
+        for (String name : matches("`([a-z.]+\\.[A-Z]\\w+)`", table)) {
+            assertNotNull(getClass().getResource("/dev/vedette/" + name.replace('.', '/') + ".class"), name);
+        }
+        assertTrue(modules().containsAll(matches("(?m)`([^`]+)` \\|$", table)), table);
     }
 
     @Test

@@ -33,10 +33,10 @@ class DirectionsTest {
     private static final String SENTINEL = "dev.vedette.sentinel..";
     private static final String CONSOLE = "dev.vedette.console..";
     private static final String LIBRARIES =
-            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|socket]..";
-    private static final String EXTENSIONS = "dev.vedette.[json|probabilistic|search]..";
+            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|forward|socket]..";
+    private static final String EXTENSIONS = "dev.vedette.[json|probabilistic|search|timeseries|vectorset|array]..";
     private static final String EXTENSION_INTERFACE = "dev.vedette.store.extension";
-    private static final String LAUNCHER = "dev.vedette.launcher..";
+    private static final String LAUNCHER = "dev.vedette.[launcher|assembly|process|membership|server|training|node]..";
     private static final String TOOLS = "dev.vedette.tools..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 
@@ -93,7 +93,7 @@ class DirectionsTest {
                             .and(
                                     not(
                                             nameMatching(
-                                                    "(\\[L)?dev\\.vedette\\.keyspace\\.(Value|ValueMemory|Blob|NativeBlocks|ValueType|ValueDigest|OpaqueValue|NotifyClass|KeyHash|MurmurHash);?"))));
+                                                    "(\\[L)?dev\\.vedette\\.keyspace\\.(Value|ValueMemory|Blob|BlobStrings|ValueFeature|NativeBlocks|ValueType|ValueDigest(\\$Scope)?|OpaqueValue|NotifyClass|KeyHash|MurmurHash);?"))));
 
     @ArchTest
     static final ArchRule toolsAreClients = noClasses()
@@ -246,9 +246,9 @@ class DirectionsTest {
             .resideInAPackage("dev.vedette.tools.transfer.[check|keep|fence|verify]..");
 
     @ArchTest
-    static final ArchRule nodesDoNotUseTheConsole = noClasses()
+    static final ArchRule serversDoNotUseTheConsole = noClasses()
             .that()
-            .resideInAnyPackage("dev.vedette.launcher.node..", "dev.vedette.launcher.membership..")
+            .resideInAnyPackage("dev.vedette.[process|membership|server|training]..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(CONSOLE)

@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.api.Role;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.ParameterException;
 
 class NodeArgumentsTest {
@@ -39,6 +42,17 @@ class NodeArgumentsTest {
             assertEquals(List.of("--requirepass", password), parsed.ofServer);
             assertFalse(parsed.flags.witness);
         }
+    }
+
+    @Test
+    void aPasswordFileMustHaveAPassword(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("password");
+        NodeFlags flags = parse("--requirepass-file " + file).flags;
+        assertThrows(IOException.class, flags::serverArguments);
+        Files.writeString(file, "\nsecond");
+        assertThrows(IOException.class, flags::serverArguments);
+        Files.writeString(file, "a 'b' #\n");
+        assertEquals(List.of("--requirepass", "a 'b' #"), flags.serverArguments());
     }
 
     @Test

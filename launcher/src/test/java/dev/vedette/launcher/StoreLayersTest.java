@@ -38,7 +38,17 @@ class StoreLayersTest {
 
     /** The subpackages of {@code state}, from top to bottom. */
     private static final List<String> STATE_LAYERS = List.of(
-            "memory", "dataset", "extension", "client", "stats", "instance", "disk", "gate", "change", "session");
+            "memory",
+            "dataset",
+            "extension",
+            "client",
+            "stats",
+            "instance",
+            "disk",
+            "gate",
+            "change",
+            "session",
+            "reply");
 
     @ArchTest
     static void noPackageUsesAHigherLayer(JavaClasses classes) {

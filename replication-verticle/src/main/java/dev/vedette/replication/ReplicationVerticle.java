@@ -5,7 +5,7 @@ import dev.vedette.bus.local.ToReplication;
 import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.bus.StoreClient;
 import dev.vedette.replication.bus.TrafficCounter;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.replication.primary.Primary;
 import dev.vedette.replication.replica.Follower;
 import dev.vedette.wire.bus.NodeAddresses;
@@ -56,8 +56,8 @@ public final class ReplicationVerticle extends VerticleBase {
         StoreClient store = new StoreClient(vertx.eventBus(), node.store());
         ReplicationHistory newHistory = new ReplicationHistory(initialConfig.backlogSizeBytes());
         TrafficCounter traffic = new TrafficCounter(vertx, store);
-        NodeServices services =
-                new NodeServices(vertx, context, store, traffic, newHistory, log, System::currentTimeMillis);
+        ServerServices services =
+                new ServerServices(vertx, context, store, traffic, newHistory, log, System::currentTimeMillis);
         Primary newPrimary = Primary.create(services, initialConfig);
         Follower newFollower = new Follower(services, initialConfig, newPrimary::masterLink);
         history = newHistory;
@@ -81,6 +81,7 @@ public final class ReplicationVerticle extends VerticleBase {
                 primary.historyChanged(change.continues(), change.dropReplicas());
             }
             case ToReplication.LagLimit limit -> primary.setLagLimit(limit.bytes());
+            case ToReplication.MemoryShort shortage -> primary.shrinkBacklog(shortage);
             case ToReplication.ReplicaLink link -> primary.attach(link);
             case ToReplication.Follow follow -> {
                 if (follow.term() >= term) {

@@ -1,8 +1,8 @@
 package dev.vedette.sentinel;
 
-import dev.vedette.sentinel.act.NodeCommands;
 import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.act.Reports;
+import dev.vedette.sentinel.act.ServerCommands;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
@@ -30,10 +30,10 @@ final class EffectRunner {
     private final Decider decider;
     private final Links links;
     private final FailoverRisks risks;
-    private final NodeCommands nodeCommands;
+    private final ServerCommands nodeCommands;
     private final NotificationScripts scripts;
     private final Reports reports;
-    private final ClusterParticipant participant;
+    private final HazelcastParticipant participant;
     private final QuorumGroups quorum;
     private final IntConsumer end;
     private long tickTimer = -1;
@@ -46,7 +46,7 @@ final class EffectRunner {
             FailoverRisks risks,
             NotificationScripts scripts,
             Reports reports,
-            ClusterParticipant participant,
+            HazelcastParticipant participant,
             QuorumGroups quorum,
             IntConsumer end) {
         this.vertx = vertx;
@@ -54,7 +54,7 @@ final class EffectRunner {
         this.decider = decider;
         this.links = links;
         this.risks = risks;
-        this.nodeCommands = new NodeCommands(links);
+        this.nodeCommands = new ServerCommands(links);
         this.scripts = scripts;
         this.reports = reports;
         this.participant = participant;
@@ -106,15 +106,15 @@ final class EffectRunner {
                         order.link(), shown(order.source()), order.source().port());
             case Effect.RewriteConfig order -> nodeCommands.rewriteConfig(order.link());
             case Effect.Unpause order -> nodeCommands.unpause(order.link());
-            case Effect.AbortHandOver order -> nodeCommands.abortHandOver(order.link());
-            case Effect.HandOver order ->
+            case Effect.AbortHandover order -> nodeCommands.abortHandover(order.link());
+            case Effect.Handover order ->
                 nodeCommands.handOver(
-                        order, reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
+                        order, reason -> decider.submit(at -> new Event.HandoverRefused(at, order.link(), reason)));
             case Effect.PauseWrites order ->
                 nodeCommands.pauseWrites(
                         order,
                         offset -> decider.submit(at -> new Event.WritesPaused(at, order.link(), offset)),
-                        reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
+                        reason -> decider.submit(at -> new Event.HandoverRefused(at, order.link(), reason)));
             case Effect.Promote order -> quorum.promote(order);
             case Effect.ScriptKill kill -> nodeCommands.killScript(kill.link());
         }

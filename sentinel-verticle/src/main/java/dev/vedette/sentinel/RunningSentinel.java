@@ -39,7 +39,7 @@ final class RunningSentinel {
     private final NotificationScripts scripts;
     private final SentinelServer server;
     private final ConfigStateFile file;
-    private final ClusterParticipant participant;
+    private final HazelcastParticipant participant;
     private final EffectRunner effects;
     private final EffectQueue effectQueue;
 
@@ -97,7 +97,7 @@ final class RunningSentinel {
                 log);
         server = clients;
         file = new ConfigStateFile(vertx, options.configFile(), known, clients.acl()::describeForRewrite, decider, log);
-        participant = new ClusterParticipant(vertx, known, decider, clients, quorum, log);
+        participant = new HazelcastParticipant(vertx, known, decider, clients, quorum, log);
         reports.to((level, type, text) -> clients.publish(type, text));
         reports.to(participant);
         effects = new EffectRunner(

@@ -60,6 +60,12 @@ public final class SentinelControl {
         });
     }
 
+    /** Returns whether the master's group needs this sentinel as a voter, and has not added it yet. */
+    public Future<Boolean> awaitsVote(String name) {
+        return withMaster(
+                name, master -> Future.succeededFuture(quorum.status(master).awaitsVote()));
+    }
+
     /** Commits the changed definitions, unless one of the expected ones differs. */
     public Future<Void> define(String name, Map<String, String> expected, Map<String, String> changed) {
         return withMaster(

@@ -8,7 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.FileSystemXmlConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.OperationTimeoutException;
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -425,7 +425,7 @@ class SentinelRedisIT {
         startMember(clusterXml, deployed.subList(0, 1));
         HazelcastInstance second = startMember(clusterXml, deployed.subList(1, 3));
         assertEquals(2, second.getCluster().getMembers().size());
-        ClusterBus bus = ClusterBus.of(members.getLast());
+        MemberBus bus = MemberBus.of(members.getLast());
         List<BallotCast> ballots = new CopyOnWriteArrayList<>();
         Promise<MasterSwitched> announcement = Promise.promise();
         bus.subscribe(BallotCast.ADDRESS, BallotCast.class, ballots::add)
@@ -468,7 +468,7 @@ class SentinelRedisIT {
         TestClient.text(promoted, "REPLICAOF", "NO", "ONE");
 
         Eventually.equal("the announced master", promoted, () -> {
-            ClusterBus.of(members.getFirst())
+            MemberBus.of(members.getFirst())
                     .publish(MasterSwitched.ADDRESS, new MasterSwitched(MASTER, 1, leader, "localhost", promoted));
             return masterPortAt(observer);
         });
@@ -491,7 +491,7 @@ class SentinelRedisIT {
                     return method.invoke(hazelcast, arguments);
                 });
         Promise<NodeStatus> status = Promise.promise();
-        ClusterBus.of(members.getFirst()).subscribe(NodeStatus.ADDRESS, NodeStatus.class, status::tryComplete);
+        MemberBus.of(members.getFirst()).subscribe(NodeStatus.ADDRESS, NodeStatus.class, status::tryComplete);
 
         deployed.getFirst().verticle().join(members.getFirst(), unreliable).await();
 

@@ -34,15 +34,13 @@ final class Housekeeping {
     /** The pause on an idle server, or while much memory is wasted. */
     private static final long SHORT_PAUSE_MILLIS = 1;
 
-    /** Even a full replica can save while the snapshot retains no more than this. */
-    private static final long TOLERATED_COPY_BYTES = 16 << 20;
-
     /** Commands executed by all servers in this process, including the warm-up's, because they share the heap. */
     private static final AtomicLong PROCESS_COMMANDS = new AtomicLong();
 
     private final StoreServer server;
     private final CompactionPolicy garbage;
     private final ClientRotation clients;
+    private final CopyMemoryGuard copies;
     private final Consumer<Session> connectionCheck;
     private boolean expiring;
     private boolean defragmenting;
@@ -56,6 +54,7 @@ final class Housekeeping {
         this.server = server;
         this.garbage = garbage;
         this.clients = new ClientRotation(server.clients.registry, CYCLES_PER_SECOND, this::isDormant);
+        this.copies = new CopyMemoryGuard(server);
         this.connectionCheck = connectionCheck;
     }
 
@@ -67,8 +66,7 @@ final class Housekeeping {
         clients.tick(this::checkClient);
         server.memory.clients.evict();
         server.clients.tracking.forgetKeysBeyondLimit();
-        server.memory.headroom.measure();
-        abortSnapshotsIfFull();
+        copies.check();
         server.memory.usage.usedBytes(); // updates the peak
         expire();
         if (!server.scripting.isBusy()) {
@@ -101,16 +99,6 @@ final class Housekeeping {
     private void checkClient(Session session) {
         server.memory.clients.measure(session);
         connectionCheck.accept(session);
-    }
-
-    /** A master rejects writes when a snapshot retains too many old values. A replica cannot, so it gives up the snapshot. */
-    private void abortSnapshotsIfFull() {
-        if (server.dataset.replication.isReplica()
-                && server.dataset.keyspace.isSnapshotActive()
-                && server.dataset.keyspace.copyOnWriteBytes() > TOLERATED_COPY_BYTES
-                && !server.memory.headroom.hasRoomForCopy(0)) {
-            server.dataset.keyspace.abortSnapshots();
-        }
     }
 
     private void noteDataUse() {
@@ -186,7 +174,7 @@ final class Housekeeping {
             all &= server.dataset.keyspace.database(i).expireDue(deadline);
         }
         server.dataset.keyspace.setExpiryMode(mode);
-        server.dataset.changes.endUnit(false);
+        server.dataset.keyOffsets.endRemovals();
         long nanos = System.nanoTime() - start;
         server.stats.add(Counter.EXPIRE_CYCLE_NANOS, nanos);
         server.stats.add(Counter.ACTIVELY_EXPIRED_KEYS, server.stats.get(Counter.EXPIRED_KEYS) - keysBefore);

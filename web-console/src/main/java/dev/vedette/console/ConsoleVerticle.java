@@ -1,11 +1,11 @@
 package dev.vedette.console;
 
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.history.Recorder;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverFile;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodePoller;
@@ -115,7 +115,7 @@ public final class ConsoleVerticle extends VerticleBase {
             return Future.failedFuture(e);
         }
         certificates.watch(vertx, tlsReloadSeconds, log);
-        ClusterBus bus = ClusterBus.of(vertx);
+        MemberBus bus = MemberBus.of(vertx);
         DeploymentState cluster = new DeploymentState(
                 options.silentAfterMillis(), System.currentTimeMillis(), ConsoleVerticle::isOfThisHost);
         Stream.of(options.nodes(), options.sentinels())
@@ -165,16 +165,16 @@ public final class ConsoleVerticle extends VerticleBase {
         poller = polling;
         server = http;
 
-        ClusterBus.Subscription reports = bus.subscribe(NodeStatus.ADDRESS, NodeStatus.class, status -> {
+        MemberBus.Subscription reports = bus.subscribe(NodeStatus.ADDRESS, NodeStatus.class, status -> {
             cluster.reported(status, NodeView.Via.BUS, System.currentTimeMillis());
             showSoon();
         });
-        ClusterBus.Subscription events = bus.subscribe(SentinelEvent.ADDRESS, SentinelEvent.class, event -> {
+        MemberBus.Subscription events = bus.subscribe(SentinelEvent.ADDRESS, SentinelEvent.class, event -> {
             eventMillis = System.currentTimeMillis();
             cluster.recordBusEvent(event, eventMillis);
             showSoon();
         });
-        ClusterBus.Subscription switches = bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, news -> {
+        MemberBus.Subscription switches = bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, news -> {
             cluster.switched(news, System.currentTimeMillis());
             showSoon();
         });
@@ -208,7 +208,7 @@ public final class ConsoleVerticle extends VerticleBase {
                             return;
                         }
                         recordedRow = row;
-                        ClusterView view = cluster.view(System.currentTimeMillis());
+                        DeploymentView view = cluster.view(System.currentTimeMillis());
                         file.keep(view.failovers());
                         recorder.record(view);
                         stateProbe.run(view);
@@ -279,7 +279,7 @@ public final class ConsoleVerticle extends VerticleBase {
      * Returns the additional nodes to poll: members that stopped reporting on the event bus, plus the nodes discovered
      * through configured sentinels or in cluster mode.
      */
-    private List<String> extraNodesToPoll(DeploymentState cluster, ClusterView view) {
+    private List<String> extraNodesToPoll(DeploymentState cluster, DeploymentView view) {
         long nowMillis = view.nowMillis();
         Stream<List<String>> throughSentinels = options.sentinels().isEmpty()
                 ? Stream.empty()
@@ -296,7 +296,7 @@ public final class ConsoleVerticle extends VerticleBase {
      * Finds replicas through their masters' INFO, because sentinels list neither chained replicas nor those with {@code
      * replica-announced no}.
      */
-    private static List<String> replicasOffBus(ClusterView view) {
+    private static List<String> replicasOffBus(DeploymentView view) {
         return view.nodes().stream()
                 .filter(node -> node.role().equals("replica") && node.via() != NodeView.Via.BUS)
                 .map(NodeView::address)

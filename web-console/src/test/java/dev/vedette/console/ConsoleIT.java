@@ -277,7 +277,7 @@ class ConsoleIT {
                 page.headers().firstValue("Content-Security-Policy").orElse("").contains("script-src 'self'"));
         assertTrue(page.body().contains("app.js"));
         HttpResponse<String> library = http.send(
-                HttpRequest.newBuilder(uri("/webjars/preact/10.27.2/dist/preact.umd.js"))
+                HttpRequest.newBuilder(uri("/webjars/preact/10.26.4/dist/preact.umd.js"))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         assertEquals(200, library.statusCode());

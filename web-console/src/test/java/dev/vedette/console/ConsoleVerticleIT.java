@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.api.Role;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -96,7 +96,7 @@ class ConsoleVerticleIT {
     void runsACommandAtTheChosenNode(VertxTestContext test) {
         String node = SimulatedCluster.real("127.0.0.1:6380");
         List<NodeCommand> received = new CopyOnWriteArrayList<>();
-        ClusterBus bus = ClusterBus.of(vertx);
+        MemberBus bus = MemberBus.of(vertx);
         bus.answer(new NodeAddresses(node).command(), command -> {
             received.add(command);
             return Future.succeededFuture(Buffer.buffer("*2\r\n$5\r\nhe\"lo\r\n:42\r\n"));

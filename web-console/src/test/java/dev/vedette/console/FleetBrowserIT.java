@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.console.api.Role;
 import dev.vedette.console.history.Recorder;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
@@ -74,7 +74,7 @@ class FleetBrowserIT {
             for (NodeStatus report : FLEET.reports(at)) {
                 state.reported(report, NodeView.Via.BUS, at);
             }
-            ClusterView view = state.view(at);
+            DeploymentView view = state.view(at);
             Future.<Void>future(done ->
                             loop.runOnContext(now -> recorder.record(view).onComplete(done)))
                     .await();

@@ -9,6 +9,7 @@ import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
@@ -24,6 +25,9 @@ class MonitoringIT {
     private record Answer(int status, String type, String text) {}
 
     private final Vertx vertx = Vertx.vertx();
+    /** A field, because Vert.x closes an unreachable client. */
+    private final HttpClient http = vertx.createHttpClient();
+
     private final ConsoleVerticle console =
             new ConsoleVerticle(new ConsoleOptions().withPort(0).withReadOnly(true), System.getLogger("console"));
 
@@ -42,8 +46,7 @@ class MonitoringIT {
                 .setHost("127.0.0.1")
                 .setPort(console.port())
                 .setURI(path);
-        return vertx.createHttpClient()
-                .request(options)
+        return http.request(options)
                 .compose(request -> request.authority(HostAndPort.create(host, console.port()))
                         .send())
                 .compose(MonitoringIT::answer);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.vedette.embedded.VedetteDeployment;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.net.URI;
@@ -60,8 +61,9 @@ class ExtensionIT {
 
     @Test
     void worksWithVertxExtension(Vertx vertx, VertxTestContext test) {
-        vertx.createNetClient()
-                .connect(redis.master().port(), redis.master().host())
+        NetClient client = vertx.createNetClient();
+        client.connect(redis.master().port(), redis.master().host())
+                .compose(_ -> client.close())
                 .onComplete(test.succeedingThenComplete());
     }
 

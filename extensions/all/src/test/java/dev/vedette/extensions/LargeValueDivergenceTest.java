@@ -55,6 +55,14 @@ class LargeValueDivergenceTest extends DivergenceTest {
                             .mapToObj(i -> "FT.SUGADD KEY " + i + " 1 PAYLOAD " + PADDING.repeat(8))
                             .collect(Collectors.joining(";")),
                     ""),
+            new Recipe("timeseries", "TS.CREATE KEY ENCODING UNCOMPRESSED CHUNK_SIZE 1024;TS.MADD", " KEY # #"),
+            new Recipe("array", "ARSET KEY 0", " # " + PADDING),
+            new Recipe(
+                    "vectorset",
+                    IntStream.range(0, 60)
+                            .mapToObj(i -> "VADD KEY VALUES 1 " + i + " " + i)
+                            .collect(Collectors.joining(";")),
+                    ""),
             new Recipe("bf", "BF.INSERT KEY CAPACITY 30000 ITEMS", " #"),
             new Recipe("cf", "CF.INSERT KEY CAPACITY 30000 ITEMS", " #"),
             new Recipe("cms", "CMS.INITBYDIM KEY 5000 2;CMS.INCRBY KEY", " # #"),
@@ -81,6 +89,16 @@ class LargeValueDivergenceTest extends DivergenceTest {
             "json:number cms:increment topk:increment cms:weight tdigest:value = 0 1 2 200",
             "item search:string search:payload = a b c 1 2",
             "error_rate error probability decay = 0.01 0.3",
+            "timeseries:timestamp timeseries:from timeseries:to = 0 5 300 599 700 *",
+            "retention max-time-diff max-value-diff alignment sample amount duration = 0 1 50",
+            "timeseries:size = 48 4096",
+            "aggregator timeseries:label timeseries:value = sum twa",
+            "array:index array:start array:end = 0 1 2 300 1199 1200 5000",
+            "array:size = 3 700",
+            "vector = abcd",
+            "vadd:count component dimensions effort = 1",
+            "links = 16",
+            "attributes = {} " + "a".repeat(5000),
             "capacity = 4 30000",
             "expansion bucketsize maxiterations depth = 1 2 2",
             "cms:width topk:width = 5000",

@@ -12,7 +12,13 @@ class ReleasedArtifactTest {
     @Test
     void aProgramThatDependsOnlyOnStoreVerticleFindsEveryExtension() {
         assertEquals(
-                List.of("dev.vedette.json", "dev.vedette.probabilistic", "dev.vedette.search"),
+                List.of(
+                        "dev.vedette.array",
+                        "dev.vedette.json",
+                        "dev.vedette.probabilistic",
+                        "dev.vedette.search",
+                        "dev.vedette.timeseries",
+                        "dev.vedette.vectorset"),
                 ServiceLoader.load(Extension.class).stream()
                         .map(provider -> provider.type().getPackageName())
                         .sorted()

@@ -2,6 +2,7 @@ package dev.vedette.json;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.vedette.syntax.RegexSize;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.management.ThreadMXBean;
 import dev.vedette.store.extension.CommandWriter;
-import dev.vedette.store.state.session.OutputParts;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.OutputParts;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

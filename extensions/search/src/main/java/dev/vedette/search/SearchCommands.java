@@ -37,6 +37,9 @@ final class SearchCommands {
             reads("ft._list", "Returns the names of all indexes.", 1)
                     .since("2.0.0")
                     .syntax(""),
+            reads("ft.aliaslist", "Returns the aliases of an index.", 2)
+                    .since("8.10.0")
+                    .syntax("index"),
             reads("ft.info", "Returns an index's definition, size, progress and failures.", 2)
                     .syntax("index"),
             reads("ft.tagvals", "Returns the distinct values of a tag attribute.", 3)
@@ -59,8 +62,8 @@ final class SearchCommands {
                     .sub(
                             reads("read", "Returns the next rows of a cursor.", -4)
                                     .since("1.1.0")
-                                    .syntax("index cursor:i [COUNT=count:i]"),
-                            reads("del", "Deletes a cursor.", 4).since("1.1.0").syntax("index cursor:i"),
+                                    .syntax("index cursor:integer [COUNT=count:integer]"),
+                            reads("del", "Deletes a cursor.", 4).since("1.1.0").syntax("index cursor:integer"),
                             ModuleCommand.help(
                                             "ft.cursor",
                                             "1.1.0",
@@ -86,7 +89,7 @@ final class SearchCommands {
                     .syntax("key#0 string"),
             reads("ft.sugget", "Returns the best suggestions for a prefix.", -3)
                     .keys(KeySpec.at(1, KeySpec.READ))
-                    .syntax("key#0 prefix [FUZZY] [TRIM] [WITHSCORES] [WITHPAYLOADS] [MAX=max:i]"),
+                    .syntax("key#0 prefix [FUZZY] [TRIM] [WITHSCORES] [WITHPAYLOADS] [MAX=max:integer]"),
             reads("ft.suglen", "Returns the number of suggestions in a dictionary.", 2)
                     .keys(KeySpec.at(1, KeySpec.READ))
                     .syntax("key#0"));

@@ -51,6 +51,7 @@ final class SearchHandlers {
             case "ft.profile" -> Profile.profile(call, catalog.queries());
             case "ft._list" -> ReportHandlers.list(call);
             case "ft.info" -> ReportHandlers.info(call);
+            case "ft.aliaslist" -> ReportHandlers.aliases(call);
             case "ft.tagvals" -> ReportHandlers.tagValues(call);
             case "_ft.shard" -> ShardHandler.serve(call, catalog.shardQueries());
             case "_ft.define" -> catalog.clusterDefinitions().serve(call, DefinitionHandlers::apply);

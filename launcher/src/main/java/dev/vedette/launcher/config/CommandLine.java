@@ -1,5 +1,6 @@
 package dev.vedette.launcher.config;
 
+import dev.vedette.membership.MemberKeyFile;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.Words;
 import java.io.FileDescriptor;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * configuration line. A directive and its value may share one argument, and a value may start with two dashes if it
  * directly follows its directive.
  *
- * <p>{@code --cluster-config FILE} and the {@link ClusterKeyFile} options are specific to Vedette and are extracted
+ * <p>{@code --cluster-config FILE} and the {@link MemberKeyFile} options are specific to Vedette and are extracted
  * first.
  *
  * @param file the configuration file as given, or null
@@ -34,7 +35,7 @@ public record CommandLine(
         String options,
         boolean sentinel,
         @Nullable String clusterConfig,
-        Map<ClusterKeyFile, String> clusterKeys) {
+        Map<MemberKeyFile, String> clusterKeys) {
 
     private static final String CLUSTER_CONFIG = "--cluster-config";
 
@@ -47,8 +48,8 @@ public record CommandLine(
     public static CommandLine ofBytes(List<String> all) {
         List<String> arguments = new ArrayList<>(all);
         String clusterConfig = take(CLUSTER_CONFIG, arguments);
-        Map<ClusterKeyFile, String> clusterKeys = new EnumMap<>(ClusterKeyFile.class);
-        for (ClusterKeyFile file : ClusterKeyFile.values()) {
+        Map<MemberKeyFile, String> clusterKeys = new EnumMap<>(MemberKeyFile.class);
+        for (MemberKeyFile file : MemberKeyFile.values()) {
             String given = take(file.option(), arguments);
             if (given != null) {
                 clusterKeys.put(file, given);

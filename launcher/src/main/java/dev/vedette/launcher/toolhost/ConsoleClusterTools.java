@@ -2,9 +2,9 @@ package dev.vedette.launcher.toolhost;
 
 import dev.vedette.console.shards.ClusterTools;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.shards.ClusterOperation;
+import dev.vedette.tools.cluster.ClusterOperation;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CredentialOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.vedette.launcher.toolhost;
 
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.ServerNode;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
+import dev.vedette.server.HostedServer;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.tools.host.SourceFindings;
@@ -26,25 +26,25 @@ import java.util.function.Function;
 /** A server inside a tool's process. It listens on no socket if its configuration has {@code port 0}. */
 final class InProcessServer implements TemporaryServer {
 
-    private final Vertx vertx = Vertx.vertx(NodeVertx.options(1));
+    private final Vertx vertx = Vertx.vertx(ProcessVertx.options(1));
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
-    private final ServerNode node;
+    private final HostedServer node;
 
     /** Creates the server without starting it. Its warnings go to the log file. */
     InProcessServer(ServerConfig config, Path logFile) throws IOException {
-        NodeLog log = new NodeLog("temporary");
+        ServerLog log = new ServerLog("temporary");
         log.setLevel("warning");
         log.writeTo(logFile);
         ProcessLog.install(log);
         CompletableFuture<Void> failure = failed;
         ProcessLog.onFailure(failure::completeExceptionally);
-        node = ServerNode.of(
+        node = HostedServer.of(
                 vertx, config, log, status -> failure.completeExceptionally(new IOException("the server exited")));
     }
 
     @Override
     public void start() {
-        await(ServerNode::start);
+        await(HostedServer::start);
     }
 
     @Override
@@ -69,7 +69,7 @@ final class InProcessServer implements TemporaryServer {
      *
      * @throws CompletionException if the operation or the server fails
      */
-    private <T> T await(Function<ServerNode, Future<T>> operation) {
+    private <T> T await(Function<HostedServer, Future<T>> operation) {
         CompletableFuture<T> done = new CompletableFuture<>();
         var _ = failed.whenComplete((never, failure) -> done.completeExceptionally(failure));
         operation.apply(node).onComplete(done::complete, done::completeExceptionally);

@@ -1,14 +1,14 @@
 package dev.vedette.launcher.toolhost;
 
-import dev.vedette.launcher.config.ClusterKeyFile;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.ClusterKeys;
-import dev.vedette.launcher.membership.ClusterMember;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.Signals;
-import dev.vedette.launcher.system.DirectoryLock;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.HazelcastMember;
+import dev.vedette.membership.MemberKeyFile;
+import dev.vedette.membership.MemberKeys;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.Signals;
+import dev.vedette.process.log.ProcessLog;
+import dev.vedette.process.log.ServerLog;
+import dev.vedette.process.system.DirectoryLock;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.tools.host.ToolProcess;
 import dev.vedette.wire.bus.NodeStatus;
@@ -33,7 +33,7 @@ public final class LocalToolProcess implements ToolProcess {
 
     @Override
     public System.Logger installLog(String name, String level) {
-        NodeLog log = new NodeLog(name);
+        ServerLog log = new ServerLog(name);
         log.setLevel(level);
         ProcessLog.install(log);
         return log;
@@ -41,7 +41,7 @@ public final class LocalToolProcess implements ToolProcess {
 
     @Override
     public VertxOptions vertxOptions() {
-        return NodeVertx.options(1);
+        return ProcessVertx.options(1);
     }
 
     @Override
@@ -57,19 +57,19 @@ public final class LocalToolProcess implements ToolProcess {
 
     @Override
     public Members join(MemberFiles files, System.Logger log) throws IOException {
-        Map<ClusterKeyFile, String> keys = new EnumMap<>(ClusterKeyFile.class);
-        BiConsumer<ClusterKeyFile, @Nullable Path> add = (which, path) -> {
+        Map<MemberKeyFile, String> keys = new EnumMap<>(MemberKeyFile.class);
+        BiConsumer<MemberKeyFile, @Nullable Path> add = (which, path) -> {
             if (path != null) {
                 keys.put(which, BytePath.text(path));
             }
         };
-        add.accept(ClusterKeyFile.SECRET, files.secret());
-        add.accept(ClusterKeyFile.CERTIFICATE, files.certificate());
-        add.accept(ClusterKeyFile.KEY, files.key());
-        add.accept(ClusterKeyFile.AUTHORITIES, files.authorities());
-        ClusterFile file = ClusterFile.read(files.config()).with(ClusterKeys.read(keys, System.getenv()));
+        add.accept(MemberKeyFile.SECRET, files.secret());
+        add.accept(MemberKeyFile.CERTIFICATE, files.certificate());
+        add.accept(MemberKeyFile.KEY, files.key());
+        add.accept(MemberKeyFile.AUTHORITIES, files.authorities());
+        HazelcastFile file = HazelcastFile.read(files.config()).with(MemberKeys.read(keys, System.getenv()));
         try {
-            return new Joined(ClusterMember.join(file, vertxOptions(), "", log)
+            return new Joined(HazelcastMember.join(file, vertxOptions(), "", log)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join());
@@ -78,7 +78,7 @@ public final class LocalToolProcess implements ToolProcess {
         }
     }
 
-    private record Joined(ClusterMember self) implements Members {
+    private record Joined(HazelcastMember self) implements Members {
         @Override
         public List<Members.Entry> list() {
             return self.hazelcast().getCluster().getMembers().stream()

@@ -22,9 +22,8 @@ final class UnusableParts implements ServerEngine.UnusableData {
     @Override
     public void addKey(byte[] key, String type) {
         if (!DataTypes.hasModuleType(type)) {
-            String name = type.equals("TSDB-TYPE") ? "TSDB-TYPE (time series)" : type;
             findings.computeIfAbsent(
-                    type, _ -> "Vedette has no commands for keys of the type " + name + ", such as " + quote(key));
+                    type, _ -> "Vedette has no commands for keys of the type " + type + ", such as " + quote(key));
         }
     }
 

@@ -10,6 +10,7 @@ final class VectorSetDigest {
 
     static final String TYPE = "vectorset";
 
+    private static final long INT8 = 1;
     private static final long HAS_PROJECTION = 1;
     private static final long HAS_ATTRIBUTES = 2;
 
@@ -39,7 +40,10 @@ final class VectorSetDigest {
                     .putByteArray(name)
                     .putByteArray(attributes)
                     .putByteArray(vector)
-                    .putLong(scale)
+                    .putLong(
+                            (settings & 0xff) == INT8
+                                    ? scale
+                                    : (int) scale) // Other quantizations leave arbitrary bits in the high half.
                     .getAsLong();
         }
         fields.end();

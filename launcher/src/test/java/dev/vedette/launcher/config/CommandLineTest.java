@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.membership.MemberKeyFile;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +79,7 @@ class CommandLineTest {
                 "x",
                 "--cluster-key-file",
                 "k");
-        assertEquals(Map.of(ClusterKeyFile.SECRET, "secret", ClusterKeyFile.KEY, "k"), commandLine.clusterKeys());
+        assertEquals(Map.of(MemberKeyFile.SECRET, "secret", MemberKeyFile.KEY, "k"), commandLine.clusterKeys());
         assertEquals("x", commandLine.clusterConfig());
         assertEquals("port \"1\" ", commandLine.options());
     }

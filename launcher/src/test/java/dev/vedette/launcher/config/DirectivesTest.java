@@ -80,7 +80,12 @@ class DirectivesTest {
                 "store-verticle",
                 "extensions/probabilistic",
                 "extensions/search",
+                "extensions/timeseries",
+                "extensions/vectorset",
                 "launcher",
+                "runtime/process",
+                "runtime/server",
+                "runtime/training",
                 "libraries/tls",
                 "libraries/acl",
                 "libraries/config")) {

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.connection.Connector;
+import dev.vedette.tools.connection.CredentialOptions;
+import dev.vedette.tools.datafile.VerifiedRdb;
+import dev.vedette.tools.fixture.ScriptedServer;
 import dev.vedette.wire.rdb.DumpPayload;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -190,6 +190,10 @@ final class Selector {
         return false;
     }
 
+    boolean allowsReading(byte[] key) {
+        return allKeys || allowsKey(Args.of(new byte[][] {key}), 0, READ);
+    }
+
     /** Returns true if all keys may be read. */
     boolean readsAllKeys() {
         return allKeys || (keys.getOrDefault("*", 0) & READ) != 0;

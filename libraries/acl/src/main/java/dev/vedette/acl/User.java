@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -182,6 +183,14 @@ public final class User {
         return selectors.stream()
                 .anyMatch(selector -> selector.allowsPrefix(prefix, write)
                         && selector.check(command, args, database, databaseCount) == null);
+    }
+
+    /** Returns whether a key may be read under one of the selectors that allow the command now. */
+    public Predicate<byte[]> readAccess(CommandSpec<?> command, Args args, int database) {
+        List<Selector> allowing = selectors.stream()
+                .filter(selector -> selector.check(command, args, database, databaseCount) == null)
+                .toList();
+        return key -> allowing.stream().anyMatch(selector -> selector.allowsReading(key));
     }
 
     /** Returns true if each of the client's subscriptions is allowed by some selector. */

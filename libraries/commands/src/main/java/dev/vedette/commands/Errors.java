@@ -11,6 +11,7 @@ public final class Errors {
     public static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
     public static final String NOT_A_FLOAT = "ERR value is not a valid float";
     public static final String OUT_OF_RANGE = "ERR value is out of range";
+    public static final String INVALID_SLOT = "ERR Invalid or out of range slot";
     public static final String MUST_BE_POSITIVE = "ERR value is out of range, must be positive";
     public static final String NO_SUCH_KEY = "ERR no such key";
     public static final String SAME_OBJECT = "ERR source and destination objects are the same";

@@ -68,7 +68,7 @@ final class LaterDirectives {
             integer("array-slice-size", 4096, 256, 65_536, NO_EFFECT),
             integer("array-sparse-kmax", 10, 0, 256, NO_EFFECT),
             integer("array-sparse-kmin", 5, 0, 256, NO_EFFECT),
-            yesNo("vset-force-single-threaded-execution", false, NO_EFFECT),
+            yesNo("vset-force-single-threaded-execution", false),
 
             // Redis's module for probabilistic types.
             checkedText("bf-error-rate", "0.01", LaterDirectives::badErrorRate),
@@ -79,6 +79,16 @@ final class LaterDirectives {
             integer("cf-max-iterations", 20, 1, 65_535),
             integer("cf-expansion-factor", 1, 0, 32_768),
             integer("cf-max-expansions", 32, 1, 65_535),
+
+            // Redis's time series module.
+            integer("ts-retention-policy", 0, 0, LONG_MAX),
+            choice("ts-encoding", "compressed", List.of("compressed", "uncompressed")),
+            checkedText("ts-chunk-size-bytes", "4096", TimeSeriesChecks::badChunkSize),
+            choice("ts-duplicate-policy", "block", List.of("block", "first", "last", "min", "max", "sum")),
+            integer("ts-ignore-max-time-diff", 0, 0, LONG_MAX),
+            checkedText("ts-ignore-max-val-diff", "0.000000", TimeSeriesChecks::badDifference),
+            checkedText("ts-compaction-policy", "", TimeSeriesChecks::badPolicy),
+            integer("ts-num-threads", 3, 1, 16, NO_EFFECT),
 
             // Redis's search module.
             integer("search-default-dialect", 1, 1, 4),

@@ -24,6 +24,7 @@ public final class Blob {
 
     private static final ValueLayout.OfChar CHAR = ValueLayout.JAVA_CHAR_UNALIGNED.withOrder(LITTLE_ENDIAN);
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(LITTLE_ENDIAN);
+    private static final ValueLayout.OfFloat FLOAT = ValueLayout.JAVA_FLOAT_UNALIGNED.withOrder(LITTLE_ENDIAN);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(LITTLE_ENDIAN);
     private static final VarHandle CHARS = MethodHandles.byteArrayViewVarHandle(char[].class, LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, LITTLE_ENDIAN);
@@ -188,6 +189,24 @@ public final class Blob {
             System.arraycopy(array, at, to, offset, count);
         } else {
             MemorySegment.copy(ALL, JAVA_BYTE, address(at, count), to, offset, count);
+        }
+    }
+
+    /** Fills the array with the numbers from a position. */
+    public void read(int at, int[] to) {
+        if (array != null) {
+            MemorySegment.copy(MemorySegment.ofArray(array), INT, at, to, 0, to.length);
+        } else {
+            MemorySegment.copy(ALL, INT, address(at, to.length * Integer.BYTES), to, 0, to.length);
+        }
+    }
+
+    /** Fills the array with the numbers from a position. */
+    public void read(int at, float[] to) {
+        if (array != null) {
+            MemorySegment.copy(MemorySegment.ofArray(array), FLOAT, at, to, 0, to.length);
+        } else {
+            MemorySegment.copy(ALL, FLOAT, address(at, to.length * Float.BYTES), to, 0, to.length);
         }
     }
 

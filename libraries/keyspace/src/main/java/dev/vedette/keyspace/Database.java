@@ -846,6 +846,10 @@ public final class Database {
         return content.moduleKeys.types();
     }
 
+    public TermIndex terms() {
+        return content.moduleKeys.terms;
+    }
+
     /** Records that a command gave the key's value a feature; see {@link Value#features}. */
     public void noteFeature(byte[] key, int offset, int length, ValueFeature feature) {
         if (peekRaw(key, offset, length) instanceof Entry entry) {

@@ -34,6 +34,8 @@ public final class ModuleKeys {
 
     private final Map<String, OfType> types = new HashMap<>();
 
+    final TermIndex terms = new TermIndex();
+
     ModuleKeys() {}
 
     void added(Entry entry) {
@@ -41,14 +43,20 @@ public final class ModuleKeys {
             OfType keys = types.computeIfAbsent(entry.value.typeName(), OfType::new);
             keys.count++;
             keys.example = entry;
+            entry.value.storedUnder(entry.key);
+            terms.add(entry);
         }
     }
 
     void removed(Entry entry) {
         OfType keys = entry.value.type() == ValueType.MODULE ? types.get(entry.value.typeName()) : null;
-        if (keys != null && --keys.count == 0) {
+        if (keys == null) {
+            return;
+        }
+        terms.remove(entry);
+        if (--keys.count == 0) {
             types.remove(keys.typeName);
-        } else if (keys != null && keys.example == entry) {
+        } else if (keys.example == entry) {
             keys.example = null;
         }
     }

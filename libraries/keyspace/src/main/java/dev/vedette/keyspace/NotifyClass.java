@@ -20,7 +20,6 @@ public enum NotifyClass {
     NEW('n'),
     OVERWRITTEN('o'),
     TYPE_CHANGED('c'),
-    /** Events of arrays. They never occur, because arrays cannot be modified here. */
     ARRAY('a'),
     /** This and the next three select the channels for events of hash fields. */
     SUBKEYSPACE('S'),
@@ -48,7 +47,7 @@ public enum NotifyClass {
 
     /** Parses the validated value of the directive into a bit mask. */
     public static int parse(String letters) {
-        String expanded = letters.replace("A", "g$lshzxetd");
+        String expanded = letters.replace("A", "g$lshzxetda");
         int bits = 0;
         for (NotifyClass notifyClass : values()) {
             bits |= expanded.indexOf(notifyClass.letter) < 0 ? 0 : notifyClass.bit();

@@ -2,6 +2,7 @@ package dev.vedette.keyspace;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,19 @@ public abstract class Value {
         if (heap != null) {
             heap.attach(this);
         }
+    }
+
+    /**
+     * Calls {@link #inheritMemory} for a successor, and otherwise {@link #allocateLike}. Returns the function that shares or copies each of
+     * the original's blobs.
+     */
+    protected final UnaryOperator<Blob> beginCopyOf(Value original, boolean successor) {
+        if (successor) {
+            inheritMemory(original);
+            return UnaryOperator.identity();
+        }
+        allocateLike(original);
+        return blob -> memory().copyOf(blob, blob.length());
     }
 
     /** Keeps this object's content readable after the command ends. Meanwhile, writes go to a {@link #successor}. */
@@ -119,6 +133,14 @@ public abstract class Value {
      */
     boolean isLent() {
         return lent && blobs != null && blobs.isPinned();
+    }
+
+    /** Called when a module value is stored under a key, also after a load or a rename. */
+    protected void storedUnder(byte[] key) {}
+
+    /** Returns the terms under which a module value's key is found. They may change only in {@link TermIndex#change}. */
+    protected List<String> indexTerms() {
+        return List.of();
     }
 
     /** Returns the kind of value. Every type beyond Redis's built-in ones is {@link ValueType#MODULE}. */

@@ -1,5 +1,6 @@
 package dev.vedette.lua;
 
+import dev.vedette.machine.NativeHeap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,8 @@ public final class LuaMemory {
     private long liveBytes;
     /** The size of the state after the last {@link #shrink}. */
     private long idleBytes;
+    /** The largest size before a full collection, since the last {@link #shrink}. */
+    private long peakBytes;
 
     private long uncheckedBytes;
     private long lastLimitBytes;
@@ -116,9 +119,12 @@ public final class LuaMemory {
             collect();
         } while (liveBytes > TOLERATED_BYTES && liveBytes < before - before / 8);
         idleBytes = liveBytes;
+        NativeHeap.freed(peakBytes - liveBytes);
+        peakBytes = 0;
     }
 
     private void collect() {
+        peakBytes = Math.max(peakBytes, Lua.usedBytes(main));
         Lua.collect(main, Lua.GC_ALL, 0);
         liveBytes = Lua.usedBytes(main);
     }

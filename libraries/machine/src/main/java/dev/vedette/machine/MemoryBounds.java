@@ -6,8 +6,9 @@ package dev.vedette.machine;
  *
  * @param heapBytes the maximum heap size
  * @param machineBytes the memory available to the whole process
+ * @param otherPartsBytes the part of it that is set aside for {@link OtherParts}
  */
-public record MemoryBounds(long heapBytes, long machineBytes) {
+public record MemoryBounds(long heapBytes, long machineBytes, long otherPartsBytes) {
 
     /** One seventh of the heap is kept free for the GC and for replies in progress. */
     private static final int SPARE_SHARE = 7;
@@ -18,15 +19,28 @@ public record MemoryBounds(long heapBytes, long machineBytes) {
     /** Off-heap memory that the process uses without any data. */
     private static final long PROCESS_BYTES = 96L << 20;
 
+    /** Allowance for the kernel's memory, for probes in the same container, and for growth between two measurements. */
+    private static final long UNMEASURED_BYTES = 32L << 20;
+
+    private static final int MARGIN_SHARE = 32;
     private static final int RESERVE_SHARE = 8;
     /** Limits a reserve, so that a large server with the recommended size reaches maxmemory first. */
     private static final long RESERVE_BYTES = 64L << 20;
 
     private static final int LARGE_MACHINE_RESERVE_SHARE = 64;
 
+    public MemoryBounds(long heapBytes, long machineBytes) {
+        this(heapBytes, machineBytes, 0);
+    }
+
     /** Returns the limits of the current process. */
     public static MemoryBounds ofProcess() {
         return new MemoryBounds(Runtime.getRuntime().maxMemory(), MachineMemory.bytes());
+    }
+
+    /** Sets memory aside for the other parts of the process. A machine that is too small for them still accepts some data. */
+    public MemoryBounds beside(long bytes) {
+        return new MemoryBounds(heapBytes, machineBytes, Math.clamp(machineLeftBytes(0, 0) / 2, 0, bytes));
     }
 
     private long spareBytes() {
@@ -51,7 +65,12 @@ public record MemoryBounds(long heapBytes, long machineBytes) {
     /** Like {@link #leftBytes}, for the machine's limit alone. */
     public long machineLeftBytes(long onHeap, long outside) {
         long heap = Math.min(heapBytes, onHeap + onHeap / 4 + GARBAGE_BYTES);
-        return machineBytes - machineBytes / 32 - PROCESS_BYTES - heap - outside;
+        return machineBytes - machineBytes / MARGIN_SHARE - PROCESS_BYTES - otherPartsBytes - heap - outside;
+    }
+
+    /** Like {@link #machineLeftBytes}, from the measured anonymous memory of the process. */
+    public long residentLeftBytes(long anonymousBytes) {
+        return machineBytes - machineBytes / MARGIN_SHARE - UNMEASURED_BYTES - anonymousBytes;
     }
 
     /** Returns the heap that a cache keeps free by eviction, for requests, replies and the next writes. */
@@ -63,6 +82,14 @@ public record MemoryBounds(long heapBytes, long machineBytes) {
     public long machineReserveBytes() {
         return Math.clamp(
                 machineLeftBytes(0, 0) / RESERVE_SHARE, 0, RESERVE_BYTES + machineBytes / LARGE_MACHINE_RESERVE_SHARE);
+    }
+
+    /**
+     * Returns how far the buffers of clients, and those of replicas, may each exceed the machine's limit. Both fit into the
+     * margin that {@link #machineLeftBytes} leaves.
+     */
+    public long overdraftBytes() {
+        return machineBytes / MARGIN_SHARE / 2;
     }
 
     @Override

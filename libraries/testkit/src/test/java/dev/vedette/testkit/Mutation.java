@@ -1,7 +1,7 @@
 package dev.vedette.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.File;
 import java.io.IOException;
@@ -29,9 +29,9 @@ public record Mutation(
     private static final int SAMPLE_SIZE = Boolean.getBoolean("vedette.short") ? 6 : Integer.MAX_VALUE;
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-    /** Reads the module's {@code mutations.txt}. A short run gets a sample. */
-    public static Stream<Mutation> sample() throws IOException {
-        List<Mutation> all = Stream.of(Files.readString(Path.of("src/test/resources/mutations.txt"))
+    /** Reads the module's {@code mutations.txt}. */
+    public static List<Mutation> all() throws IOException {
+        return Stream.of(Files.readString(Path.of("src/test/resources/mutations.txt"))
                         .split("\n\n"))
                 .skip(1)
                 .map(entry -> {
@@ -39,13 +39,18 @@ public record Mutation(
                     String[] head = lines[0].split(" ", 3);
                     return new Mutation(head[0], Long.parseLong(head[1]), head[2], lines[1], lines[2], lines[3]);
                 })
-                .collect(Collectors.toCollection(ArrayList::new));
+                .toList();
+    }
+
+    /** Like {@link #all}, but a short run gets a sample. */
+    public static Stream<Mutation> sample() throws IOException {
+        List<Mutation> all = new ArrayList<>(all());
         Collections.shuffle(all, new Random(Long.getLong("vedette.sample", 0)));
         return all.stream().limit(SAMPLE_SIZE);
     }
 
-    /** Compiles the changed class into a directory. Its source is below one of the roots. */
-    public void compile(Path classes, Path... roots) throws IOException {
+    /** Returns the changed source of the class, which is below one of the roots. Fails if the safeguard's text is gone. */
+    public String apply(Path... roots) throws IOException {
         String fileName = className + ".java";
         List<Path> found = new ArrayList<>();
         for (Path root : roots) {
@@ -58,8 +63,13 @@ public record Mutation(
                 .map(Pattern::quote)
                 .collect(Collectors.joining("\\s*"));
         String changed = source.replaceAll(pattern, Matcher.quoteReplacement(replacement));
-        assertNotEquals(source, changed, fileName + " no longer contains: " + original);
-        Path file = Files.writeString(classes.resolve(fileName), changed);
+        assertFalse(source.equals(changed), fileName + " no longer contains: " + original);
+        return changed;
+    }
+
+    /** Compiles the changed class into a directory. */
+    public void compile(Path classes, Path... roots) throws IOException {
+        Path file = Files.writeString(classes.resolve(className + ".java"), apply(roots));
         assertEquals(
                 0,
                 ToolProvider.getSystemJavaCompiler()

@@ -4,7 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 
 /** Decides how much of the stream the backlog retains, and reports its memory use to the store. */
@@ -13,7 +13,7 @@ final class BacklogKeeper {
     /** For how many seconds a promoted replica keeps the recent stream for the other replicas. */
     private static final int RECONNECT_TICKS = 5;
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Replicas replicas;
     private final DepartedReplicas departed = new DepartedReplicas();
     /** The stream's end offset in each of the last four seconds in which it grew, oldest first. */
@@ -30,7 +30,7 @@ final class BacklogKeeper {
     private long reportedMemory = -1;
     private long reportedRetained = -1;
 
-    BacklogKeeper(NodeServices node, Replicas replicas, ReplicationConfig config) {
+    BacklogKeeper(ServerServices node, Replicas replicas, ReplicationConfig config) {
         this.node = node;
         this.replicas = replicas;
         this.config = config;
@@ -75,9 +75,16 @@ final class BacklogKeeper {
     // ------------------------------------------------------------------ retention
 
     void trim() {
+        trimTo(Long.MAX_VALUE);
+    }
+
+    /** Trims the backlog. For partial resyncs, it keeps at most this many bytes, within repl-backlog-size and repl-backlog-max-size. */
+    void trimTo(long retainedBytesMax) {
         Backlog backlog = node.history().backlog();
         if (backlog != null) {
-            backlog.trim(Math.min(neededFrom(backlog), wantedFrom(backlog)));
+            long wanted =
+                    Math.max(wantedFrom(backlog), backlog.end() - Math.min(retainedBytesMax, config.backlogMaxBytes()));
+            backlog.trim(Math.min(neededFrom(backlog), wanted));
         }
         report();
     }
@@ -92,7 +99,7 @@ final class BacklogKeeper {
     }
 
     /**
-     * Returns the earliest position to retain beyond repl-backlog-size, limited by repl-backlog-max-size. This covers
+     * Returns the earliest position worth retaining beyond repl-backlog-size. This covers
      * bytes that connected replicas have not acknowledged, bytes that disconnected replicas would need to resume, and
      * writes that no other node has received.
      */
@@ -120,7 +127,7 @@ final class BacklogKeeper {
             // After a failover, another node may lack the last writes, and its full sync would block all commits.
             wanted = Math.min(wanted, recentEnds[0]);
         }
-        return Math.max(wanted, end - config.backlogMaxBytes());
+        return wanted;
     }
 
     /**

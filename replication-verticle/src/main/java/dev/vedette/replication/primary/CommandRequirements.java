@@ -35,6 +35,7 @@ final class CommandRequirements {
                     since("MSETEX", redis(8, 4), valkey(9, 1)),
                     since("XCFGSET XIDMPRECORD", redis(8, 6), null),
                     since("XNACK INCREX", redis(8, 8), null),
+                    since("LMOVEM", redis(8, 10), null),
                     since("DELIFEQ", null, valkey(9, 0)))
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(Requirement::subject, requirement -> requirement));

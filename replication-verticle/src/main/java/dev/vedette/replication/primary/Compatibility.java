@@ -4,8 +4,8 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.SnapshotContents;
-import dev.vedette.replication.node.NodeServices;
 import dev.vedette.replication.node.PeerQuery;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.rdb.BundledModule;
 import dev.vedette.wire.rdb.DataFeature;
@@ -35,12 +35,12 @@ final class Compatibility {
 
     private record Abilities(ServerVersion version, Set<BundledModule> modules) {}
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Replicas replicas;
     private final SequencedMap<String, Stop> stopsByReplica = new LinkedHashMap<>();
     private ReplicationConfig config;
 
-    Compatibility(NodeServices node, Replicas replicas, ReplicationConfig config) {
+    Compatibility(ServerServices node, Replicas replicas, ReplicationConfig config) {
         this.node = node;
         this.replicas = replicas;
         this.config = config;
@@ -149,11 +149,10 @@ final class Compatibility {
                 replica.version, replica.link.profile().assumed());
         node.log().log(
                 INFO,
-                "Could not query the version of replica " + replica.name + " (" + NodeServices.reason(probeFailure)
+                "Could not query the version of replica " + replica.name + " (" + ServerServices.reason(probeFailure)
                         + "); assuming " + version);
         // A wrong guess about a Vedette loses no data: it stops at an unknown command, and does not acknowledge it.
-        boolean hasModules = version.equals(ServerVersion.VEDETTE) || version.isAtLeast(BundledModule.INCLUDED_SINCE);
-        return new Abilities(version, hasModules ? BundledModule.PROBED : Set.of());
+        return new Abilities(version, BundledModule.includedIn(version));
     }
 
     private static String describe(ServedReplica replica) {

@@ -1,9 +1,9 @@
 package dev.vedette.replication.primary;
 
-import static dev.vedette.replication.node.NodeServices.reason;
+import static dev.vedette.replication.node.ServerServices.reason;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.AsyncFile;
 import io.vertx.core.file.OpenOptions;
@@ -14,13 +14,13 @@ final class FileTransfer {
 
     private static final int READ_BYTES = 256 * 1024;
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Replicas replicas;
     private final ServedReplica replica;
     private final Consumer<ServedReplica> sent;
 
     /** @param sent called when the whole file has been written to the socket */
-    FileTransfer(NodeServices node, Replicas replicas, ServedReplica replica, Consumer<ServedReplica> sent) {
+    FileTransfer(ServerServices node, Replicas replicas, ServedReplica replica, Consumer<ServedReplica> sent) {
         this.node = node;
         this.replicas = replicas;
         this.replica = replica;

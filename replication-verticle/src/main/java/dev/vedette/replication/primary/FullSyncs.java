@@ -1,6 +1,6 @@
 package dev.vedette.replication.primary;
 
-import static dev.vedette.replication.node.NodeServices.reason;
+import static dev.vedette.replication.node.ServerServices.reason;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -12,7 +12,7 @@ import dev.vedette.bus.local.ToReplication.SnapshotDone;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.SnapshotTarget;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
@@ -34,7 +34,7 @@ final class FullSyncs {
      */
     private static final long WINDOW_BYTES = 1024 * 1024;
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Replicas replicas;
     private final BacklogKeeper backlogs;
     private final Consumer<ServedReplica> online;
@@ -50,7 +50,7 @@ final class FullSyncs {
 
     /** @param online called when a replica is ready to receive the stream */
     FullSyncs(
-            NodeServices node,
+            ServerServices node,
             Replicas replicas,
             BacklogKeeper backlogs,
             ReplicationConfig config,

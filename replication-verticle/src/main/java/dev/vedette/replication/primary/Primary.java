@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication.MemoryShort;
 import dev.vedette.bus.local.ToReplication.ReplicaLink;
 import dev.vedette.bus.local.ToReplication.SnapshotChunk;
 import dev.vedette.bus.local.ToReplication.SnapshotDone;
@@ -12,7 +13,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.backlog.ReplicationHistory;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.buffer.Buffer;
@@ -30,7 +31,7 @@ public final class Primary {
 
     private static final Buffer PING = Buffer.buffer("*1\r\n$4\r\nPING\r\n");
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Replicas replicas;
     private final BacklogKeeper backlogs;
     private final StreamSender stream;
@@ -49,7 +50,7 @@ public final class Primary {
     private long partialErr;
 
     private Primary(
-            NodeServices node,
+            ServerServices node,
             ReplicationConfig config,
             Replicas replicas,
             BacklogKeeper backlogs,
@@ -66,7 +67,7 @@ public final class Primary {
     }
 
     /** Creates a primary with no replicas. */
-    public static Primary create(NodeServices node, ReplicationConfig config) {
+    public static Primary create(ServerServices node, ReplicationConfig config) {
         Replicas replicas = new Replicas(node);
         BacklogKeeper backlogs = new BacklogKeeper(node, replicas, config);
         Compatibility compatibility = new Compatibility(node, replicas, config);
@@ -261,6 +262,14 @@ public final class Primary {
     /** See {@link dev.vedette.bus.local.ToReplication.LagLimit}. */
     public void setLagLimit(long bytes) {
         stream.setLagLimit(bytes);
+    }
+
+    /** Disconnects the replicas that are too far behind, and frees the stream that no other replica needs. */
+    public void shrinkBacklog(MemoryShort shortage) {
+        boolean disconnected = stream.disconnectLagging(shortage.lagBytesMax(), shortage.exhausted());
+        if (disconnected || shortage.exhausted()) {
+            backlogs.trimTo(shortage.lagBytesMax());
+        }
     }
 
     /** Applies new settings. */

@@ -5,7 +5,7 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -21,13 +21,13 @@ final class Replicas {
         void gone(ServedReplica replica, ServedReplica.State before);
     }
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final List<ServedReplica> all = new ArrayList<>();
     private Listener listener = (replica, before) -> {};
     private boolean closing;
     private long noneSinceMillis;
 
-    Replicas(NodeServices node) {
+    Replicas(ServerServices node) {
         this.node = node;
         this.noneSinceMillis = node.nowMillis();
     }

@@ -7,6 +7,7 @@ import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.bus.TrafficCounter;
 import dev.vedette.wire.rdb.BundledModule;
+import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.Requirement;
 import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
@@ -162,6 +163,10 @@ final class ServedReplica {
     boolean meets(Requirement requirement) {
         if (requirement.module() == BundledModule.SEARCH) {
             return hasSearch;
+        }
+        // Releases without time series keep them unread, so a rolling upgrade can still sync such a replica.
+        if (ServerVersion.VEDETTE.equals(version) && requirement.equals(DataFeature.TIME_SERIES.requirement())) {
+            return true;
         }
         if (requirement.module() != null) {
             return modules != null && modules.contains(requirement.module());

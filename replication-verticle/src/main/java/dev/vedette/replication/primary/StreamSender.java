@@ -3,12 +3,14 @@ package dev.vedette.replication.primary;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.rdb.Requirement;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +22,12 @@ final class StreamSender {
 
     private static final int SLICE_BYTES_MAX = 256 * 1024;
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Replicas replicas;
     private final Compatibility compatibility;
+    /** The names of the replicas that were disconnected for lack of memory, until they are online again. */
+    private final Set<String> syncsGivenUp = new HashSet<>();
+
     private ReplicationConfig config;
     /** The backlog's end position at the last check of the output limits. */
     private long limitedEnd;
@@ -30,7 +35,7 @@ final class StreamSender {
     private long lagLimitBytes;
     private long newestConfirmation;
 
-    StreamSender(NodeServices node, Replicas replicas, Compatibility compatibility, ReplicationConfig config) {
+    StreamSender(ServerServices node, Replicas replicas, Compatibility compatibility, ReplicationConfig config) {
         this.compatibility = compatibility;
         this.node = node;
         this.replicas = replicas;
@@ -68,6 +73,7 @@ final class StreamSender {
                 || replica.pumping) {
             return;
         }
+        syncsGivenUp.remove(replica.name);
         replica.pumping = true;
         while (mayQueue(replica, cursor)) {
             do {
@@ -180,6 +186,33 @@ final class StreamSender {
                 replicas.close(replica);
             }
         }
+    }
+
+    /**
+     * Disconnects replicas whose unsent stream exceeds both the given size and repl-backlog-size, and returns whether there were
+     * any. Unless the memory is exhausted, it only gives up a replica's first attempt at a full sync: writes are then rejected
+     * during the next one, so that it can finish. Writes already slow down for the replicas of a quorum group.
+     */
+    boolean disconnectLagging(long lagBytesMax, boolean exhausted) {
+        Backlog backlog = node.history().backlog();
+        if (backlog == null) {
+            return false;
+        }
+        boolean any = false;
+        for (ServedReplica replica : List.copyOf(replicas.all())) {
+            long lag = backlog.end() - replica.neededFrom(backlog.end());
+            boolean spared = replica.state().hasData() || replica.link.counted() || syncsGivenUp.contains(replica.name);
+            if (lag > Math.max(lagBytesMax, config.backlogSizeBytes()) && (exhausted || !spared)) {
+                node.log().log(
+                        WARNING,
+                        "Disconnecting replica " + replica.name + ": the " + (lag >> 20)
+                                + " MB that it is behind do not fit in memory. Give this server more memory.");
+                syncsGivenUp.add(replica.name);
+                replicas.close(replica);
+                any = true;
+            }
+        }
+        return any;
     }
 
     private boolean isOver(ServedReplica replica, long pending) {

@@ -1,6 +1,6 @@
 package dev.vedette.replication.replica;
 
-import static dev.vedette.replication.node.NodeServices.reason;
+import static dev.vedette.replication.node.ServerServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -9,7 +9,7 @@ import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
@@ -35,12 +35,12 @@ final class DataGuard {
 
     private static final long NOT_ADMITTED = -1;
 
-    private final NodeServices node;
+    private final ServerServices node;
     private String lastSaved = "";
     /** The ID of a master whose offsets have restarted. It stays suspect while they grow. */
     private String restartedReplid = "";
 
-    DataGuard(NodeServices node) {
+    DataGuard(ServerServices node) {
         this.node = node;
     }
 

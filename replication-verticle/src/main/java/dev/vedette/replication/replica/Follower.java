@@ -9,7 +9,7 @@ import dev.vedette.bus.local.ToReplication.TailWanted;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.net.HostPort;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.replication.replica.MasterLink.Promotion;
 import dev.vedette.wire.bus.ReplicationConfig;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Follower {
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final Consumer<Boolean> onLink;
     private final DataGuard guard;
     private final Map<HostPort, PreparedLink> prepared = new HashMap<>();
@@ -42,7 +42,7 @@ public final class Follower {
     private long pauseTimer = -1;
 
     /** @param onLink notified when the link to the master goes up or down */
-    public Follower(NodeServices node, ReplicationConfig config, Consumer<Boolean> onLink) {
+    public Follower(ServerServices node, ReplicationConfig config, Consumer<Boolean> onLink) {
         this.node = node;
         this.config = config;
         this.onLink = onLink;
@@ -218,7 +218,7 @@ public final class Follower {
         if (to == null || loading) {
             return;
         }
-        NodeServices services = backoff.isRepeating() ? node.with(new QuietLog(node.log())) : node;
+        ServerServices services = backoff.isRepeating() ? node.with(new QuietLog(node.log())) : node;
         HostPort target = new HostPort(to.host(), to.port());
         PreparedLink opened = prepared.get(target);
         PreparedLink ready =

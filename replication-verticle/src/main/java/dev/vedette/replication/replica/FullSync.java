@@ -1,11 +1,11 @@
 package dev.vedette.replication.replica;
 
-import static dev.vedette.replication.node.NodeServices.reason;
+import static dev.vedette.replication.node.ServerServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.TransferDecoder;
 import io.vertx.core.buffer.Buffer;
@@ -48,7 +48,7 @@ final class FullSync implements TransferDecoder.Sink {
     /** Makes temporary file names unique within the process. */
     private static final AtomicLong FILES = new AtomicLong();
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final ReplicationConfig config;
     private final long term;
     private final String replid;
@@ -72,7 +72,7 @@ final class FullSync implements TransferDecoder.Sink {
      * @param withoutFile true to load directly from the socket (diskless load)
      */
     FullSync(
-            NodeServices node,
+            ServerServices node,
             ReplicationConfig config,
             long term,
             String replid,

@@ -1,6 +1,6 @@
 package dev.vedette.replication.replica;
 
-import static dev.vedette.replication.node.NodeServices.reason;
+import static dev.vedette.replication.node.ServerServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -9,7 +9,7 @@ import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.controller.agent.CopyIdentity;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.syntax.RandomId;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.LineReader;
@@ -78,7 +78,7 @@ final class MasterLink implements FullSync.Link {
         void promotionEntered(Promotion next);
     }
 
-    private final NodeServices node;
+    private final ServerServices node;
     private final ReplicationConfig config;
     private final Follow to;
     private final DataGuard guard;
@@ -101,7 +101,7 @@ final class MasterLink implements FullSync.Link {
 
     /** @param prepared a ready connection to the master, or null to open one */
     MasterLink(
-            NodeServices node,
+            ServerServices node,
             ReplicationConfig config,
             Follow to,
             DataGuard guard,
@@ -211,7 +211,8 @@ final class MasterLink implements FullSync.Link {
         public void broken(String reason) {
             FullSync current = sync;
             if (current == null || !current.hasAll()) { // a complete snapshot is loaded before reconnecting
-                end(new Ending.Lost(state, reason));
+                // Input is held only after +FULLRESYNC, so the handshake is over.
+                end(new Ending.Lost(held != null && state == LinkState.HANDSHAKE ? LinkState.SYNC : state, reason));
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.vedette.replication.replica;
 
-import static dev.vedette.replication.node.NodeServices.reason;
+import static dev.vedette.replication.node.ServerServices.reason;
 
 import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;

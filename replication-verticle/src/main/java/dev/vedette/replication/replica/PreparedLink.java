@@ -2,7 +2,7 @@ package dev.vedette.replication.replica;
 
 import dev.vedette.bus.local.ToStore.FailoverPrepared;
 import dev.vedette.net.HostPort;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.LineReader;
 import io.vertx.core.buffer.Buffer;
@@ -21,7 +21,7 @@ final class PreparedLink implements MasterSocket.Listener {
 
     final MasterSocket socket;
     final Handshake handshake;
-    private final NodeServices node;
+    private final ServerServices node;
     private final HostPort target;
     private final Runnable reopen;
     private final LineReader lines = new LineReader();
@@ -29,7 +29,7 @@ final class PreparedLink implements MasterSocket.Listener {
     private boolean ready;
 
     /** @param reopen replaces this link if it closes after the proof, as by an idle timeout or CLIENT KILL */
-    PreparedLink(NodeServices node, ReplicationConfig config, HostPort target, Runnable reopen) {
+    PreparedLink(ServerServices node, ReplicationConfig config, HostPort target, Runnable reopen) {
         this.node = node;
         this.target = target;
         this.reopen = reopen;

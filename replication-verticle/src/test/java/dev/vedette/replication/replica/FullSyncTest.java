@@ -11,7 +11,7 @@ import dev.vedette.replication.TestConfig;
 import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.bus.StoreClient;
 import dev.vedette.replication.bus.TrafficCounter;
-import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.rdb.RdbSource;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -47,7 +47,7 @@ class FullSyncTest {
 
     private Vertx vertx;
     private Context context;
-    private NodeServices node;
+    private ServerServices node;
     /** The store's error for a load, or null if the load succeeds. */
     private volatile @Nullable String refusal;
 
@@ -60,7 +60,7 @@ class FullSyncTest {
         LocalCodec.register(vertx.eventBus());
         vertx.eventBus().<ToStore>localConsumer(STORE, this::store);
         StoreClient store = new StoreClient(vertx.eventBus(), STORE);
-        node = new NodeServices(
+        node = new ServerServices(
                 vertx,
                 context,
                 store,

@@ -43,6 +43,8 @@ class HandshakeTest {
                         "capa",
                         "vedette-modules-2",
                         "capa",
+                        "vedette-modules-3",
+                        "capa",
                         "vedette-search",
                         "capa",
                         "vedette-confirm")

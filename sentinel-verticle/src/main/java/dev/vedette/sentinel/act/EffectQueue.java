@@ -77,7 +77,7 @@ public final class EffectQueue {
         for (Iterator<Task> queued = tasks.iterator(); queued.hasNext(); ) {
             Task task = queued.next();
             if (task.batch == batch) {
-                commanded |= task.effect instanceof Effect.SlaveOf || task.effect instanceof Effect.HandOver;
+                commanded |= task.effect instanceof Effect.SlaveOf || task.effect instanceof Effect.Handover;
                 if (isProbe(task.effect) || (task.effect instanceof Effect.SendInfo && !commanded)) {
                     probes.add(task.effect);
                     queued.remove();

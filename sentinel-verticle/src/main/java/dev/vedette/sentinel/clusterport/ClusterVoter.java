@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.clusterport;
 
 import dev.vedette.bus.local.ClusterNode;
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.consensus.Carrier;
 import dev.vedette.consensus.ConsensusMember;
 import dev.vedette.controller.sharding.ShardedMode;
@@ -41,7 +41,7 @@ public final class ClusterVoter implements RespTransport.Routes {
     private @Nullable Hazelcast hazelcast;
     private String busName = "";
 
-    private record Hazelcast(ClusterBus bus, Context context) {}
+    private record Hazelcast(MemberBus bus, Context context) {}
 
     private ClusterVoter(ClusterNode node, NodeAddresses addresses, Logger log) {
         this.node = node;
@@ -143,7 +143,7 @@ public final class ClusterVoter implements RespTransport.Routes {
      * @param busContext a context of the clustered Vert.x instance
      * @param servers returns the {@code host:port} of each server in the Hazelcast cluster, without blocking
      */
-    public void join(ClusterBus bus, Context busContext, Supplier<List<String>> servers) {
+    public void join(MemberBus bus, Context busContext, Supplier<List<String>> servers) {
         node.context().runOnContext(_ -> {
             hazelcast = new Hazelcast(bus, busContext);
             mode.discoverWith(servers);

@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.control;
 
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.controller.Transport;
 import dev.vedette.wire.bus.VoterMessage;
 import io.vertx.core.Context;
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries requests and replies between voters over the clustered event bus. Both are published as records, because
- * {@link ClusterBus#ask} confirms each request with every member, which is too expensive for Raft's heartbeats.
+ * {@link MemberBus#ask} confirms each request with every member, which is too expensive for Raft's heartbeats.
  */
 public final class BusCarrier {
 
-    private final ClusterBus bus;
+    private final MemberBus bus;
     private final Context busContext;
     private final Context context;
     private final String self;
@@ -28,7 +28,7 @@ public final class BusCarrier {
     private final Map<Long, Promise<Buffer>> pending = new HashMap<>();
 
     /** Accessed only on {@link #busContext}. */
-    private ClusterBus.@Nullable Subscription subscription;
+    private MemberBus.@Nullable Subscription subscription;
 
     /** Starts at a random number, so that a reply to an earlier process matches no request. */
     private long lastId = ThreadLocalRandom.current().nextLong(1L << 50);
@@ -43,7 +43,7 @@ public final class BusCarrier {
      *     would bypass that password, so it is then not used
      */
     public BusCarrier(
-            ClusterBus bus,
+            MemberBus bus,
             Context busContext,
             Context context,
             String self,

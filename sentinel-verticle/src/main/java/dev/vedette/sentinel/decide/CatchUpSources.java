@@ -16,13 +16,13 @@ final class CatchUpSources {
     static List<Address> of(Master master, Replica chosen) {
         List<Replica> sources = new ArrayList<>();
         for (Replica other : master.replicas()) {
-            DataNode node = other.node();
+            MonitoredServer server = other.node();
             // The selection does not wait for the INFO of a replica that cannot be promoted.
             boolean mayBeAhead = other.reported().offset() > chosen.reported().offset()
-                    || node.infoMs() < master.failover().startedMs();
+                    || server.infoMs() < master.failover().startedMs();
             if (mayBeAhead
                     && !other.address().equals(chosen.address())
-                    && isLiveReplica(node)
+                    && isLiveReplica(server)
                     && isLiveReplica(chosen.node())) {
                 sources.add(other);
             }
@@ -34,9 +34,9 @@ final class CatchUpSources {
                 .toList();
     }
 
-    private static boolean isLiveReplica(DataNode node) {
-        return node.role() == Info.Role.REPLICA
-                && node.link().connected()
-                && !node.health().down();
+    private static boolean isLiveReplica(MonitoredServer server) {
+        return server.role() == Info.Role.REPLICA
+                && server.link().connected()
+                && !server.health().down();
     }
 }

@@ -86,7 +86,7 @@ final class Commands {
                 Master master = Master.created(
                                 name,
                                 before.settings(),
-                                DataNode.created(before.node().address(), Info.Role.MASTER, t.now()),
+                                MonitoredServer.created(before.node().address(), Info.Role.MASTER, t.now()),
                                 before.configEpoch(),
                                 new Vote(null, before.vote().epoch()))
                         .withQuorum(before.quorum());
@@ -153,14 +153,14 @@ final class Commands {
             t.reply(
                     event.requestId(),
                     new Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"));
-        } else if (FailoverSteps.candidate(t, HandOverSteps.asRequested(master, false, event.targets())) == null) {
+        } else if (FailoverSteps.candidate(t, HandoverSteps.asRequested(master, false, event.targets())) == null) {
             t.reply(
                     event.requestId(),
                     new Outcome.Failed(
                             "NOGOODSLAVE No suitable replica to promote" + reasonsAgainst(t, master, event.targets())));
         } else {
             t.log("Executing user requested FAILOVER of '" + master.name() + "'");
-            t.put(HandOverSteps.request(t, master, event.coordinated(), event.targets()));
+            t.put(HandoverSteps.request(t, master, event.coordinated(), event.targets()));
             t.reply(event.requestId(), OK);
         }
     }
@@ -171,7 +171,7 @@ final class Commands {
         for (Address target : targets) {
             Replica replica = master.replicas().get(target);
             String reason = replica != null
-                    ? FailoverViability.reasonAgainst(t, HandOverSteps.asRequested(master, false, targets), replica)
+                    ? FailoverViability.reasonAgainst(t, HandoverSteps.asRequested(master, false, targets), replica)
                     : target.equals(master.node().address()) ? "is the master" : "is not a known replica";
             text.append(text.isEmpty() ? ": " : ", ")
                     .append(target)
@@ -222,11 +222,11 @@ final class Commands {
     /** Closes all connections to a master and its replicas; the next tick opens new ones. */
     private static Master disconnect(StepContext t, Master before) {
         Master master = before;
-        DataNode node = master.node();
-        master = master.with(node.with(Probing.closeBoth(t, node.link(), master.linkTo(node.address()))));
+        MonitoredServer server = master.node();
+        master = master.with(server.with(Probing.closeBoth(t, server.link(), master.linkTo(server.address()))));
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
-            DataNode its = replica.node();
+            MonitoredServer its = replica.node();
             master =
                     master.with(replica.with(its.with(Probing.closeBoth(t, its.link(), master.linkTo(its.address())))));
         }

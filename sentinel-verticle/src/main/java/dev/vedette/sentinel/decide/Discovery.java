@@ -37,21 +37,21 @@ final class Discovery {
 
     private static Master ofMaster(StepContext t, Master before, Info info) {
         Master master = before;
-        DataNode node = master.node();
-        if (rebooted(node, info)) {
+        MonitoredServer server = master.node();
+        if (rebooted(server, info)) {
             t.report(Level.NOTICE, "+reboot", master, t.name(master));
             if (master.settings().rebootDownAfterMs() != 0) {
                 master = master.rebooting(t.now());
             }
             master = LostData.restarted(t, master);
         }
-        node = node.informed(info, t.now());
-        if (info.role() != node.role()) {
-            node = node.reporting(info.role(), t.now());
+        server = server.informed(info, t.now());
+        if (info.role() != server.role()) {
+            server = server.reporting(info.role(), t.now());
             reportRole(t, master, t.name(master), info.role() == Role.MASTER, info.role());
-            master = Probing.askReplicas(t, master); // Another node may be the master now.
+            master = Probing.askReplicas(t, master); // Another server may be the master now.
         }
-        master = LostData.informed(t, master.with(node));
+        master = LostData.informed(t, master.with(server));
         if (info.role() == Role.MASTER) {
             for (Address address : info.replicas()) {
                 master = AddressChanges.listed(t, master, address);
@@ -63,23 +63,23 @@ final class Discovery {
                 }
             }
         }
-        HandOverSteps.abortIfStuck(t, master);
+        HandoverSteps.abortIfStuck(t, master);
         // Reconcile replicas whose mismatch was seen before the master was known to be healthy.
         return t.state.tilt() ? master : Reconciliation.everyone(t, master);
     }
 
     private static Master ofReplica(StepContext t, Master before, Replica known, Info info) {
         Master master = before;
-        DataNode node = known.node();
-        if (rebooted(node, info)) {
+        MonitoredServer server = known.node();
+        if (rebooted(server, info)) {
             t.note("+reboot", master, known);
         }
-        node = node.informed(info, t.now());
-        boolean roleChanged = info.role() != node.role();
+        server = server.informed(info, t.now());
+        boolean roleChanged = info.role() != server.role();
         if (roleChanged) {
-            node = node.reporting(info.role(), t.now());
+            server = server.reporting(info.role(), t.now());
         }
-        Replica replica = known.with(node).with(reported(t, known.reported(), info, roleChanged));
+        Replica replica = known.with(server).with(reported(t, known.reported(), info, roleChanged));
         replica = ReplicaHistory.informed(t, master, known, replica);
         master = master.with(replica);
         if (roleChanged) {
@@ -105,7 +105,7 @@ final class Discovery {
 
     private static Replica.Reported reported(StepContext t, Replica.Reported before, Info info, boolean roleChanged) {
         if (info.role() == Role.MASTER) {
-            // Keep the values that the node reported as a replica, but update the offset.
+            // Keep the values that the server reported as a replica, but update the offset.
             return new Replica.Reported(
                     before.master(),
                     before.masterSinceMs(),
@@ -151,8 +151,8 @@ final class Discovery {
         return master;
     }
 
-    private static boolean rebooted(DataNode node, Info info) {
-        return node.runId() != null && info.runId() != null && !node.runId().equals(info.runId());
+    private static boolean rebooted(MonitoredServer server, Info info) {
+        return server.runId() != null && info.runId() != null && !server.runId().equals(info.runId());
     }
 
     private static void reportRole(StepContext t, Master master, String name, boolean asConfigured, Role role) {
@@ -167,7 +167,7 @@ final class Discovery {
     static void started(StepContext t) {
         for (int i = 0; i < t.state.masters().size(); i++) {
             Master master = t.state.masters().at(i);
-            master = master.with(DataNode.created(master.node().address(), Role.MASTER, t.now()));
+            master = master.with(MonitoredServer.created(master.node().address(), Role.MASTER, t.now()));
             for (int j = 0; j < master.replicas().size(); j++) {
                 master = master.with(Replica.created(master.replicas().at(j).address(), t.now()));
             }

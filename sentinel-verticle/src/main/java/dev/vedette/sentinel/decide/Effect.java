@@ -147,22 +147,22 @@ public sealed interface Effect {
 
     /**
      * Sends {@code FAILOVER TO replica TIMEOUT timeoutMs}. The master pauses writes, waits for the replica to catch up
-     * and swaps roles with it. An error reply arrives as {@link Event.HandOverRefused}.
+     * and swaps roles with it. An error reply arrives as {@link Event.HandoverRefused}.
      *
      * @param replica the address as the master lists it, because the master compares hosts as text
      * @param holdClients whether to pause writes and disconnect the clients first. Redis would otherwise reply UNBLOCKED
      *     to blocked clients, and READONLY to those that reconnect. The pause ends with {@link Unpause} or the timeout
      */
-    record HandOver(LinkId.ToNode link, Address replica, long timeoutMs, boolean holdClients) implements Effect {}
+    record Handover(LinkId.ToNode link, Address replica, long timeoutMs, boolean holdClients) implements Effect {}
 
-    /** Sends CLIENT PAUSE with WRITE, and reads the offset. The result is {@link Event.WritesPaused} or {@link Event.HandOverRefused}. */
+    /** Sends CLIENT PAUSE with WRITE, and reads the offset. The result is {@link Event.WritesPaused} or {@link Event.HandoverRefused}. */
     record PauseWrites(LinkId.ToNode link, long ms) implements Effect {}
 
     /** Sends CLIENT UNPAUSE. */
     record Unpause(LinkId.ToNode link) implements Effect {}
 
     /** Sends FAILOVER ABORT. */
-    record AbortHandOver(LinkId.ToNode link) implements Effect {}
+    record AbortHandover(LinkId.ToNode link) implements Effect {}
 
     /**
      * Proposes the replica's promotion to the master's Raft group. The outcome arrives as {@link Event.QuorumChanged}.

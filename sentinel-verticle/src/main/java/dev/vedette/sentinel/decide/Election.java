@@ -50,6 +50,8 @@ final class Election {
         if (epoch > t.state.currentEpoch()) {
             newEpoch(t, master, epoch);
         }
+        // A second vote in an epoch could elect two leaders, and so could a vote that a restart forgets. An epoch with
+        // a configuration is already decided. In quorum mode, only the Raft group may promote.
         if (master.vote().epoch() >= epoch
                 || master.configEpoch() >= epoch
                 || t.state.unsaved() != null
@@ -100,6 +102,7 @@ final class Election {
         if (event.epoch() > t.state.currentEpoch()) {
             newEpoch(t, master, event.epoch());
         }
+        // Votes have two carriers, so an old ballot can arrive after a newer vote.
         if (event.epoch() > voter.votedEpoch()) {
             master = master.with(voter.voted(event.leader(), event.epoch(), t.now()));
         }
@@ -121,6 +124,8 @@ final class Election {
         if (failover.inProgress()) {
             return master;
         }
+        // One sentinel's suspicion may be its own network's fault, so an election needs ODOWN. After a handover the
+        // roles have already changed, and only a leader can announce that.
         if (!master.down().down() && !handedOver) {
             return failover.blockedReasons() == null ? master : master.with(failover.blockedReasons(null));
         }
@@ -138,6 +143,7 @@ final class Election {
         // preempting each other.
         boolean hadItsTime = t.now() >= failover.notBeforeMs() - electionMs(t, master);
         boolean leaderGone = hadItsTime && FailureDetection.isDown(master, leader);
+        // The leader that this sentinel voted for may still be promoting a replica.
         if (t.now() < failover.notBeforeMs() && !leaderGone) {
             return logDelay(t, master);
         }
@@ -148,7 +154,7 @@ final class Election {
         for (KnownSentinel sentinel : master.sentinels()) {
             // The sentinel that requested a handover would have announced it by now, so it may have failed.
             if (sentinel.runId().equals(sentinel.votedLeader())
-                    && !(handedOver && sentinel.votedMs() - sinceMs < Selection.HAND_OVER_SETTLED_MS / 2)
+                    && !(handedOver && sentinel.votedMs() - sinceMs < Selection.HANDOVER_SETTLED_MS / 2)
                     && t.at.since(sentinel.votedMs()) < Rules.MAX_DESYNC_MS
                     && sentinel.votedEpoch() > Math.max(master.vote().epoch(), master.configEpoch())
                     && !sentinel.health().down()) {
@@ -158,6 +164,7 @@ final class Election {
         if (t.at.since(sinceMs) < staggerMs(t, master)) {
             return master;
         }
+        // A failover cannot help if no replica would serve better than the master.
         String reasons = handedOver ? null : FailoverViability.reasonsAgainstAll(t, master);
         if (reasons == null
                 && failover.blockedReasons() != null
@@ -168,7 +175,7 @@ final class Election {
         }
         if (reasons == null) {
             if (handedOver) {
-                HandOverSteps.reportPlanned(t, master);
+                HandoverSteps.reportPlanned(t, master);
             }
             return start(t, master, false);
         }
@@ -270,6 +277,7 @@ final class Election {
     }
 
     private static int neededVotes(Master master) {
+        // Any two majorities share a voter, so an epoch has one leader. The quorum can only raise that number.
         return Math.max(master.majority(), master.settings().quorum());
     }
 
@@ -312,6 +320,7 @@ final class Election {
         if (mine >= needed) {
             return Tally.WON;
         }
+        // Ending a hopeless election at once lets the next one start without waiting for the timeout.
         boolean superseded = master.configEpoch() >= epoch || master.vote().epoch() > epoch;
         return superseded || mine + undecided < needed ? Tally.LOST : Tally.OPEN;
     }

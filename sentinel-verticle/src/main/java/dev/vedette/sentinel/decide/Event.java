@@ -130,8 +130,8 @@ public sealed interface Event {
     /** The master has carried out {@link Effect.PauseWrites}. All writes that it has accepted precede this replication offset. */
     record WritesPaused(Moment at, LinkId.ToNode link, long offset) implements Event {}
 
-    /** The master replied to {@link Effect.HandOver} or {@link Effect.PauseWrites} with an error. */
-    record HandOverRefused(Moment at, LinkId.ToNode link, String reason) implements Event {}
+    /** The master replied to {@link Effect.Handover} or {@link Effect.PauseWrites} with an error. */
+    record HandoverRefused(Moment at, LinkId.ToNode link, String reason) implements Event {}
 
     /** A failover leader announced the new master on the bus ({@code MasterSwitched}). */
     record SwitchAnnounced(Moment at, String master, long epoch, String sentinel, Address address) implements Event {}

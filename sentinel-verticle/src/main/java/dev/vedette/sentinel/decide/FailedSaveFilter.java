@@ -18,7 +18,7 @@ public final class FailedSaveFilter {
             case Effect.CastBallot ballot -> Optional.empty();
             case Effect.PublishHello hello -> Optional.empty();
             case Effect.AnnounceSwitch news -> Optional.empty();
-            case Effect.HandOver order -> Optional.empty();
+            case Effect.Handover order -> Optional.empty();
             case Effect.PauseWrites order -> Optional.empty();
             case Effect.SlaveOf order -> order.master() == null ? Optional.empty() : Optional.of(order);
             case Effect.AskMasterDown question ->

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param notBeforeMs the earliest time at which this sentinel may start a failover
  * @param attempts the number of consecutive lost elections; it widens the random retry delay
  * @param orderedMs when SLAVEOF NO ONE or FAILOVER was last sent
- * @param handOver the status of the FAILOVER command in a planned failover
- * @param pausedOffset the master's offset since it paused its writes for {@link HandOver#PAUSED}, or -1 until that is known
+ * @param handover the status of the FAILOVER command in a planned failover
+ * @param pausedOffset the master's offset since it paused its writes for {@link Handover#PAUSED}, or -1 until that is known
  * @param delayLogged true once the delay until {@link #notBeforeMs} has been logged
  * @param blockedReasons the last reported reasons why no replica is worth promoting, or null
  */
@@ -39,7 +39,7 @@ public record Failover(
         long notBeforeMs,
         int attempts,
         long orderedMs,
-        HandOver handOver,
+        Handover handover,
         long pausedOffset,
         boolean delayLogged,
         @Nullable String blockedReasons) {
@@ -57,13 +57,13 @@ public record Failover(
             NEVER,
             0,
             NEVER,
-            HandOver.NOT_ASKED,
+            Handover.NOT_ASKED,
             -1,
             false,
             null);
 
     /** The status of the FAILOVER command, which a planned failover sends to a live master to avoid losing writes. */
-    public enum HandOver {
+    public enum Handover {
         /** FAILOVER was not sent: the master is down, or no replica has been selected yet. */
         NOT_ASKED,
         /** No failover is in progress, but a requested one starts when the replica has built its search indexes. */
@@ -111,7 +111,7 @@ public record Failover(
 
     /** Returns true if the master has been told to stop its writes for this failover. */
     boolean involvesMaster() {
-        return handOver == HandOver.ASKED || handOver == HandOver.PAUSED;
+        return handover == Handover.ASKED || handover == Handover.PAUSED;
     }
 
     static Failover start(long epoch, boolean forced, int attempts, long nowMs) {
@@ -138,8 +138,8 @@ public record Failover(
         return with(d -> d.orderedMs = nowMs);
     }
 
-    Failover handingOver(HandOver how) {
-        return with(d -> d.handOver = how);
+    Failover handingOver(Handover how) {
+        return with(d -> d.handover = how);
     }
 
     /** Returns a copy with the options of SENTINEL FAILOVER. */
@@ -210,7 +210,7 @@ public record Failover(
         long notBeforeMs = notBeforeMs();
         int attempts = attempts();
         long orderedMs = orderedMs();
-        HandOver handOver = handOver();
+        Handover handover = handover();
         boolean delayLogged = delayLogged();
 
         @Nullable
@@ -229,7 +229,7 @@ public record Failover(
                     notBeforeMs,
                     attempts,
                     orderedMs,
-                    handOver,
+                    handover,
                     pausedOffset,
                     delayLogged,
                     blockedReasons);

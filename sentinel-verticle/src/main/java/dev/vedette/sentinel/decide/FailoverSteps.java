@@ -26,7 +26,7 @@ final class FailoverSteps {
         do {
             state = master.failover().state();
             master = switch (state) {
-                case NONE -> HandOverSteps.resume(t, master);
+                case NONE -> HandoverSteps.resume(t, master);
                 case WAIT_START -> waitStart(t, master);
                 case SELECT_SLAVE -> selectSlave(t, master);
                 case SEND_SLAVEOF_NOONE -> sendSlaveOfNoOne(t, master);
@@ -99,6 +99,10 @@ final class FailoverSteps {
             }
             return abort(t, reported, 0, Election.electionMs(t, master) + t.at.random(Rules.MAX_DESYNC_MS));
         }
+        // A server that is a master already may be a deposed one, which lacks the writes of a master that is returning.
+        if (chosen.node().role() == Info.Role.MASTER && master.quorum() == null && masterIsBackForOthers(master)) {
+            return masterIsBack(t, master);
+        }
         t.warn("+selected-slave", master, chosen);
         chosen = chosen.with(Reconf.PROMOTED, t.now());
         t.note("+failover-state-send-slaveof-noone", master, chosen);
@@ -123,12 +127,12 @@ final class FailoverSteps {
         if (!chosen.node().link().connected()) {
             return master;
         }
-        if (master.failover().forced() && !HandOverSteps.isImpossible(t, master, chosen)) {
-            return master.failover().handOver() == Failover.HandOver.PAUSED
+        if (master.failover().forced() && !HandoverSteps.isImpossible(t, master, chosen)) {
+            return master.failover().handover() == Failover.Handover.PAUSED
                     ? PausedPromotion.await(t, master, chosen)
-                    : HandOverSteps.start(t, master, chosen);
+                    : HandoverSteps.start(t, master, chosen);
         }
-        return master.failover().coordinated() ? HandOverSteps.abort(t, master) : promote(t, master, chosen);
+        return master.failover().coordinated() ? HandoverSteps.abort(t, master) : promote(t, master, chosen);
     }
 
     /** Sends the promotion command to the replica itself. */
@@ -155,7 +159,7 @@ final class FailoverSteps {
         for (Address source : CatchUpSources.of(master, chosen)) {
             t.act(new Effect.CatchUp(master.linkTo(chosen.address()), source));
         }
-        HandOverSteps.abortIfStuck(t, master, chosen.node());
+        HandoverSteps.abortIfStuck(t, master, chosen.node());
         t.slaveOf(master, chosen.address(), null);
         return master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
                 .with(master.failover().ordered(t.now()));
@@ -172,8 +176,8 @@ final class FailoverSteps {
             t.warn("-failover-abort-slave-timeout", master);
             return abort(t, master, 0, t.at.random(Rules.MAX_DESYNC_MS));
         }
-        if (failover.handOver() == Failover.HandOver.ASKED) {
-            return HandOverSteps.await(t, master);
+        if (failover.handover() == Failover.Handover.ASKED) {
+            return HandoverSteps.await(t, master);
         }
         QuorumView view = master.quorum();
         if (view != null) {
@@ -192,7 +196,7 @@ final class FailoverSteps {
     /** Returns the timeout for the promotion. */
     private static long promotionMs(Master master) {
         long longestMs = master.settings().failoverTimeoutMs();
-        return master.failover().involvesMaster() ? Math.min(longestMs, HandOverSteps.DEADLINE_MS) : longestMs;
+        return master.failover().involvesMaster() ? Math.min(longestMs, HandoverSteps.DEADLINE_MS) : longestMs;
     }
 
     /**
@@ -206,7 +210,7 @@ final class FailoverSteps {
         if (t.state.simulatedFailures().contains(SimulatedFailure.CRASH_AFTER_PROMOTION)) {
             t.act(new Effect.Crash());
         }
-        boolean swapped = master.failover().handOver() == Failover.HandOver.ASKED;
+        boolean swapped = master.failover().handover() == Failover.Handover.ASKED;
         if (swapped && StepContext.assignsRole(master, chosen.address())) {
             // Its readers must look for another replica. After +switch-master, this would disconnect the writers too.
             t.act(new Effect.DisconnectClients(master.linkTo(chosen.address())));
@@ -221,7 +225,7 @@ final class FailoverSteps {
         t.runReconfigScript(master, "leader", master.node().address(), chosen.address());
         t.act(new Effect.AnnounceSwitch(master.name(), epoch, t.state.myId(), chosen.address()));
         master = Probing.sendHelloToAll(t, master);
-        return master.failover().involvesMaster() ? HandOverSteps.finish(t, master, chosen) : master;
+        return master.failover().involvesMaster() ? HandoverSteps.finish(t, master, chosen) : master;
     }
 
     private static Master reconfSlaves(StepContext t, Master before) {
@@ -309,8 +313,8 @@ final class FailoverSteps {
     static Master abort(StepContext t, Master before, int lost, long delayMs) {
         Master master = deselect(t, before);
         Failover failover = master.failover();
-        if (failover.handOver() == Failover.HandOver.PAUSED) {
-            HandOverSteps.unpause(t, master);
+        if (failover.handover() == Failover.Handover.PAUSED) {
+            HandoverSteps.unpause(t, master);
         }
         long waitMs = master.quorum() == null ? delayMs : QuorumFailover.RETRY_MS;
         // A back-off for a leader that this sentinel has voted for meanwhile still applies.
@@ -346,9 +350,13 @@ final class FailoverSteps {
     }
 
     private static boolean masterIsBack(Master master) {
+        return masterIsBackForOthers(master) && !master.node().health().down();
+    }
+
+    /** Returns true if an automatic failover has lost its ODOWN. This sentinel may not have reconnected yet. */
+    private static boolean masterIsBackForOthers(Master master) {
         return !master.failover().forced()
                 && !master.down().down()
-                && !master.node().health().down()
                 && master.node().role() == Info.Role.MASTER;
     }
 

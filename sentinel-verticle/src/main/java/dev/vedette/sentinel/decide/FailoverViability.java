@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a failover would help. A sentinel starts an election only if some replica may be healthier than the
  * master, and promotes only such a replica.
  *
- * <p>The main case is a full disk or wrong permissions on every node. The master replies MISCONF to PING after its
+ * <p>The main case is a full disk or wrong permissions on every server. The master replies MISCONF to PING after its
  * first failed snapshot, and any promoted replica would do the same. Two rules prevent endless failovers:
  *
  * <ul>
@@ -27,7 +27,7 @@ final class FailoverViability {
 
     /** Returns the reason not to promote this replica, or null if it may be promoted. */
     static @Nullable String reasonAgainst(StepContext t, Master master, Replica replica) {
-        DataNode node = replica.node();
+        MonitoredServer server = replica.node();
         Failover failover = master.failover();
         if (failover.forced()
                 && !failover.targets().isEmpty()
@@ -37,18 +37,18 @@ final class FailoverViability {
         if (replica.reported().priority() == 0) {
             return "has priority 0";
         }
-        Pong replicaError = node.link().pingError();
+        Pong replicaError = server.link().pingError();
         if (replicaError != null) {
             return describeError(replicaError);
         }
-        if (node.health().down()) {
+        if (server.health().down()) {
             return "is down";
         }
         QuorumView view = master.quorum();
         if (view != null && !view.promotable().contains(replica.address())) {
             return "is not in the in-sync set";
         }
-        if (node.persistence().loading()) {
+        if (server.persistence().loading()) {
             return "is loading its data";
         }
         if (!LostData.mayBePromoted(t, master, replica)) {
@@ -66,24 +66,24 @@ final class FailoverViability {
         if (view != null && view.fitnessKnown()) {
             return view.fault() == null ? "is not known to do better" : null;
         }
-        if (node.persistence().failing()) {
+        if (server.persistence().failing()) {
             return "cannot save either";
         }
         boolean disconnected =
-                node.role() == Info.Role.REPLICA && !replica.reported().linkUp();
+                server.role() == Info.Role.REPLICA && !replica.reported().linkUp();
         if (view == null && disconnected) {
             return "is disconnected from the master"; // It must not win over a current replica that cannot save.
         }
-        return failedBefore(t, master, node) ? "may have the same problem (the last failover did not fix it)" : null;
+        return failedBefore(t, master, server) ? "may have the same problem (the last failover did not fix it)" : null;
     }
 
     /** Returns true if a recent failover had the same cause, and no snapshot since then shows that it is fixed. */
-    private static boolean failedBefore(StepContext t, Master master, DataNode node) {
+    private static boolean failedBefore(StepContext t, Master master, MonitoredServer server) {
         PreviousFailover last = master.previousFailover();
         if (last == null || t.at.since(last.atMs()) >= ATTEMPT_MS) {
             return false;
         }
-        boolean savedSince = master.node().savedMs() >= last.atMs() || node.savedMs() >= last.atMs();
+        boolean savedSince = master.node().savedMs() >= last.atMs() || server.savedMs() >= last.atMs();
         return !savedSince;
     }
 

@@ -24,13 +24,13 @@ final class FailureDetection {
         long downAfterMs = master.settings().downAfterMs();
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
-            DataNode node = replica.node();
-            DownState health = updatedHealth(t, node.health(), isSilent(t, master, node.link()));
-            if (!StepContext.unchanged(health, node.health())) {
+            MonitoredServer server = replica.node();
+            DownState health = updatedHealth(t, server.health(), isSilent(t, master, server.link()));
+            if (!StepContext.unchanged(health, server.health())) {
                 t.warn(health.down() ? "+sdown" : "-sdown", master, replica);
-                explain(t, health, node, t.name(master, replica));
-                node = node.with(health);
-                master = master.with(replica.with(health.down() ? node : node.scriptKilled(false)));
+                explain(t, health, server, t.name(master, replica));
+                server = server.with(health);
+                master = master.with(replica.with(health.down() ? server : server.scriptKilled(false)));
             }
         }
         for (int i = 0; i < master.sentinels().size(); i++) {
@@ -49,26 +49,26 @@ final class FailureDetection {
     /** Updates SDOWN and ODOWN of the master itself. */
     static Master master(StepContext t, Master before) {
         Master master = LostData.evaluate(t, before);
-        DataNode node = master.node();
+        MonitoredServer server = master.node();
         long downAfterMs = master.settings().downAfterMs();
-        boolean silent = isSilent(t, master, node.link());
-        boolean turnedReplica = node.role() == Info.Role.REPLICA
-                && t.at.since(node.roleSinceMs()) > downAfterMs + 2 * t.rules.ms(Timer.INFO_PERIOD);
+        boolean silent = isSilent(t, master, server.link());
+        boolean turnedReplica = server.role() == Info.Role.REPLICA
+                && t.at.since(server.roleSinceMs()) > downAfterMs + 2 * t.rules.ms(Timer.INFO_PERIOD);
         boolean rebooting = master.rebootSinceMs() != NEVER
                 && t.at.since(master.rebootSinceMs()) > master.settings().rebootDownAfterMs();
         boolean withoutData =
-                LostData.isCertain(master) || (node.health().down() && LostData.isAwaitingReplicas(t, master));
+                LostData.isCertain(master) || (server.health().down() && LostData.isAwaitingReplicas(t, master));
         String fault = QuorumFailover.fault(master);
         DownState health =
-                updatedHealth(t, node.health(), silent || turnedReplica || rebooting || withoutData || fault != null);
-        if (!StepContext.unchanged(health, node.health())) {
+                updatedHealth(t, server.health(), silent || turnedReplica || rebooting || withoutData || fault != null);
+        if (!StepContext.unchanged(health, server.health())) {
             t.warn(health.down() ? "+sdown" : "-sdown", master);
-            explain(t, health, node, t.name(master));
+            explain(t, health, server, t.name(master));
             if (fault != null) {
                 t.log("The " + t.name(master) + " " + fault);
             }
-            node = node.with(health);
-            master = master.with(health.down() ? node : node.scriptKilled(false));
+            server = server.with(health);
+            master = master.with(health.down() ? server : server.scriptKilled(false));
             if (health.down()) {
                 // Refresh the replicas' INFO while waiting for the other sentinels to agree.
                 master = Probing.askReplicas(t, master);
@@ -77,9 +77,9 @@ final class FailureDetection {
         return objectively(t, master);
     }
 
-    /** Logs the cause if a node is down because of an error reply, so that the operator can fix it. */
-    private static void explain(StepContext t, DownState health, DataNode node, String name) {
-        Event.Pong pingError = node.link().pingError();
+    /** Logs the cause if a server is down because of an error reply, so that the operator can fix it. */
+    private static void explain(StepContext t, DownState health, MonitoredServer server, String name) {
+        Event.Pong pingError = server.link().pingError();
         if (health.down() && pingError != null) {
             t.log("The " + name + " " + FailoverViability.describeError(pingError));
         }
@@ -169,8 +169,11 @@ final class FailureDetection {
 
     private static Master ask(StepContext t, Master before, Predicate<KnownSentinel> due) {
         Master master = before;
-        boolean seekingVotes =
-                master.quorum() == null && seekingVotes(master.failover()) && Election.needsVotes(master);
+        // A request for votes carries this sentinel's own, which must be on its disk.
+        boolean seekingVotes = master.quorum() == null
+                && t.state.unsaved() == null
+                && seekingVotes(master.failover())
+                && Election.needsVotes(master);
         boolean seekingConsent =
                 master.failover().coordinated() && master.failover().state() == Failover.State.WAIT_START;
         boolean asking = master.node().health().down() || seekingVotes || seekingConsent;
@@ -260,11 +263,11 @@ final class FailureDetection {
 
     /** Returns true if the configured master is healthy enough for replicas to be pointed to it. */
     static boolean looksSane(StepContext t, Master master) {
-        DataNode node = master.node();
-        return node.role() == Info.Role.MASTER
-                && !node.health().down()
+        MonitoredServer server = master.node();
+        return server.role() == Info.Role.MASTER
+                && !server.health().down()
                 && !master.down().down()
-                && t.at.since(node.infoMs()) < 2 * t.rules.ms(Timer.INFO_PERIOD);
+                && t.at.since(server.infoMs()) < 2 * t.rules.ms(Timer.INFO_PERIOD);
     }
 
     /** Returns true if the sentinel with this run ID is SDOWN; false if it is unknown. */

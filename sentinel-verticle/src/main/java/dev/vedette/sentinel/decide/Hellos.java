@@ -11,7 +11,7 @@ final class Hellos {
 
     static void hello(StepContext t, Event.HelloReceived event) {
         if (event.via() != null) {
-            Probing.heard(t, event.via());
+            Probing.messageReceived(t, event.via());
         }
         Hello hello = event.hello();
         Master master = t.master(hello.master());
@@ -37,7 +37,7 @@ final class Hellos {
         // Redis relays anybody's hello. A server outside the group becomes the master only by a hello that a sentinel
         // sends directly.
         if (sentinel != null && (event.via() == null || isInGroup(master, hello.masterAddress()))) {
-            sentinel = sentinel.heard(hello.currentEpoch(), hello.configEpoch(), hello.masterAddress(), t.now());
+            sentinel = sentinel.withHello(hello.currentEpoch(), hello.configEpoch(), hello.masterAddress(), t.now());
             master = master.with(sentinel);
             master = Switch.adopt(t, master, hello.masterAddress(), hello.configEpoch(), t.name(master, sentinel));
             master = Switch.resolveEpochConflict(t, master, hello, t.name(master, sentinel));

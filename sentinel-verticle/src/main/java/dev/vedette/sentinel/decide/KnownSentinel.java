@@ -54,7 +54,7 @@ public record KnownSentinel(
         return with(d -> d.address = newAddress);
     }
 
-    KnownSentinel heard(long current, long config, Address master, long nowMs) {
+    KnownSentinel withHello(long current, long config, Address master, long nowMs) {
         return with(d -> {
             d.heardMs = nowMs;
             d.heardCurrentEpoch = current;

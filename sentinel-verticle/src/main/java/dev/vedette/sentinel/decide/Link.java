@@ -106,7 +106,7 @@ public record Link(
         return with(d -> d.reconnectMs = nowMs);
     }
 
-    Link heard(long nowMs) {
+    Link withPubSubMessage(long nowMs) {
         return with(d -> d.pubsubHeardMs = nowMs);
     }
 

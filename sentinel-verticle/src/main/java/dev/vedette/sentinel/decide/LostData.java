@@ -46,7 +46,7 @@ final class LostData {
         return master.withRestart(new MasterRestart(before, Stage.LOADING, t.now()));
     }
 
-    /** Advances the check after an INFO reply has been stored in the master's {@link DataNode}. */
+    /** Advances the check after an INFO reply has been stored in the master's {@link MonitoredServer}. */
     static Master informed(StepContext t, Master master) {
         MasterRestart restart = master.restart();
         if (restart == null) {
@@ -173,11 +173,11 @@ final class LostData {
 
     /** Returns true if the replica is up and has reported its key count since the restart. */
     private static boolean hasReported(MasterRestart restart, Replica replica) {
-        DataNode node = replica.node();
-        return !node.health().down()
-                && node.role() == Role.REPLICA
-                && node.infoMs() >= restart.sinceMs()
-                && node.contents().keys() != DatasetSummary.KEYS_UNKNOWN;
+        MonitoredServer server = replica.node();
+        return !server.health().down()
+                && server.role() == Role.REPLICA
+                && server.infoMs() >= restart.sinceMs()
+                && server.contents().keys() != DatasetSummary.KEYS_UNKNOWN;
     }
 
     private static boolean answersMissing(Master master, MasterRestart restart) {

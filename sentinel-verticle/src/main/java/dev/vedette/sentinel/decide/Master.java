@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the master's name, the key in {@link State#masters()}
  * @param settings the per-master options
- * @param node the node that is the master in this sentinel's configuration
+ * @param node the server that is the master in this sentinel's configuration
  * @param configEpoch the epoch of that configuration; 0 for the initial configuration
  * @param vote this sentinel's last vote
  * @param down the ODOWN (objectively down) state
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Master(
         String name,
         MasterSettings settings,
-        DataNode node,
+        MonitoredServer node,
         long configEpoch,
         Vote vote,
         DownState down,
@@ -38,11 +38,11 @@ public record Master(
         @Nullable QuorumView quorum) {
 
     static Master created(String name, MasterSettings settings, Address address, long nowMs) {
-        return created(name, settings, DataNode.created(address, Info.Role.MASTER, nowMs), 0, new Vote(null, 0));
+        return created(name, settings, MonitoredServer.created(address, Info.Role.MASTER, nowMs), 0, new Vote(null, 0));
     }
 
     /** Creates a master with no known replicas, sentinels or failover history. */
-    static Master created(String name, MasterSettings settings, DataNode node, long configEpoch, Vote vote) {
+    static Master created(String name, MasterSettings settings, MonitoredServer node, long configEpoch, Vote vote) {
         return new Master(
                 name,
                 settings,
@@ -94,13 +94,13 @@ public record Master(
         return (sentinels.size() + 1) / 2 + 1;
     }
 
-    /** Returns the ID of the link to the data node at this address. */
+    /** Returns the ID of the link to the server at this address. */
     public LinkId.ToNode linkTo(Address address) {
         return new LinkId.ToNode(name, address);
     }
 
     /** Returns the master or replica at this address, or null. */
-    public @Nullable DataNode nodeAt(Address address) {
+    public @Nullable MonitoredServer nodeAt(Address address) {
         if (node.address().equals(address)) {
             return node;
         }
@@ -110,7 +110,7 @@ public record Master(
 
     /** Returns the master or replica with this host name and port, whatever its IP, or null. */
     @Nullable
-    DataNode nodeNamed(Address address) {
+    MonitoredServer nodeNamed(Address address) {
         for (Replica replica : replicas) {
             if (replica.address().sameName(address)) {
                 return replica.node();
@@ -119,7 +119,7 @@ public record Master(
         return node.address().sameName(address) ? node : null;
     }
 
-    Master withNode(DataNode changed) {
+    Master withNode(MonitoredServer changed) {
         if (node.address().equals(changed.address())) {
             return with(changed);
         }
@@ -131,7 +131,7 @@ public record Master(
         return with(d -> d.settings = newSettings);
     }
 
-    Master with(DataNode newNode) {
+    Master with(MonitoredServer newNode) {
         return with(d -> d.node = newNode);
     }
 
@@ -210,7 +210,7 @@ public record Master(
     private final class Draft {
         final String name = name();
         MasterSettings settings = settings();
-        DataNode node = node();
+        MonitoredServer node = node();
         long configEpoch = configEpoch();
         Vote vote = vote();
         DownState down = down();

@@ -86,7 +86,7 @@ public record Persisted(String myId, long currentEpoch, List<Entry> masters) {
             Master master = Master.created(
                     entry.name(),
                     entry.settings(),
-                    DataNode.created(entry.address(), Info.Role.MASTER, NEVER),
+                    MonitoredServer.created(entry.address(), Info.Role.MASTER, NEVER),
                     entry.configEpoch(),
                     new Vote(null, entry.leaderEpoch()));
             for (Address address : entry.replicas()) {

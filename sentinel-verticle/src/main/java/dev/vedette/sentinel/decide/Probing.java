@@ -8,7 +8,7 @@ import dev.vedette.sentinel.decide.LinkId.Channel;
 import dev.vedette.sentinel.decide.Replica.Reconf;
 
 /**
- * Maintains the connections and sends the periodic probes: PING and hello to all instances, and INFO to data nodes.
+ * Maintains the connections and sends the periodic probes: PING and hello to all instances, and INFO to servers.
  * Probing makes no failover decisions, so it continues in TILT mode.
  *
  * <p>Redis sends INFO at most once per second. This sentinel sends it immediately after a promotion, a reconfiguration
@@ -16,7 +16,7 @@ import dev.vedette.sentinel.decide.Replica.Reconf;
  */
 final class Probing {
 
-    /** The INFO interval while a failover waits for the node's reply; short enough to be due on every tick. */
+    /** The INFO interval while a failover waits for the server's reply; short enough to be due on every tick. */
     static final long EAGER_INFO_MS = Rules.TICK_MS / 2;
 
     /** The INFO interval for replicas while their master is down or being failed over. */
@@ -52,16 +52,16 @@ final class Probing {
 
     /** Sends the probes that are due for a master, its replicas and its sentinels. */
     static Master group(StepContext t, Master before) {
-        Master master = HandOverSteps.reconnectIfBlocked(t, before);
-        DataNode node = node(t, master, master.node(), masterInfoPeriod(t, master));
-        if (!StepContext.unchanged(node, master.node())) {
-            master = master.with(node);
+        Master master = HandoverSteps.reconnectIfBlocked(t, before);
+        MonitoredServer server = node(t, master, master.node(), masterInfoPeriod(t, master));
+        if (!StepContext.unchanged(server, master.node())) {
+            master = master.with(server);
         }
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
-            node = node(t, master, replica.node(), replicaInfoPeriod(t, master, replica));
-            if (!StepContext.unchanged(node, replica.node())) {
-                master = master.with(replica.with(node));
+            server = node(t, master, replica.node(), replicaInfoPeriod(t, master, replica));
+            if (!StepContext.unchanged(server, replica.node())) {
+                master = master.with(replica.with(server));
             }
         }
         for (int i = 0; i < master.sentinels().size(); i++) {
@@ -77,7 +77,7 @@ final class Probing {
     private static long masterInfoPeriod(StepContext t, Master master) {
         boolean odd = master.node().role() != Info.Role.MASTER
                 || master.restart() != null
-                || HandOverSteps.mayBePaused(master);
+                || HandoverSteps.mayBePaused(master);
         return odd ? Math.min(URGENT_INFO_MS, t.rules.ms(Timer.INFO_PERIOD)) : t.rules.ms(Timer.INFO_PERIOD);
     }
 
@@ -99,33 +99,34 @@ final class Probing {
         return urgent ? Math.min(URGENT_INFO_MS, normal) : normal;
     }
 
-    private static DataNode node(StepContext t, Master master, DataNode before, long infoPeriodMs) {
+    private static MonitoredServer node(StepContext t, Master master, MonitoredServer before, long infoPeriodMs) {
         LinkId.ToNode id = master.linkTo(before.address());
-        DataNode node = before;
+        MonitoredServer server = before;
         long downAfterMs = master.settings().downAfterMs();
-        Link link = connection(t, node.link(), id, node.address(), true, downAfterMs);
+        Link link = connection(t, server.link(), id, server.address(), true, downAfterMs);
         link = ping(t, link, id, downAfterMs);
-        if (!StepContext.unchanged(link, node.link())) {
-            node = node.with(link);
+        if (!StepContext.unchanged(link, server.link())) {
+            server = server.with(link);
         }
         if (!link.connected()) {
-            return node;
+            return server;
         }
-        if (t.at.since(node.infoMs()) > infoPeriodMs
-                && t.at.since(node.infoAskedMs()) >= Math.min(infoPeriodMs, t.rules.ms(Timer.PING_PERIOD))) {
+        if (t.at.since(server.infoMs()) > infoPeriodMs
+                && t.at.since(server.infoAskedMs()) >= Math.min(infoPeriodMs, t.rules.ms(Timer.PING_PERIOD))) {
             boolean awaited = infoPeriodMs == EAGER_INFO_MS;
             t.act(new Effect.SendInfo(id, awaited));
-            node = node.infoAsked(t.now());
+            server = server.infoAsked(t.now());
         }
-        boolean paused =
-                StepContext.unchanged(before, master.node()) ? HandOverSteps.mayBePaused(master) : node.isHandingOver();
+        boolean paused = StepContext.unchanged(before, master.node())
+                ? HandoverSteps.mayBePaused(master)
+                : server.isHandingOver();
         if (!paused
-                && t.at.since(node.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
-                && t.at.since(node.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
+                && t.at.since(server.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
+                && t.at.since(server.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
             t.act(new Effect.PublishHello(id, hello(t, master)));
-            node = node.helloAsked(t.now());
+            server = server.helloAsked(t.now());
         }
-        return node;
+        return server;
     }
 
     private static Link connection(
@@ -205,13 +206,13 @@ final class Probing {
 
     // ------------------------------------------------------------------ immediate probes
 
-    /** Sends INFO to the node immediately if it is connected. */
-    static DataNode askInfo(StepContext t, Master master, DataNode node) {
-        if (!node.link().connected()) {
-            return node;
+    /** Sends INFO to the server immediately if it is connected. */
+    static MonitoredServer askInfo(StepContext t, Master master, MonitoredServer server) {
+        if (!server.link().connected()) {
+            return server;
         }
-        t.act(new Effect.SendInfo(master.linkTo(node.address()), true));
-        return node.infoAsked(t.now());
+        t.act(new Effect.SendInfo(master.linkTo(server.address()), true));
+        return server.infoAsked(t.now());
     }
 
     /** Sends INFO to all connected replicas immediately. */
@@ -248,12 +249,12 @@ final class Probing {
         return master;
     }
 
-    private static DataNode sendHello(StepContext t, Master master, DataNode node) {
-        if (!node.link().connected()) {
-            return node.helloAccepted(NEVER);
+    private static MonitoredServer sendHello(StepContext t, Master master, MonitoredServer server) {
+        if (!server.link().connected()) {
+            return server.helloAccepted(NEVER);
         }
-        t.act(new Effect.PublishHello(master.linkTo(node.address()), hello(t, master)));
-        return node.helloAccepted(NEVER).helloAsked(t.now());
+        t.act(new Effect.PublishHello(master.linkTo(server.address()), hello(t, master)));
+        return server.helloAccepted(NEVER).helloAsked(t.now());
     }
 
     private static Master sendHello(StepContext t, Master master, KnownSentinel sentinel) {
@@ -282,25 +283,25 @@ final class Probing {
         switch (event.link()) {
             case LinkId.ToNode id -> {
                 Master master = t.master(id.master());
-                DataNode node = master == null ? null : master.nodeAt(id.address());
-                if (master != null && node != null) {
-                    Link link = node.link().with(event.channel(), ConnectionState.OPEN, t.now());
+                MonitoredServer server = master == null ? null : master.nodeAt(id.address());
+                if (master != null && server != null) {
+                    Link link = server.link().with(event.channel(), ConnectionState.OPEN, t.now());
                     if (event.channel() == Channel.COMMAND) {
                         // Query the role on every new connection. For a master that is down, send INFO before PING, so
                         // that its role is known before the PING reply clears SDOWN.
-                        boolean infoFirst = StepContext.unchanged(node, master.node())
-                                && node.health().down();
+                        boolean infoFirst = StepContext.unchanged(server, master.node())
+                                && server.health().down();
                         if (!infoFirst) {
                             t.act(new Effect.SendPing(id));
                         }
-                        node = askInfo(t, master, node.with(link.pinged(t.now())));
+                        server = askInfo(t, master, server.with(link.pinged(t.now())));
                         if (infoFirst) {
                             t.act(new Effect.SendPing(id));
                         }
                     } else {
-                        node = node.with(link);
+                        server = server.with(link);
                     }
-                    t.put(master.withNode(node));
+                    t.put(master.withNode(server));
                 }
             }
             case LinkId.ToPeer id -> {
@@ -319,12 +320,12 @@ final class Probing {
         switch (event.link()) {
             case LinkId.ToNode id -> {
                 Master master = t.master(id.master());
-                DataNode node = master == null ? null : master.nodeAt(id.address());
-                if (master != null && node != null) {
+                MonitoredServer server = master == null ? null : master.nodeAt(id.address());
+                if (master != null && server != null) {
                     Replica replica = master.replicas().get(id.address());
-                    reportLost(t, event, node.link(), replica == null ? t.name(master) : t.name(master, replica));
-                    Link link = node.link().with(event.channel(), ConnectionState.CLOSED, t.now());
-                    t.put(master.withNode(node.with(event.refused() ? link.refusedAt(t.now()) : link)));
+                    reportLost(t, event, server.link(), replica == null ? t.name(master) : t.name(master, replica));
+                    Link link = server.link().with(event.channel(), ConnectionState.CLOSED, t.now());
+                    t.put(master.withNode(server.with(event.refused() ? link.refusedAt(t.now()) : link)));
                 }
             }
             case LinkId.ToPeer id -> {
@@ -342,14 +343,14 @@ final class Probing {
     static void memberLeft(StepContext t, Event.MemberLeft event) {
         for (int i = 0; i < t.state.masters().size(); i++) {
             Master master = t.state.masters().at(i);
-            DataNode node = master.nodeAt(event.address());
-            if (node != null) {
-                Link link = node.link().gone(t.now());
+            MonitoredServer server = master.nodeAt(event.address());
+            if (server != null) {
+                Link link = server.link().gone(t.now());
                 if (link.connected()) {
-                    t.act(new Effect.SendPing(master.linkTo(node.address())));
+                    t.act(new Effect.SendPing(master.linkTo(server.address())));
                     link = link.pinged(t.now());
                 }
-                t.put(master.withNode(node.with(link)));
+                t.put(master.withNode(server.with(link)));
             }
         }
     }
@@ -365,19 +366,19 @@ final class Probing {
         switch (event.link()) {
             case LinkId.ToNode id -> {
                 Master master = t.master(id.master());
-                DataNode node = master == null ? null : master.nodeAt(id.address());
-                if (master != null && node != null) {
+                MonitoredServer server = master == null ? null : master.nodeAt(id.address());
+                if (master != null && server != null) {
                     if (event.answer() == Event.Pong.PONG
-                            && StepContext.unchanged(node, master.node())
+                            && StepContext.unchanged(server, master.node())
                             && master.rebootSinceMs() != NEVER) {
                         master = master.rebooting(NEVER);
                     }
-                    node = node.with(node.link().answered(event.answer(), t.now()));
-                    if (event.answer() == Event.Pong.BUSY && node.health().down() && !node.scriptKillSent()) {
+                    server = server.with(server.link().answered(event.answer(), t.now()));
+                    if (event.answer() == Event.Pong.BUSY && server.health().down() && !server.scriptKillSent()) {
                         t.act(new Effect.ScriptKill(id));
-                        node = node.scriptKilled(true);
+                        server = server.scriptKilled(true);
                     }
-                    t.put(master.withNode(node));
+                    t.put(master.withNode(server));
                 }
             }
             case LinkId.ToPeer id -> {
@@ -396,9 +397,9 @@ final class Probing {
         }
         switch (event.link()) {
             case LinkId.ToNode id -> {
-                DataNode node = master.nodeAt(id.address());
-                if (node != null) {
-                    t.put(master.withNode(node.helloAccepted(t.now())));
+                MonitoredServer server = master.nodeAt(id.address());
+                if (server != null) {
+                    t.put(master.withNode(server.helloAccepted(t.now())));
                 }
             }
             case LinkId.ToPeer id -> {
@@ -410,23 +411,23 @@ final class Probing {
         }
     }
 
-    static void heard(StepContext t, LinkId.ToNode id) {
+    static void messageReceived(StepContext t, LinkId.ToNode id) {
         Master master = t.master(id.master());
-        DataNode node = master == null ? null : master.nodeAt(id.address());
-        if (master != null && node != null) {
-            t.put(master.withNode(node.with(node.link().heard(t.now()))));
+        MonitoredServer server = master == null ? null : master.nodeAt(id.address());
+        if (master != null && server != null) {
+            t.put(master.withNode(server.with(server.link().withPubSubMessage(t.now()))));
         }
     }
 
     /**
      * Handles a Pub/Sub message other than a hello by sending INFO. Vedette servers publish one on each role change.
      */
-    static void heardOther(StepContext t, LinkId.ToNode id) {
-        heard(t, id);
+    static void otherMessageReceived(StepContext t, LinkId.ToNode id) {
+        messageReceived(t, id);
         Master master = t.master(id.master());
-        DataNode node = master == null ? null : master.nodeAt(id.address());
-        if (master != null && node != null && t.at.since(node.infoAskedMs()) > 0) {
-            t.put(master.withNode(askInfo(t, master, node)));
+        MonitoredServer server = master == null ? null : master.nodeAt(id.address());
+        if (master != null && server != null && t.at.since(server.infoAskedMs()) > 0) {
+            t.put(master.withNode(askInfo(t, master, server)));
         }
     }
 }

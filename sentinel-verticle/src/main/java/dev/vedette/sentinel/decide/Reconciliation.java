@@ -5,19 +5,19 @@ import static dev.vedette.sentinel.decide.Moment.NEVER;
 import dev.vedette.sentinel.decide.Info.Role;
 
 /**
- * Reconfigures nodes that contradict this sentinel's configuration: a replica that reports role:master, or one that
+ * Reconfigures servers that contradict this sentinel's configuration: a replica that reports role:master, or one that
  * follows the wrong master.
  *
  * <p>Redis always waits first (8 s, or the failover-timeout), because a newer configuration may still arrive. This
  * sentinel skips the wait for the master that the current configuration replaced, if recent hellos from a majority of
  * sentinels show no newer epoch.
  *
- * <p>All sentinels see the mismatch at the same time, and each SLAVEOF transaction disconnects the node's clients. The
+ * <p>All sentinels see the mismatch at the same time, and each SLAVEOF transaction disconnects the server's clients. The
  * sentinels therefore act in staggered order, so that usually only the first sends the command.
  */
 final class Reconciliation {
 
-    /** The minimum interval between two SLAVEOF commands to the same node. */
+    /** The minimum interval between two SLAVEOF commands to the same server. */
     private static final long REPEAT_MS = 1000;
 
     private Reconciliation() {}
@@ -36,10 +36,10 @@ final class Reconciliation {
      * Returns true if the last INFO reply arrived on the current connection. Another sentinel's SLAVEOF transaction
      * closes the connection, so a reply from an earlier connection may be stale.
      */
-    private static boolean isInfoCurrent(DataNode node) {
-        return node.link().connected()
-                && node.infoMs() != NEVER
-                && node.infoMs() > node.link().commandSinceMs();
+    private static boolean isInfoCurrent(MonitoredServer server) {
+        return server.link().connected()
+                && server.infoMs() != NEVER
+                && server.infoMs() > server.link().commandSinceMs();
     }
 
     static Master replica(StepContext t, Master master, Replica replica) {
@@ -58,7 +58,7 @@ final class Reconciliation {
         };
     }
 
-    /** Repoints a node that does not obey the map. The Raft leader need not wait for a newer configuration. */
+    /** Repoints a server that does not obey the map. The Raft leader need not wait for a newer configuration. */
     private static Master unlisted(StepContext t, Master master, Replica replica) {
         if (master.failover().inProgress()) {
             return master;
@@ -109,7 +109,7 @@ final class Reconciliation {
         if (replica.node().isSameServer(master.node())) {
             return Discovery.forget(t, master, replica);
         }
-        HandOverSteps.abortIfStuck(t, master, replica.node());
+        HandoverSteps.abortIfStuck(t, master, replica.node());
         t.slaveOf(master, replica.address(), master.node().address());
         t.note(type, master, replica);
         return master.with(

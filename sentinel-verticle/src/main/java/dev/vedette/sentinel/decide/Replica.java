@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica of a monitored master.
  *
- * @param node the node's connection and health state
+ * @param node the server's connection and health state
  * @param reported the replication fields from its last INFO reply
  * @param lastSync when it last had the group's data
  * @param reconf its reconfiguration state in the current failover
@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param roleOrderMs when SLAVEOF was last sent to it outside a failover, or NEVER
  */
 public record Replica(
-        DataNode node, Reported reported, LastSync lastSync, Reconf reconf, long reconfSinceMs, long roleOrderMs) {
+        MonitoredServer node,
+        Reported reported,
+        LastSync lastSync,
+        Reconf reconf,
+        long reconfSinceMs,
+        long roleOrderMs) {
 
     /**
      * The replication fields from a replica's last INFO reply.
@@ -62,7 +67,7 @@ public record Replica(
 
     static Replica created(Address address, long nowMs) {
         return new Replica(
-                DataNode.created(address, Info.Role.REPLICA, nowMs),
+                MonitoredServer.created(address, Info.Role.REPLICA, nowMs),
                 new Reported(null, nowMs, false, 0, 100, 0, true),
                 LastSync.UNKNOWN,
                 Reconf.NONE,
@@ -75,7 +80,7 @@ public record Replica(
         return node.address();
     }
 
-    Replica with(DataNode newNode) {
+    Replica with(MonitoredServer newNode) {
         return new Replica(newNode, reported, lastSync, reconf, reconfSinceMs, roleOrderMs);
     }
 

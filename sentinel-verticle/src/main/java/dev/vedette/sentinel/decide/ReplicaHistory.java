@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a replica's data may replace the master's, which a returning master discards in a full sync.
  *
  * <p>As in Redis, a replica is outdated if it lost its link ten down-after periods before the master went down. Redis
- * accepts any node that reports no link-down time, as after a restart. Here, {@link LastSync} supplies that time, and
- * the node must also have the group's replication history.
+ * accepts any server that reports no link-down time, as after a restart. Here, {@link LastSync} supplies that time, and
+ * the server must also have the group's replication history.
  */
 final class ReplicaHistory {
 
@@ -28,7 +28,7 @@ final class ReplicaHistory {
                 && replica.node().role() == Role.MASTER
                 && Objects.equals(before.node().runId(), replica.node().runId());
         if (promoted && master.node().health().down()) {
-            // An operator or another sentinel has chosen this node's data.
+            // An operator or another sentinel has chosen this server's data.
             return replica.with(new LastSync(replid, t.now(), false));
         }
         boolean related = isRelated(master, replica) || hasSyncedWithMaster(t, master, replica);
@@ -91,10 +91,10 @@ final class ReplicaHistory {
     }
 
     /** An unresponsive server may still run, so only a closed port counts. */
-    private static boolean hasLostItsData(DataNode node) {
-        return node.persistence().diskless()
-                && !node.link().connected()
-                && node.link().refused();
+    private static boolean hasLostItsData(MonitoredServer server) {
+        return server.persistence().diskless()
+                && !server.link().connected()
+                && server.link().refused();
     }
 
     static boolean isOutdated(StepContext t, Master master, Replica replica) {
@@ -110,7 +110,7 @@ final class ReplicaHistory {
                 && t.at.since(replica.lastSync().atMs()) > limitMs;
     }
 
-    /** Returns true if the node started empty, or discarded its data for a full sync that did not finish. */
+    /** Returns true if the server started empty, or discarded its data for a full sync that did not finish. */
     private static boolean isBlank(Master master, Replica replica) {
         DatasetSummary its = replica.node().contents();
         if (its.keys() != 0 || isLinked(replica)) {
@@ -164,7 +164,7 @@ final class ReplicaHistory {
         return replica.node().role() == Role.REPLICA && replica.reported().linkDownMs() >= 0;
     }
 
-    /** A node without a replication history reports offset 0 or 1. */
+    /** A server without a replication history reports offset 0 or 1. */
     private static boolean hasNoOffset(Replica replica) {
         return replica.reported().offset() <= 1;
     }

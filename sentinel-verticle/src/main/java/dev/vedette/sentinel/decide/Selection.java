@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 final class Selection {
 
     /** How long the master must report role:slave before the change is treated as a completed FAILOVER. */
-    static final long HAND_OVER_SETTLED_MS = 300;
+    static final long HANDOVER_SETTLED_MS = 300;
 
     private Selection() {}
 
     /** Returns true if the replica can be promoted, ignoring the age of its last INFO reply. */
     private static boolean eligible(StepContext t, Master master, Replica replica) {
-        DataNode node = replica.node();
-        return !node.health().down()
-                && node.link().connected()
-                && t.at.since(node.link().availableMs()) <= 5 * t.rules.ms(Timer.PING_PERIOD)
+        MonitoredServer server = replica.node();
+        return !server.health().down()
+                && server.link().connected()
+                && t.at.since(server.link().availableMs()) <= 5 * t.rules.ms(Timer.PING_PERIOD)
                 && FailoverViability.reasonAgainst(t, master, replica) == null;
     }
 
@@ -39,16 +39,16 @@ final class Selection {
 
     /**
      * Returns the replica that became master through a FAILOVER command issued without Sentinel: the old master is now
-     * a live replica, and this node is the only master and its successor. Returns null if there is no such replica, or if the role change
+     * a live replica, and this server is the only master and its successor. Returns null if there is no such replica, or if the role change
      * is so recent that another sentinel may still announce it as its own failover.
      */
     static @Nullable Replica handedOverTo(StepContext t, Master master) {
-        DataNode node = master.node();
+        MonitoredServer server = master.node();
         if (master.quorum() != null
-                || node.role() != Info.Role.REPLICA
-                || node.health().down()
-                || !node.link().connected()
-                || t.at.since(node.roleSinceMs()) < HAND_OVER_SETTLED_MS) {
+                || server.role() != Info.Role.REPLICA
+                || server.health().down()
+                || !server.link().connected()
+                || t.at.since(server.roleSinceMs()) < HANDOVER_SETTLED_MS) {
             return null;
         }
         Replica only = null;
@@ -60,11 +60,11 @@ final class Selection {
                 only = replica;
             }
         }
-        return only != null && succeeds(only.node(), node) ? only : null;
+        return only != null && succeeds(only.node(), server) ? only : null;
     }
 
     /** A deposed master may return while the current one is still switching to another replica. It lacks the current one's writes. */
-    private static boolean succeeds(DataNode candidate, DataNode former) {
+    private static boolean succeeds(MonitoredServer candidate, MonitoredServer former) {
         Info info = former.info();
         DatasetSummary written = former.contents();
         return (info != null && candidate.address().equals(info.master()))
@@ -95,7 +95,7 @@ final class Selection {
         return t.at.since(replica.node().infoMs()) <= infoAgeMs;
     }
 
-    /** Returns how much of the master's stream the node has. The writes that it accepted as a master do not count. */
+    /** Returns how much of the master's stream the server has. The writes that it accepted as a master do not count. */
     private static long offset(Master master, Replica replica) {
         if (replica.node().role() == Info.Role.REPLICA) {
             return replica.reported().offset();

@@ -44,13 +44,13 @@ public final class Sentinel {
                 Hellos.hello(t, e);
                 reevaluate(t, e.hello().master());
             }
-            case Event.PubsubHeard e -> Probing.heardOther(t, e.link());
+            case Event.PubsubHeard e -> Probing.otherMessageReceived(t, e.link());
             case Event.MasterDownAnswered e -> {
                 FailureDetection.answered(t, e);
                 reevaluate(t, e.master());
             }
-            case Event.HandOverRefused e -> {
-                HandOverSteps.refused(t, e);
+            case Event.HandoverRefused e -> {
+                HandoverSteps.refused(t, e);
                 reevaluate(t, e.link().master());
             }
             case Event.WritesPaused e -> {

@@ -4,7 +4,7 @@ import static dev.vedette.sentinel.decide.Moment.NEVER;
 
 /**
  * Changes a master's address, at the end of this sentinel's failover or when a newer configuration arrives. The other
- * nodes become replicas of the new master, and down states and votes are reset.
+ * servers become replicas of the new master, and down states and votes are reset.
  *
  * <p>Unlike in Redis, working connections stay open, so the new master is monitored without a gap.
  */
@@ -40,7 +40,8 @@ final class Switch {
         Master master = Master.created(
                         before.name(),
                         before.settings(),
-                        DataNode.created(address, Info.Role.MASTER, t.now()).with(link),
+                        MonitoredServer.created(address, Info.Role.MASTER, t.now())
+                                .with(link),
                         configEpoch,
                         new Vote(null, before.vote().epoch()))
                 .with(sentinels)
@@ -69,11 +70,11 @@ final class Switch {
         return Probing.askReplicas(t, master);
     }
 
-    /** Reconnects to a node that was down, because TCP's back-off can outlast a partition by more than down-after. */
-    private static Link linkToSuccessor(StepContext t, Master master, DataNode node) {
-        Link link = node.link();
-        if (node.health().down()) {
-            link = Probing.closeBoth(t, link, master.linkTo(node.address()));
+    /** Reconnects to a server that was down, because TCP's back-off can outlast a partition by more than down-after. */
+    private static Link linkToSuccessor(StepContext t, Master master, MonitoredServer server) {
+        Link link = server.link();
+        if (server.health().down()) {
+            link = Probing.closeBoth(t, link, master.linkTo(server.address()));
         }
         return link.resetFailureTimers(t.now());
     }
@@ -109,19 +110,22 @@ final class Switch {
                 || other.sameName(mine)) { // Same host name with a new IP: not a master switch.
             return master;
         }
+        long recentMs = 3 * t.rules.ms(Timer.PUBLISH_PERIOD);
         int forMine = 1;
         int forOther = 0;
         for (KnownSentinel sentinel : master.sentinels()) {
-            if (sentinel.heardConfigEpoch() == master.configEpoch()
-                    && t.at.since(sentinel.heardMs()) <= 3 * t.rules.ms(Timer.PUBLISH_PERIOD)) {
+            if (sentinel.heardConfigEpoch() == master.configEpoch() && t.at.since(sentinel.heardMs()) <= recentMs) {
                 forMine += mine.equals(sentinel.heardAddress()) ? 1 : 0;
                 forOther += other.equals(sentinel.heardAddress()) ? 1 : 0;
             }
         }
-        boolean heardEnough = forMine + forOther >= master.majority();
+        boolean knowsEnough = forMine + forOther >= master.majority();
+        // Hellos wait for slow disks, so sentinels could follow each other's outdated choices in a circle. Right after
+        // a switch, only the higher address can therefore win.
+        boolean settled = t.at.since(master.node().roleSinceMs()) > recentMs;
         boolean yields =
-                forOther > forMine || (forOther == forMine && other.toString().compareTo(mine.toString()) > 0);
-        if (!heardEnough || !yields) {
+                other.toString().compareTo(mine.toString()) > 0 ? forOther >= forMine : forOther > forMine && settled;
+        if (!knowsEnough || !yields) {
             return master;
         }
         t.report(Effect.Level.WARNING, "+config-update-from", master, from);

@@ -5,7 +5,7 @@ package dev.vedette.sentinel.decide;
  * instances were responsive, so the pause is excluded from their down-after timers.
  *
  * <p>A long pause also triggers TILT mode, as in Redis: the sentinel monitors, replies and votes, but marks no instance
- * as down and reconfigures no node. Redis stays in TILT for 30 s because it does not correct its timers. Here one
+ * as down and reconfigures no server. Redis stays in TILT for 30 s because it does not correct its timers. Here one
  * second is enough to probe every instance again, so a master that fails right after the pause is replaced in the usual
  * time.
  *
@@ -53,8 +53,8 @@ final class Tilt {
         }
     }
 
-    private static DataNode excludePause(StepContext t, DataNode node, long gapMs) {
-        return node.with(node.link().excludePause(gapMs, t.now()));
+    private static MonitoredServer excludePause(StepContext t, MonitoredServer server, long gapMs) {
+        return server.with(server.link().excludePause(gapMs, t.now()));
     }
 
     static void leaveIfOver(StepContext t) {

@@ -22,7 +22,7 @@
  *   <tr><td>{@code Election}</td><td>leader election</td></tr>
  *   <tr><td>{@code QuorumFailover}</td><td>replaces elections and the adoption of hellos in quorum mode</td></tr>
  *   <tr><td>{@code FailoverSteps}</td><td>the failover transitions in the table below</td></tr>
- *   <tr><td>{@code HandOverSteps}</td><td>the master's part in a planned failover</td></tr>
+ *   <tr><td>{@code HandoverSteps}</td><td>the master's part in a planned failover</td></tr>
  *   <tr><td>{@code PausedPromotion}</td><td>a planned failover to a replica that FAILOVER cannot reach</td></tr>
  *   <tr><td>{@code ReplicaHistory}</td><td>whether a replica's data may replace the master's</td></tr>
  *   <tr><td>{@code FailoverViability}</td><td>whether a failover would help</td></tr>

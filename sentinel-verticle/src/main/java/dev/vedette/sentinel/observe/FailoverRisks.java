@@ -1,9 +1,9 @@
 package dev.vedette.sentinel.observe;
 
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
@@ -36,7 +36,7 @@ public final class FailoverRisks {
         }
     }
 
-    /** A finding about a node. The subject names the denied commands, or the node that refuses the login. */
+    /** A finding about a server. The subject names the denied commands, or the server that refuses the login. */
     private record Risk(String master, Kind kind, String node, String subject) {
         String infoLine() {
             return "name=" + master + ",kind=" + kind.name().toLowerCase(Locale.ROOT) + ",node=" + node + ",subject="
@@ -89,7 +89,7 @@ public final class FailoverRisks {
         Future.join(checks).onComplete(_ -> finished(found));
     }
 
-    private Future<?> check(Rules rules, Master master, DataNode node, DataNode target, Set<Risk> found) {
+    private Future<?> check(Rules rules, Master master, MonitoredServer node, MonitoredServer target, Set<Risk> found) {
         String name = shown(rules, node.address());
         String targetName = shown(rules, target.address());
         Risk noConfig = new Risk(master.name(), Kind.UNCHECKED, name, "CONFIG GET");
@@ -115,8 +115,8 @@ public final class FailoverRisks {
                 }));
     }
 
-    /** A minimal ACL is no fault, and each refusal counts in the node's ACL LOG. So it is tried once per monitoring connection. */
-    private boolean isSettled(Risk unchecked, DataNode node) {
+    /** A minimal ACL is no fault, and each refusal counts in the server's ACL LOG. So it is tried once per monitoring connection. */
+    private boolean isSettled(Risk unchecked, MonitoredServer node) {
         return current.contains(unchecked) && node.link().commandSinceMs() < checkedMs;
     }
 
@@ -133,7 +133,7 @@ public final class FailoverRisks {
         running = false;
     }
 
-    private static boolean isUp(DataNode node) {
+    private static boolean isUp(MonitoredServer node) {
         return node.link().connected() && !node.health().down();
     }
 

@@ -7,10 +7,10 @@ import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.QuorumView;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.topology.ClusterMap;
@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the map and the nodes' reports into the state machine's addresses and {@link QuorumView}. */
+/** Translates the map and the servers' reports into the state machine's addresses and {@link QuorumView}. */
 final class GroupViews {
     private static final long LOOKUP_PERIOD_MS = 5000;
 
@@ -61,9 +61,9 @@ final class GroupViews {
         return lastMaster;
     }
 
-    /** Returns the controller's name for a node. */
-    static String text(Address node) {
-        return node.host() + ":" + node.port();
+    /** Returns the controller's name for a server. */
+    static String text(Address server) {
+        return server.host() + ":" + server.port();
     }
 
     static boolean matches(Address known, HostPort other) {
@@ -78,20 +78,20 @@ final class GroupViews {
     }
 
     @Nullable
-    Address monitored(HostPort node) {
+    Address monitored(HostPort server) {
         return monitored().stream()
-                .filter(known -> matches(known, node))
+                .filter(known -> matches(known, server))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Returns the address at which the controller polls a node, however the given one is spelled. */
-    String polled(Address node) {
-        DataNode known = master().nodeAt(node);
-        return text(known == null ? node : known.address());
+    /** Returns the address at which the controller polls a server, however the given one is spelled. */
+    String polled(Address server) {
+        MonitoredServer known = master().nodeAt(server);
+        return text(known == null ? server : known.address());
     }
 
-    /** Returns the address of a node in the map, or null while its host name is being resolved. */
+    /** Returns the address of a server in the map, or null while its host name is being resolved. */
     @Nullable
     Address locate(Endpoint endpoint) {
         HostPort target = new HostPort(endpoint.host(), endpoint.portFor(environment.encryption() != null));
@@ -106,7 +106,7 @@ final class GroupViews {
         return resolved.get(target);
     }
 
-    /** Suspends classic failover at once if a node's INFO names a group, before any report has arrived. */
+    /** Suspends classic failover at once if a server's INFO names a group, before any report has arrived. */
     void hint(String clusterId) {
         mode.activate();
         if (mode.maps().isCurrent(clusterId)) {
@@ -132,7 +132,7 @@ final class GroupViews {
 
     /** Returns true if a group exists or is being founded, so that a classic failover could conflict with it. */
     private boolean expectsGroup(KnownMaps maps) {
-        DataNode master = master().node();
+        MonitoredServer master = master().node();
         NodeReport own = report(master.address());
         if (own != null) {
             masterAwaitsGroup = own.wantedQuorum().enabled() && !own.serving() && master.role() == Info.Role.MASTER;
@@ -149,8 +149,8 @@ final class GroupViews {
         }
     }
 
-    private @Nullable NodeReport report(@Nullable Address node) {
-        return node == null ? null : controller.nodes.report(polled(node));
+    private @Nullable NodeReport report(@Nullable Address server) {
+        return server == null ? null : controller.nodes.report(polled(server));
     }
 
     private QuorumView of(ClusterMap map) {
@@ -158,7 +158,8 @@ final class GroupViews {
         Set<Address> listed = new LinkedHashSet<>();
         map.nodes()
                 .values()
-                .forEach(node -> Optional.ofNullable(locate(node.endpoint())).ifPresent(listed::add));
+                .forEach(
+                        server -> Optional.ofNullable(locate(server.endpoint())).ifPresent(listed::add));
         Map<String, Address> byStart = new HashMap<>();
         for (Address address : monitored()) {
             NodeReport report = report(address);
@@ -172,7 +173,7 @@ final class GroupViews {
                 .toList();
         Address leader = masterAddress(map);
         NodeReport report = report(leader);
-        // A node with a newer map than this sentinel's may be right not to match it.
+        // A server with a newer map than this sentinel's may be right not to match it.
         String fault = report == null || (report.belongsTo(map) && report.mapVersion() > map.version())
                 ? null
                 : rules.fault(
@@ -195,7 +196,7 @@ final class GroupViews {
                 report != null && report.fitness() != null);
     }
 
-    /** Keeps the configured address while it reaches the map's master, even if that node announces another one. */
+    /** Keeps the configured address while it reaches the map's master, even if that server announces another one. */
     private @Nullable Address masterAddress(ClusterMap map) {
         Shard shard = map.onlyShard();
         NodeReport report = report(master().currentAddress());

@@ -13,13 +13,13 @@ import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.control.RespTransport;
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.DatasetSummary;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.KnownSentinel;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.QuorumView;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.Rules;
@@ -42,7 +42,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     static final String FILE = "group.json";
     private static final String RAFT = "raft:";
 
-    /** The INFO period for the master, through which new replicas are discovered, until all known nodes are in sync. A master also announces each one. */
+    /** The INFO period for the master, through which new replicas are discovered, until all known servers are in sync. A master also announces each one. */
     private static final long DISCOVERY_MS = 500;
 
     final GroupMode mode;
@@ -68,11 +68,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
         mode = new GroupMode(
                 platform, member, transport, this, name, directory.resolve(FILE), System.currentTimeMillis());
         views = new GroupViews(environment, master, mode);
-        // A map without any monitored node belongs to a deployment that had this name before.
+        // A map without any monitored server belongs to a deployment that had this name before.
         ClusterMap live = mode.map();
         if (live != null
                 && live.nodes().values().stream()
-                        .map(node -> views.locate(node.endpoint()))
+                        .map(server -> views.locate(server.endpoint()))
                         .noneMatch(found -> found == null || master.nodeAt(found) != null)) {
             var _ = mode.forgetGroup();
         }
@@ -112,18 +112,18 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     }
 
     @Override
-    public List<List<String>> login(HostPort node) {
-        return environment.credentials().handshake(linkTo(node), "control");
+    public List<List<String>> login(HostPort server) {
+        return environment.credentials().handshake(linkTo(server), "control");
     }
 
     @Override
-    public String controlCommand(HostPort node, boolean hasLeader) {
-        return environment.credentials().name(linkTo(node), "CONTROL");
+    public String controlCommand(HostPort server, boolean hasLeader) {
+        return environment.credentials().name(linkTo(server), "CONTROL");
     }
 
-    private LinkId.ToNode linkTo(HostPort node) {
+    private LinkId.ToNode linkTo(HostPort server) {
         return views.master()
-                .linkTo(Objects.requireNonNullElse(views.monitored(node), Address.of(node.host(), node.port())));
+                .linkTo(Objects.requireNonNullElse(views.monitored(server), Address.of(server.host(), server.port())));
     }
 
     @Override
@@ -145,7 +145,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
                 replicas.add(GroupViews.text(replica.address()));
             }
         }
-        DataNode own = master.node();
+        MonitoredServer own = master.node();
         QuorumView view = master.quorum();
         return new Monitor.View(
                 state.myId(),
@@ -176,10 +176,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
 
     @Override
     public long keys(String address) {
-        DataNode node = views.master().nodeAt(linkTo(HostPort.parse(address)).address());
-        return node == null || node.contents().keys() == DatasetSummary.KEYS_UNKNOWN
+        MonitoredServer server =
+                views.master().nodeAt(linkTo(HostPort.parse(address)).address());
+        return server == null || server.contents().keys() == DatasetSummary.KEYS_UNKNOWN
                 ? -1
-                : node.contents().keys();
+                : server.contents().keys();
     }
 
     @Override

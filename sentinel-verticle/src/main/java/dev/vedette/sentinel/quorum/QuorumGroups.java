@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.quorum;
 
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.info.InfoFields;
@@ -38,7 +38,7 @@ public final class QuorumGroups {
     private static final LinkId ANY_PEER = new LinkId.ToPeer("");
     private static final int MAX_DIRECTORY_NAME = 200;
 
-    private record Bus(ClusterBus bus, Context context) {}
+    private record Bus(MemberBus bus, Context context) {}
 
     private final Environment environment;
     private final Map<String, QuorumGroup> groups = new HashMap<>();
@@ -64,7 +64,7 @@ public final class QuorumGroups {
     }
 
     /** Adds the clustered event bus as a carrier. */
-    public void useBus(ClusterBus clusterBus, Context busContext) {
+    public void useBus(MemberBus clusterBus, Context busContext) {
         bus = new Bus(clusterBus, busContext);
         connectBus();
     }

@@ -6,12 +6,12 @@ import dev.vedette.commands.ReplyValues;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.KnownSentinel;
 import dev.vedette.sentinel.decide.Link;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.Peer;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.wire.resp.Reply;
@@ -32,29 +32,29 @@ final class InstanceReplies {
 
     Reply master(Master monitored) {
         Master master = monitored.asAnnounced();
-        DataNode node = master.node();
+        MonitoredServer server = master.node();
         List<String> flags = new ArrayList<>();
-        addIf(flags, node.health().down(), "s_down");
+        addIf(flags, server.health().down(), "s_down");
         addIf(flags, master.down().down(), "o_down");
         flags.add("master");
-        addIf(flags, isDisconnected(node.link()), "disconnected");
+        addIf(flags, isDisconnected(server.link()), "disconnected");
         addIf(flags, master.failover().inProgress(), "failover_in_progress");
         addIf(flags, master.failover().inProgress() && master.failover().forced(), "force_failover");
-        addIf(flags, node.scriptKillSent(), "script_kill_sent");
-        ReplyValues.Fields fields = head(master.name(), node.address(), node.runId(), flags);
-        link(fields, new LinkId.ToNode(master.name(), node.address()), 1);
+        addIf(flags, server.scriptKillSent(), "script_kill_sent");
+        ReplyValues.Fields fields = head(master.name(), server.address(), server.runId(), flags);
+        link(fields, new LinkId.ToNode(master.name(), server.address()), 1);
         if (master.failover().inProgress()) {
             fields.put("failover-state", master.failover().state().word());
         }
-        pings(fields, node.link());
-        if (node.health().down()) {
-            fields.put("s-down-time", nowMs - node.health().downSinceMs());
+        pings(fields, server.link());
+        if (server.health().down()) {
+            fields.put("s-down-time", nowMs - server.health().downSinceMs());
         }
         if (master.down().down()) {
             fields.put("o-down-time", nowMs - master.down().downSinceMs());
         }
         fields.put("down-after-milliseconds", master.settings().downAfterMs());
-        reported(fields, node);
+        reported(fields, server);
         fields.put("config-epoch", master.configEpoch())
                 .put("num-slaves", master.replicas().size())
                 .put("num-other-sentinels", master.sentinels().size())
@@ -75,11 +75,11 @@ final class InstanceReplies {
     }
 
     Reply replica(Master master, Replica replica) {
-        DataNode node = replica.node();
+        MonitoredServer server = replica.node();
         List<String> flags = new ArrayList<>();
-        addIf(flags, node.health().down(), "s_down");
+        addIf(flags, server.health().down(), "s_down");
         flags.add("slave");
-        addIf(flags, isDisconnected(node.link()), "disconnected");
+        addIf(flags, isDisconnected(server.link()), "disconnected");
         switch (replica.reconf()) {
             case NONE -> {}
             case PROMOTED -> flags.add("promoted");
@@ -87,18 +87,18 @@ final class InstanceReplies {
             case IN_PROGRESS -> flags.add("reconf_inprog");
             case DONE -> flags.add("reconf_done");
         }
-        addIf(flags, node.scriptKillSent(), "script_kill_sent");
+        addIf(flags, server.scriptKillSent(), "script_kill_sent");
         String name = new HostPort(
-                        node.address().shown(access.rules()), node.address().port())
+                        server.address().shown(access.rules()), server.address().port())
                 .bracketed();
-        ReplyValues.Fields fields = head(name, node.address(), node.runId(), flags);
-        link(fields, new LinkId.ToNode(master.name(), node.address()), 1);
-        pings(fields, node.link());
-        if (node.health().down()) {
-            fields.put("s-down-time", nowMs - node.health().downSinceMs());
+        ReplyValues.Fields fields = head(name, server.address(), server.runId(), flags);
+        link(fields, new LinkId.ToNode(master.name(), server.address()), 1);
+        pings(fields, server.link());
+        if (server.health().down()) {
+            fields.put("s-down-time", nowMs - server.health().downSinceMs());
         }
         fields.put("down-after-milliseconds", master.settings().downAfterMs());
-        reported(fields, node);
+        reported(fields, server);
         Replica.Reported reported = replica.reported();
         @Nullable Address follows = reported.master();
         return fields.put("master-link-down-time", reported.linkDownMs())
@@ -156,10 +156,10 @@ final class InstanceReplies {
                 .put("last-ping-reply", since(link.pongMs()));
     }
 
-    private void reported(ReplyValues.Fields fields, DataNode node) {
-        fields.put("info-refresh", since(node.infoMs()))
-                .put("role-reported", node.role() == Info.Role.MASTER ? "master" : "slave")
-                .put("role-reported-time", since(node.roleSinceMs()));
+    private void reported(ReplyValues.Fields fields, MonitoredServer server) {
+        fields.put("info-refresh", since(server.infoMs()))
+                .put("role-reported", server.role() == Info.Role.MASTER ? "master" : "slave")
+                .put("role-reported-time", since(server.roleSinceMs()));
     }
 
     /** Returns the milliseconds since the timestamp, or 0 for NEVER. */

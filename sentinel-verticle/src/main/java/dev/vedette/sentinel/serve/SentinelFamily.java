@@ -5,11 +5,11 @@ import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Moment;
+import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.State;
 import dev.vedette.syntax.Glob;
@@ -199,10 +199,10 @@ final class SentinelFamily {
         call.answer(new Reply.Array(all));
     }
 
-    private Reply cached(String master, DataNode node) {
-        Optional<String> info = access.cachedInfo(new LinkId.ToNode(master, node.address()));
+    private Reply cached(String master, MonitoredServer server) {
+        Optional<String> info = access.cachedInfo(new LinkId.ToNode(master, server.address()));
         return Reply.Array.of(
-                new Reply.Int(node.infoMs() == Moment.NEVER ? 0 : access.nowMs() - node.infoMs()),
+                new Reply.Int(server.infoMs() == Moment.NEVER ? 0 : access.nowMs() - server.infoMs()),
                 info.<Reply>map(Reply.Bulk::of).orElse(ReplyValues.NULL));
     }
 

@@ -117,7 +117,7 @@ final class Invariants {
             lostData(sentinel, e.text().split(" ")[1]);
         } else if (effect instanceof Effect.SlaveOf e && e.master() == null) {
             promoted(sentinel, before, after, e.link().master(), e.link().address());
-        } else if (effect instanceof Effect.HandOver e) {
+        } else if (effect instanceof Effect.Handover e) {
             promoted(sentinel, before, after, e.link().master(), e.replica());
         } else if (effect instanceof Effect.PublishHello e) {
             said(sentinel, e.hello());
@@ -149,8 +149,8 @@ final class Invariants {
             return;
         }
         // After a planned failover, the new master gets a redundant promotion command, which may end the failover.
-        boolean told = (was.failover().handOver() == Failover.HandOver.ASKED
-                        || was.failover().handOver() == Failover.HandOver.PAUSED)
+        boolean told = (was.failover().handover() == Failover.Handover.ASKED
+                        || was.failover().handover() == Failover.Handover.PAUSED)
                 && replica.equals(was.failover().promoted())
                 && master.currentAddress().equals(replica);
         Failover failover = told ? was.failover() : master.failover();

@@ -26,18 +26,18 @@ class PlannedFailoverTest {
         return cluster;
     }
 
-    private void startSlowHandOver() {
+    private void startSlowHandover() {
         cluster.world.nodes.forEach(node -> node.lags = true);
         cluster.run(500);
         request(1).run(500);
     }
 
     private void refuse(String error, boolean offered) {
-        startSlowHandOver();
-        master.abortHandOver();
+        startSlowHandover();
+        master.abortHandover();
         master.handsOver = offered;
         cluster.sentinel(1)
-                .feed(at -> new Event.HandOverRefused(at, cluster.master(1).linkTo(master.address), error));
+                .feed(at -> new Event.HandoverRefused(at, cluster.master(1).linkTo(master.address), error));
         cluster.run(1000);
     }
 
@@ -60,7 +60,7 @@ class PlannedFailoverTest {
         master.pause();
         cluster.run(4000).assertMaster(master);
         cluster.run(cluster.master(1).settings().downAfterMs()).assertMaster(replica);
-        assertEquals(Failover.HandOver.NOT_ASKED, cluster.master(1).failover().handOver());
+        assertEquals(Failover.Handover.NOT_ASKED, cluster.master(1).failover().handover());
     }
 
     @ParameterizedTest
@@ -93,8 +93,8 @@ class PlannedFailoverTest {
     }
 
     @Test
-    void aSecondRequestJoinsTheRunningHandOver() {
-        startSlowHandOver();
+    void aSecondRequestJoinsTheRunningHandover() {
+        startSlowHandover();
         long written = master.offset;
         request(2).run(2500).assertMaster(master);
         replica.lags = false;
@@ -127,21 +127,21 @@ class PlannedFailoverTest {
     }
 
     @Test
-    void aMasterThatExitsDuringTheHandOverIsReplaced() {
-        startSlowHandOver();
+    void aMasterThatExitsDuringTheHandoverIsReplaced() {
+        startSlowHandover();
         master.crash();
         cluster.run(500).assertMaster(replica);
     }
 
     @Test
-    void aMasterThatFreezesDuringTheHandOverIsReplaced() {
-        startSlowHandOver();
+    void aMasterThatFreezesDuringTheHandoverIsReplaced() {
+        startSlowHandover();
         master.pause();
         cluster.run(3500).assertMaster(replica);
     }
 
     @Test
-    void aHandOverMayOutlastDownAfter() {
+    void aHandoverMayOutlastDownAfter() {
         Cluster quick = Cluster.of(3, 2, 1, 1000).start();
         quick.world.nodes.forEach(node -> node.lags = true);
         quick.run(500).sentinel(1).feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP));
@@ -203,7 +203,7 @@ class PlannedFailoverTest {
     /** A sentinel of Redis that has voted starts no failover for twice the failover-timeout. */
     @Test
     void anAbortedFailoverLeavesNoVoteAndDelaysNoElection() {
-        startSlowHandOver();
+        startSlowHandover();
         cluster.run(7000).assertMaster(master);
         assertEquals(0, cluster.master(2).vote().epoch());
         assertEquals(0, cluster.master(3).vote().epoch());
@@ -214,7 +214,7 @@ class PlannedFailoverTest {
 
     @Test
     void theOthersNameTheNewMasterIfTheLeaderCrashesDuringTheSwap() {
-        startSlowHandOver();
+        startSlowHandover();
         cluster.sentinel(1).crash();
         replica.lags = false;
         cluster.run(1500).assertMaster(replica);
@@ -229,15 +229,15 @@ class PlannedFailoverTest {
     }
 
     @Test
-    void anInterruptedHandOverKeepsItsTarget() {
-        startSlowHandOver();
+    void anInterruptedHandoverKeepsItsTarget() {
+        startSlowHandover();
         cluster.node(6381).offset = master.offset;
         master.crash();
         cluster.run(500).assertMaster(replica);
     }
 
     @Test
-    void aStuckHandOverBesideAnotherMasterSelectsOnlyOnce() {
+    void aStuckHandoverBesideAnotherMasterSelectsOnlyOnce() {
         master.vedette = false;
         master.wrongPassword = true;
         request(1).run(2000);

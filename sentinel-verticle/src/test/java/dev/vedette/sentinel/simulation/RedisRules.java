@@ -1,7 +1,6 @@
 package dev.vedette.sentinel.simulation;
 
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.DownState;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
@@ -10,6 +9,7 @@ import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.MasterRestart;
 import dev.vedette.sentinel.decide.Moment;
+import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Replica;
 import java.util.BitSet;
@@ -112,7 +112,7 @@ final class RedisRules {
 
     private void checkSelection(Master master) {
         Address promoted = master.failover().promoted();
-        DataNode selected = promoted == null ? null : master.nodeAt(promoted);
+        MonitoredServer selected = promoted == null ? null : master.nodeAt(promoted);
         Info chosen = selected == null ? null : selected.info();
         MasterRestart restart = master.restart();
         // After an empty restart of the master, Redis keeps none of the earlier writes.
@@ -165,7 +165,7 @@ final class RedisRules {
 
     /** A master that replies and offers FAILOVER must hand its writes over. */
     private void checkPlanned(Master master) {
-        DataNode old = master.node();
+        MonitoredServer old = master.node();
         boolean replies = old.link().connected()
                 && nowMs - old.link().availableMs() < 1000
                 && !old.health().down();
@@ -174,9 +174,9 @@ final class RedisRules {
                 && replies
                 && old.role() == Info.Role.MASTER
                 && node(old.address()).handsOver) {
-            boolean paused = master.failover().handOver() == Failover.HandOver.PAUSED;
+            boolean paused = master.failover().handover() == Failover.Handover.PAUSED;
             require(
-                    paused || master.failover().handOver() == Failover.HandOver.ASKED,
+                    paused || master.failover().handover() == Failover.Handover.ASKED,
                     "it bypassed a master that offers FAILOVER");
             if (paused) {
                 toKeep.put(node(Objects.requireNonNull(master.failover().promoted())), pausedWrites);

@@ -377,7 +377,7 @@ final class SimNode {
         return handover.isRunning() && !other.address.equals(master);
     }
 
-    void abortHandOver() {
+    void abortHandover() {
         handover.machine.abort("Failover manually aborted");
     }
 

@@ -332,8 +332,8 @@ final class SimSentinel {
                     reply(e.link(), m -> new Event.WritesPaused(m, e.link(), offset));
                 });
             case Effect.Unpause e -> atNode(e.link(), node -> node.pauseWrites(0));
-            case Effect.AbortHandOver e -> atNode(e.link(), SimNode::abortHandOver);
-            case Effect.HandOver e -> handOver(e);
+            case Effect.AbortHandover e -> atNode(e.link(), SimNode::abortHandover);
+            case Effect.Handover e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->
                 world.say(name(), "SCRIPT KILL to " + e.link().address());
@@ -501,13 +501,13 @@ final class SimSentinel {
         }
     }
 
-    private void handOver(Effect.HandOver e) {
+    private void handOver(Effect.Handover e) {
         SimNode node = world.nodeAt(e.link().address());
         if (node != null) {
             request(e.link(), () -> {
                 String refusal = node.handOver(e.replica(), e.timeoutMs());
                 if (refusal != null) {
-                    reply(e.link(), m -> new Event.HandOverRefused(m, e.link(), refusal));
+                    reply(e.link(), m -> new Event.HandoverRefused(m, e.link(), refusal));
                 }
             });
         }

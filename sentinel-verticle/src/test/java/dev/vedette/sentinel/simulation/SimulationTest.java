@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Queue;
@@ -9,6 +10,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs thousands of seeded scenarios. {@code -Dvedette.sim.seeds=100000} sets their number, and
@@ -52,6 +55,17 @@ class SimulationTest {
         assertMoreThan(seeds / 200, fullDisks, "masters replaced for a full disk");
         assertMoreThan(writes.sum() * 6 / 10, checkedWrites, "checked writes of " + writes);
         assertMoreThan(seeds * 20, checkedAcrossPromotions, "checked writes that had to survive a promotion");
+    }
+
+    /** Rare schedules that a short run does not reach. */
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "6126, a planned failover outlasts a failed save",
+        "6177, slow disks delay the hellos about two configurations of one epoch",
+        "8993, a master and its deposed predecessor return together"
+    })
+    void aRareLifeKeepsTheInvariants(long seed, String schedule) {
+        assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);
     }
 
     private static void assertMoreThan(long minimum, LongAdder count, String what) {

@@ -2,6 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.store.state.session.Session;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -39,4 +40,7 @@ public interface AccessControl {
 
     /** Returns whether {@link #scriptRefusal} would allow the command, without recording a denial in the ACL log. */
     boolean permits(Session session, Command command, Args args);
+
+    /** Returns whether the client's user may read a key with this command. It logs a denial, and may be used after the command. */
+    Predicate<byte[]> readAccess(Session session, Command command, Args args);
 }

@@ -11,11 +11,14 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.extension.DeferredReply;
 import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.OtherKeys;
+import dev.vedette.store.extension.Shards;
 import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.state.memory.MemoryHeadroom;
+import dev.vedette.store.state.session.BackgroundRead;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
@@ -23,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -234,6 +238,26 @@ public final class Call extends Request {
     @Override
     public double doubleDirective(String name) {
         return Double.parseDouble(instance.config.getString(name));
+    }
+
+    @Override
+    public boolean booleanDirective(String name) {
+        return instance.config.getBool(name);
+    }
+
+    @Override
+    public String textDirective(String name) {
+        return instance.config.getString(name);
+    }
+
+    @Override
+    public OtherKeys otherKeys() {
+        return new UnnamedKeys(this, dataset);
+    }
+
+    @Override
+    public @Nullable Shards shards() {
+        return dataset.extensions.shards();
     }
 
     public ServerStats stats() {
@@ -647,8 +671,14 @@ public final class Call extends Request {
     }
 
     @Override
+    public void repeatAfter(Value value, Supplier<?> read) {
+        session.setProgress(dataset.extensions.readInBackground(value, read));
+        session.postpone();
+    }
+
+    @Override
     public @Nullable Object progress() {
-        return session.progress();
+        return session.progress() instanceof BackgroundRead read ? read.result() : session.progress();
     }
 
     /** Blocks the client until the returned call is completed. */

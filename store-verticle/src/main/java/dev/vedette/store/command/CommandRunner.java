@@ -13,6 +13,7 @@ import dev.vedette.store.state.client.Tracking;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.BackgroundRead;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
@@ -229,6 +230,9 @@ public final class CommandRunner {
         if (session.replies().errors() - errorsCounted != errors) {
             recorder.failed(session, command);
             errorsCounted = session.replies().errors() - errors;
+        }
+        if (session.progress() instanceof BackgroundRead && session.isPostponed()) {
+            return; // The next run counts.
         }
         recorder.ran(session, command, args, nanos);
         if (depth == suspendedDepth) {

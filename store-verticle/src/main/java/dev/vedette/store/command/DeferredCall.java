@@ -3,7 +3,7 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.store.extension.DeferredReply;
 import dev.vedette.store.extension.ReplyWriter;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.Session;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;

@@ -9,6 +9,7 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.Eviction;
 import dev.vedette.store.state.memory.MemoryState;
 import dev.vedette.store.state.memory.TableLimits;
+import dev.vedette.store.state.session.BackgroundRead;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
@@ -143,6 +144,10 @@ public final class Dispatcher {
     /** Like the overload above, for a caller that already has the result of {@link CommandTable#find}. */
     public boolean dispatch(
             Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
+        if (session.progress() instanceof BackgroundRead read && !read.isDone()) {
+            session.postpone();
+            return false;
+        }
         long errors = session.replies().errors();
         long replyStart = watch == null ? -1 : session.replies().position();
         boolean done = session.options.has(Flag.SKIP_NEXT_REPLY)
@@ -195,8 +200,10 @@ public final class Dispatcher {
             return true;
         }
         Transaction transaction = session.transaction();
+        // EXEC is checked with the flags of its whole queue, because a transaction cannot be refused halfway.
         Transaction executed = command.has(CommandFlag.RUNS_QUEUE) ? transaction : null;
         long queuedFlags = executed == null ? 0 : executed.anyFlags();
+        // A deferred script is dispatched again from the start, so this precedes every check that has an effect.
         if (CommandFlag.RUNS_SCRIPTS.isIn(command.flagBits() | queuedFlags)
                 && session.connection().moveToTask()) {
             return false;
@@ -204,15 +211,18 @@ public final class Dispatcher {
         long flags = command.flagBits(args);
         long anyFlags = flags | queuedFlags;
         long commonFlags = executed == null ? flags : flags & executed.commonFlags();
+        // The clock is cached. A timeout that began at an earlier reading would end too soon.
         if (CommandFlag.BLOCKING.isIn(anyFlags)) {
             instance.clock.tick();
         }
+        // A client that mistakes this server for the master is disconnected, so that it looks the master up again.
         if (watch != null
                 && session.kind() == Session.Kind.NORMAL
                 && CommandChecks.dependsOnData(anyFlags)
                 && !watch.admits(session, CommandChecks.mayReplicate(anyFlags))) {
             return true;
         }
+        // Before admission, which would redirect the client to an owner that is about to change.
         if (admission.awaitsHandover(session, command, args, anyFlags)) {
             return false;
         }
@@ -221,9 +231,11 @@ public final class Dispatcher {
         if (!admission.admit(session, command, args, bytes, anyFlags, commonFlags)) {
             return true;
         }
+        // After admission, as in Redis: a refused command gets its error without waiting for a pause to end.
         if (admission.postpones(session, command, args, anyFlags)) {
             return false;
         }
+        // Queuing comes last, so that any refusal above makes EXEC discard the transaction.
         if (transaction != null && !command.has(CommandFlag.NOT_QUEUED)) {
             queue(session, transaction, command, args, flags);
             return true;
@@ -235,9 +247,11 @@ public final class Dispatcher {
         long dataOffset = dataset.keyOffsets.beforeCommand();
         long dirty = dataset.persistence.dirty();
         boolean checksWatches = executed != null && session.watched() != null;
+        // A replica appends its master's bytes, not their effects, so that equal offsets mean equal data.
         dataset.changes.setApplyingMaster(fromMaster);
         runner.execute(session, command, args, encoded, from, length, false);
         dataset.changes.setApplyingMaster(false);
+        // The master does not know these keys, so the replica must expire them itself.
         if (write && !fromMaster && dataset.replication.isReplica()) {
             replicaWrites.written(session, command, args);
         }
@@ -246,6 +260,8 @@ public final class Dispatcher {
         if (CommandChecks.mayReplicate(anyFlags)) {
             runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty() != dirty);
         }
+        // The effect selects the wait, not the command's flags. A write that changed nothing has still read data, and
+        // so has an EXEC that WATCH aborted.
         if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(anyFlags))) {
             if (dataset.changes.sequence() == sequence) {
                 quorumWaits.read(session, command, args, anyFlags);
@@ -253,6 +269,7 @@ public final class Dispatcher {
                 quorumWaits.wrote(session, command, args, dataOffset);
             }
         }
+        // The pops of clients that a master's command unblocks must follow that command in the AOF.
         dataset.changes.setDeferringLocal(fromMaster);
         blocked.afterCommand();
         dataset.changes.setDeferringLocal(false);
@@ -303,6 +320,9 @@ public final class Dispatcher {
 
     /** Removes all server state of a disconnected client. */
     public void forget(Session session) {
+        if (session.progress() instanceof BackgroundRead read) {
+            read.cancel();
+        }
         release(session);
         clients.registry.remove(session);
         memory.clients.forget(session);

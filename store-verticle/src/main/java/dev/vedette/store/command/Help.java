@@ -2,7 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.commands.SharedCommand;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Builds the HELP subcommand that every container command has, so that all of them reply in the same format. */

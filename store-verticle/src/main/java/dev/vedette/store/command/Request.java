@@ -4,7 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.store.extension.ModuleCall;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.Doubles;
 
 /**
@@ -22,6 +22,7 @@ abstract sealed class Request implements ModuleCall permits Call {
     }
 
     /** Returns the time of the current command batch, in Unix milliseconds. */
+    @Override
     public abstract long nowMillis();
 
     /** Returns the time for timeouts and statistics. Unlike {@link #nowMillis}, tests cannot advance it. */

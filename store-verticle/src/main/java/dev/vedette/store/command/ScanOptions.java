@@ -5,6 +5,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Value;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Glob;
+import dev.vedette.wire.resp.HashSlot;
 import java.util.Arrays;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ public final class ScanOptions {
     /** The kind of collection that is scanned, which determines the options beyond MATCH and COUNT. */
     public enum Target {
         KEYS,
+        CLUSTER_KEYS,
         SET,
         HASH,
         SORTED_SET
@@ -26,6 +28,7 @@ public final class ScanOptions {
 
     private boolean namesOnly;
     private int replies;
+    private int slot = -1;
     private long count = COUNT_DEFAULT;
     private byte @Nullable [] pattern;
     private @Nullable String type;
@@ -61,7 +64,9 @@ public final class ScanOptions {
                 }
             } else if (args.is(i, "match")) {
                 options.pattern = args.bytes(++i);
-            } else if (target == Target.KEYS && args.is(i, "type")) {
+            } else if (target == Target.CLUSTER_KEYS && options.slot < 0 && args.is(i, "slot")) {
+                options.slot = (int) call.integerArg(++i, 0, HashSlot.COUNT - 1, Errors.INVALID_SLOT);
+            } else if ((target == Target.KEYS || target == Target.CLUSTER_KEYS) && args.is(i, "type")) {
                 options.type = args.text(++i);
             } else {
                 call.fail(Errors.SYNTAX);
@@ -97,6 +102,11 @@ public final class ScanOptions {
     public boolean matches(byte[] array, int offset, int length) {
         byte[] glob = pattern;
         return glob == null || Glob.matches(glob, array, offset, length, false);
+    }
+
+    /** Returns the value of the SLOT option, or -1. */
+    public int slot() {
+        return slot;
     }
 
     /** Returns the value of the TYPE option, or null. */

@@ -41,6 +41,11 @@ public final class InstalledExtensions {
                 : installOnce(ServiceLoader.load(Extension.class, Extension.class.getClassLoader()));
     }
 
+    /** Returns the extensions that MODULE LIST, HELLO and INFO report. */
+    public static List<Extension> modules() {
+        return all().stream().filter(Extension::isModule).toList();
+    }
+
     /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh repeats these names. */
     public static boolean replace(String path) {
         Matcher file = Pattern.compile("(?:.*/)?(?:lib)?([^/]+)\\.(?:so|dylib)").matcher(path);

@@ -2,9 +2,9 @@ package dev.vedette.store.connection;
 
 import dev.vedette.store.state.gate.HeldReplies;
 import dev.vedette.store.state.memory.ClientMemory;
-import dev.vedette.store.state.session.OutputParts;
-import dev.vedette.store.state.session.Replies;
-import dev.vedette.store.state.session.ReplyStream;
+import dev.vedette.store.state.reply.OutputParts;
+import dev.vedette.store.state.reply.Replies;
+import dev.vedette.store.state.reply.ReplyStream;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.store.state.stats.Counter;

@@ -1,5 +1,6 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.machine.NativeHeap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledDirectByteBuf;
@@ -90,6 +91,7 @@ final class DirectBuffers {
 
         void free() {
             super.deallocate();
+            NativeHeap.freed(bufferBytes);
         }
     }
 }

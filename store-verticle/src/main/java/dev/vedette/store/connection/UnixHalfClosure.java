@@ -24,8 +24,13 @@ final class UnixHalfClosure extends RecvByteBufAllocator.DelegatingHandle
         this.sizes = sizes;
     }
 
-    /** Wraps the channel's allocator. Call before the first read. */
+    /** Wraps the channel's allocator, if its transport needs that. Call before the first read. */
     static void install(Channel channel) {
+        // The epoll transport honours the option, and must see the end: otherwise it removes the socket from its poller
+        // for good.
+        if (channel.getClass().getPackageName().equals("io.netty.channel.epoll")) {
+            return;
+        }
         RecvByteBufAllocator sizes = channel.config().getRecvByteBufAllocator();
         channel.config()
                 .setRecvByteBufAllocator(

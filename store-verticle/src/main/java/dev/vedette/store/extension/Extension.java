@@ -17,6 +17,11 @@ public interface Extension {
     /** Returns the version for MODULE LIST, HELLO and INFO. */
     int version();
 
+    /** Returns false if Redis builds this feature in, so that no module is listed for it. */
+    default boolean isModule() {
+        return true;
+    }
+
     /** Returns the data types. Called once, when the first server starts. */
     List<ModuleType<?>> types();
 

@@ -73,4 +73,7 @@ public interface ExtensionHost {
     /** Returns null outside cluster mode. */
     @Nullable
     Shards shards();
+
+    /** Returns the threads that this extension's queries share with those of the others. */
+    QueryThreads queryThreads();
 }

@@ -5,10 +5,11 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.Value;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One execution of an extension's command. It gives access only to the arguments, the keys that they name, and the reply.
+ * One execution of an extension's command. It gives access to the arguments, the keys and the reply.
  *
  * <p>A handler writes exactly one reply, and reports each change with {@link #modified}. A method that fails the call has
  * written the error reply. The call and the entries of its lookups are valid only until the handler returns.
@@ -116,7 +117,13 @@ public interface ModuleCall {
      */
     void repeatLater(Object progress);
 
-    /** Returns the argument of this command's last {@link #repeatLater}, or null in its first run. */
+    /**
+     * Like {@link #repeatLater}, for a long read of a value, which runs on the {@link QueryThreads} and sees the value as it is now. Its
+     * result is the {@link #progress} of the next run. By then, the key may have changed.
+     */
+    void repeatAfter(Value value, Supplier<?> read);
+
+    /** Returns the progress from this command's last {@link #repeatLater} or {@link #repeatAfter}, or null in its first run. */
     @Nullable
     Object progress();
 
@@ -149,4 +156,19 @@ public interface ModuleCall {
 
     /** Returns the current value of a directive that holds a decimal fraction. */
     double doubleDirective(String name);
+
+    /** Returns the current value of a yes/no directive. */
+    boolean booleanDirective(String name);
+
+    /** Returns the current value of a directive that holds a text or a choice. */
+    String textDirective(String name);
+
+    /** Returns the time against which keys expire, in Unix milliseconds. */
+    long nowMillis();
+
+    OtherKeys otherKeys();
+
+    /** Returns null outside cluster mode. */
+    @Nullable
+    Shards shards();
 }

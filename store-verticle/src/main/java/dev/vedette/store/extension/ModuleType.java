@@ -4,6 +4,7 @@ import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
+import dev.vedette.wire.rdb.RdbFormat;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,13 +21,31 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ModuleType<V extends Value> {
 
-    /** Returns the nine characters that TYPE reports. They equal {@link Value#typeName} of every value. */
+    /** Returns the name that TYPE reports, which has nine characters in a module value. It equals {@link Value#typeName} of every value. */
     String name();
 
     List<ModuleCommand> commands();
 
+    /** Returns the RDB type byte. A type that Redis builds in has its own, with {@linkplain ModuleReader plain fields} and no version. */
+    default int rdbType() {
+        return RdbFormat.TYPE_MODULE_2;
+    }
+
     /** Returns the encoding version that {@link #writeFields} produces. */
     int version();
+
+    /** Returns an older version if that holds the value, so that older servers can load it. */
+    default int version(V value) {
+        return version();
+    }
+
+    /** Returns a read-only view for the DUMP command, without references to other keys. Snapshots and migrations keep those. */
+    default V withoutReferences(V value) {
+        return value;
+    }
+
+    /** Lets a writable value update the keys that refer to it, before RENAME moves it. */
+    default void beforeRename(V value, byte[] newKey, OtherKeys keys) {}
 
     /** Writes the fields in the order that {@link #readFields} reads them. */
     void writeFields(V value, ModuleWriter out) throws IOException;

@@ -24,6 +24,12 @@ public interface ReplyWriter {
     /** Writes a 64-bit integer. */
     void integer(long value);
 
+    /** Writes an unsigned 64-bit integer. From 2^63, it is a big number in RESP3 and a bulk string in RESP2. */
+    void unsigned(long value);
+
+    /** Writes a missing aggregate: null in RESP3, a null array in RESP2. */
+    void nilArray();
+
     /** Writes a boolean: #t or #f in RESP3, 1 or 0 in RESP2. */
     void bool(boolean value);
 
@@ -74,4 +80,10 @@ public interface ReplyWriter {
 
     /** Writes a reply that was built as a value. This allocates, so it is not for hot paths. */
     void write(Reply reply);
+
+    /** Starts a set of {@code count} replies. It is an array in RESP2. */
+    void set(int count);
+
+    /** Returns whether replies are being discarded. Code that generates a long reply can then stop early. */
+    boolean isMuted();
 }

@@ -33,6 +33,14 @@ public interface Shards {
     /** Sends a command to a shard's master. A failure or a timeout gives an error reply. */
     void send(Shard shard, List<byte[]> command, long timeoutMillis, Consumer<Reply> reply);
 
+    /** Returns whether a request that got this error may succeed later, possibly on another master. */
+    static boolean isTemporary(String error) {
+        return error.matches("(?s)(TRYAGAIN|LOADING|BUSY|CLUSTERDOWN|MASTERDOWN|READONLY)( .*)?");
+    }
+
+    /** Runs a task between commands after a delay, for a retry. */
+    void after(long delayMillis, Runnable task);
+
     /**
      * The definitions in one version of the map. A flush of any master that has slots removes them all.
      *

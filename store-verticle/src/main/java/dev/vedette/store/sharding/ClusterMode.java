@@ -29,6 +29,7 @@ public final class ClusterMode {
     public final ClusterState state;
     public final MapChanges changes;
     public final SlotSteps steps;
+    public final HeldSlots heldSlots;
     public final MessageRelay relay;
     public final ControlAgent agent;
     public final ControlPlane controlPlane;
@@ -38,7 +39,6 @@ public final class ClusterMode {
     private final Dispatcher dispatcher;
     private final SlotJournal journal;
     private final LostSlots lostSlots;
-    private final HeldSlots heldSlots;
     private final Executor betweenCommands;
 
     /** The nodes that have recently left the map, each with the time at which it did. */

@@ -73,6 +73,11 @@ final class ClusterShards implements Shards {
     }
 
     @Override
+    public void after(long delayMillis, Runnable task) {
+        requests.after(delayMillis, task);
+    }
+
+    @Override
     public @Nullable Committed definitions() {
         ClusterMap map = state.layout().map();
         Set<String> followers = map.definitions().followers();

@@ -20,7 +20,7 @@ final class CommandKeys {
      *
      * @param first the first argument of the range, {@link #NONE} or {@link #MOVABLE}
      * @param last the last argument, or a negative index from the end
-     * @param channels whether the arguments are shard channels
+     * @param channels whether the arguments are not keys, but shard channels or the cursor of CLUSTERSCAN
      */
     record Shape(int first, int last, int step, boolean channels) {
 

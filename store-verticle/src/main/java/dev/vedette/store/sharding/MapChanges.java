@@ -7,7 +7,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.state.gate.OutputHold;
 import dev.vedette.store.state.gate.ReplyGate;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;

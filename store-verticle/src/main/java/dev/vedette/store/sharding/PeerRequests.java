@@ -70,6 +70,10 @@ final class PeerRequests {
         pool.dispatch();
     }
 
+    void after(long delayMillis, Runnable retry) {
+        instance.clock.after(delayMillis, () -> betweenCommands.execute(retry));
+    }
+
     /** Fails the requests to nodes that have failed, moved or left. Call after each change of the map. */
     void mapChanged() {
         Map.copyOf(pools).forEach((nodeId, pool) -> {

@@ -38,6 +38,9 @@ final class Router implements Routing {
     // The result of the latest call to route.
     private int slot;
     private boolean crossesSlots;
+    /** Whether the routed arguments are not keys, but channels or a cursor. */
+    private boolean noKeys;
+
     private boolean onlyChannels;
 
     Router(ClusterState state, CommandTable<Command> commands, Database database, HeldSlots heldSlots) {
@@ -113,6 +116,7 @@ final class Router implements Routing {
     private @Nullable String route(Session session, Command command, Args args, long flags) {
         slot = -1;
         crossesSlots = false;
+        noKeys = true;
         onlyChannels = true;
         forEachKey(session, command, args, addSlot);
         if (slot < 0) {
@@ -142,11 +146,11 @@ final class Router implements Routing {
             return null;
         }
         if (mayServe && layout.owns(slot)) {
-            return mark == null || onlyChannels ? null : whileMigrating(session, command, args, layout.peer(mark));
+            return mark == null || noKeys ? null : whileMigrating(session, command, args, layout.peer(mark));
         }
         boolean asking = session.options.isAsking() || command.has(CommandFlag.ASKING) || state.isClaimed(slot);
         if (mark != null && mark.importing() && asking && layout.isMaster()) {
-            return onlyChannels ? null : whileImporting(session, command, args);
+            return noKeys ? null : whileImporting(session, command, args);
         }
         return redirect("MOVED", session, slot, layout.map().masterOf(owner));
     }
@@ -188,7 +192,8 @@ final class Router implements Routing {
 
     private void forEachKey(Command command, Args args, ObjIntConsumer<Args> visitor) {
         CommandKeys.Shape shape = keys.shape(command);
-        onlyChannels &= shape.channels() || shape.first() == CommandKeys.NONE;
+        noKeys &= shape.channels() || shape.first() == CommandKeys.NONE;
+        onlyChannels &= shape.channels() ? command.has(CommandFlag.PUBSUB) : shape.first() == CommandKeys.NONE;
         if (!(shape.channels() && visitor instanceof Presence)) {
             keys.forEach(command, args, visitor);
         }

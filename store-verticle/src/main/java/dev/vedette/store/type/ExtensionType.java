@@ -4,6 +4,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.extension.ModuleType;
+import dev.vedette.store.extension.OtherKeys;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
@@ -28,7 +29,9 @@ record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V>
 
     @Override
     public void write(V value, RdbWriter out) throws IOException {
-        ModuleWriter fields = new ModuleWriter(out, name(), type.version());
+        ModuleWriter fields = type.rdbType() == RdbFormat.TYPE_MODULE_2
+                ? new ModuleWriter(out, name(), type.version(value))
+                : new ModuleWriter(out, type.rdbType());
         type.writeFields(value, fields);
         fields.end();
     }
@@ -38,9 +41,19 @@ record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V>
         return type.rewrite(key, value, out);
     }
 
+    @Override
+    public V withoutReferences(V value) {
+        return type.withoutReferences(value);
+    }
+
+    @Override
+    public void beforeRename(V value, byte[] newKey, OtherKeys keys) {
+        type.beforeRename(value, newKey, keys);
+    }
+
     /** Reads a value with this type's name; see {@link ModuleType#readFields}. */
     Value read(ModuleReader in, Consumer<Value> attach) throws IOException {
-        OpaqueLoader stored = new OpaqueLoader(name(), RdbFormat.TYPE_MODULE_2, attach);
+        OpaqueLoader stored = new OpaqueLoader(name(), in.rdbType(), attach);
         in.captureTo(stored, stored::drain);
         Value value = type.readFields(in, attach);
         if (value == null) {

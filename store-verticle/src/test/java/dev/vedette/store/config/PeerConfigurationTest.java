@@ -115,7 +115,7 @@ class PeerConfigurationTest {
     }
 
     @Test
-    void categoriesDifferOnlyAsTheManualSays() throws IOException {
+    void onlyTheCategoryOfTheArrayExtensionIsMissing() throws IOException {
         Set<String> missing = new TreeSet<>();
         for (String peer : PEERS) {
             recorded(peer, "acl-names.txt").stream()
@@ -123,7 +123,7 @@ class PeerConfigurationTest {
                     .forEach(missing::add);
         }
         texts(new MemoryServer().client().command("ACL", "CAT")).forEach(name -> missing.remove("@" + name));
-        assertEquals(listed("Missing from ACL CAT"), missing);
+        assertEquals(Set.of("@array"), missing);
     }
 
     /** A rule that either server accepts has that server's result. Otherwise it has Valkey's error. */

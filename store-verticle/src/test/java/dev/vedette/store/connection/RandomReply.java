@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.StringValue;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

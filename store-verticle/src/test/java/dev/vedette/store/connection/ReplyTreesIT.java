@@ -12,7 +12,7 @@ import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.state.session.OutputParts;
+import dev.vedette.store.state.reply.OutputParts;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.RecordingLog;

@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.MemoryClient;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.SlotMark;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.Reply;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +38,7 @@ class RoutingTest {
         expect("CLUSTER ADDSLOTSRANGE 0 8191", "OK");
         expect("GET a", "CLUSTERDOWN Hash slot not served");
         expect("GET b", DOWN);
+        expect("CLUSTERSCAN 0-{b}-0", DOWN);
         node.join("other", 7001, SlotSet.of(8192, 16383));
     }
 
@@ -88,6 +94,40 @@ class RoutingTest {
         expect("CLUSTER SLOT-STATS ORDERBY KEY-COUNT ASC LIMIT 1", "[[0 [key-count 0]]]");
         expect("CLUSTER SLOT-STATS SLOTSRANGE 8191 9000", "[[8191 [key-count 0]]]");
         expect("CLUSTER SLOT-STATS ORDERBY CPU-USEC", "ERR Unrecognized sort metric for ORDERBY.");
+    }
+
+    @Test
+    void aClusterScanVisitsOwnSlotsOnceAndThenLeadsToTheNextShard() {
+        List<String> keys = IntStream.range(0, 600)
+                .mapToObj(i -> (i % 2 == 0 ? "{b}" : "{c}") + i)
+                .sorted()
+                .toList();
+        keys.forEach(key -> expect("SET " + key + " 1", "OK"));
+        expect("CLUSTERSCAN 0", "MOVED 13907 10.0.0.2:7001");
+        List<String> found = new ArrayList<>();
+        String cursor = "0-{06S}-0";
+        for (Reply step = Objects.requireNonNull(client.command("CLUSTERSCAN", cursor));
+                !step.isError();
+                step = Objects.requireNonNull(client.command("CLUSTERSCAN", cursor))) {
+            cursor = String.valueOf(step.elements().getFirst().text());
+            step.elements().getLast().elements().forEach(key -> found.add(key.text()));
+        }
+        assertEquals(keys, found.stream().sorted().toList());
+        expect("CLUSTERSCAN " + cursor, "MOVED 8192 10.0.0.2:7001");
+        expect("CLUSTERSCAN other-{b}-99999 COUNT 999 SLOT 3300 MATCH {b}0 TYPE string", "[0 [{b}0]]");
+        expect("CLUSTERSCAN 0-{b}-0 SLOT 1", "ERR Cursor slot mismatch with SLOT argument");
+        expect("CLUSTERSCAN 0-{b}-x", "ERR Invalid cursor");
+    }
+
+    @Test
+    void flushingASlotIsPropagatedAsDeletions() {
+        expect("SET b 1", "OK");
+        expect("SET c 1", "OK");
+        node.server.takeChanges();
+        expect("CLUSTER FLUSHSLOT 3300 ASYNC", "OK");
+        assertEquals("*2\r\n$3\r\nDEL\r\n$1\r\nb\r\n", ByteText.of(node.server.takeChanges()));
+        expect("KEYS *", "[c]");
+        expect("CLUSTER FLUSHSLOT 16384", "ERR Invalid or out of range slot");
     }
 
     @Test

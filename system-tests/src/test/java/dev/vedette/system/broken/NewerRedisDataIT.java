@@ -1,7 +1,8 @@
 package dev.vedette.system.broken;
 
-import static dev.vedette.system.broken.RedisData.ARRAY;
 import static dev.vedette.system.broken.RedisData.GEOSHAPE;
+import static dev.vedette.system.broken.RedisData.GRAPH;
+import static dev.vedette.system.broken.RedisData.GRAPH_VALUE;
 import static dev.vedette.system.broken.RedisData.PHONETIC;
 import static dev.vedette.system.broken.RedisData.PLAIN;
 import static dev.vedette.system.broken.RedisData.USER;
@@ -24,9 +25,9 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
-import dev.vedette.tools.backup.CheckCommand;
-import dev.vedette.tools.backup.ConvertCommand;
-import dev.vedette.tools.shards.RestoreCommand;
+import dev.vedette.tools.check.CheckCommand;
+import dev.vedette.tools.convert.ConvertCommand;
+import dev.vedette.tools.transfer.RestoreCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class NewerRedisDataIT {
             indexRecord(index("shapes", GEOSHAPE), index("users", PHONETIC)) + USER;
     private static final String REFUSAL =
             "the search index \"shapes\" (The type GEOSHAPE of field `name` is not supported";
-    private static final String UNUSABLE = "no commands for keys of the type array, such as \"seats\"";
+    private static final String UNUSABLE = "no commands for keys of the type graphdata, such as \"seats\"";
 
     /** Leaves the index later, with the alias moved. */
     private static final String[] CHANGES = {
@@ -110,7 +111,7 @@ class NewerRedisDataIT {
     @Test
     void aReplicaFollowsTheIndexesAndKeepsItsDataIfOneIsUnsupported() throws IOException {
         Node replica = servers.start(Maker.VEDETTE, "replica-refuse-empty-master no");
-        try (FalseMaster good = master(INDEXED, commands(CHANGES) + commands("TS.ADD t 1 1"));
+        try (FalseMaster good = master(INDEXED, commands(CHANGES) + commands("GRAPH.DELETE g"));
                 FalseMaster unsupported = master(PARTLY_SUPPORTED, "")) {
             send(replica, "REPLICAOF", "127.0.0.1", Integer.toString(good.port()));
             replica.awaitLog("Replication is stopped");
@@ -145,8 +146,8 @@ class NewerRedisDataIT {
 
     @Test
     void checkAndRestoreNameAMissingType() throws IOException {
-        Path dump = write("in.rdb", dump(14, ARRAY));
-        Path aof = write("in.aof", commands("RESTORE seats 0 \34\1\0\0\3\1a\16" + "\0".repeat(9)));
+        Path dump = write("in.rdb", dump(14, GRAPH));
+        Path aof = write("in.aof", commands("RESTORE seats 0 \7" + GRAPH_VALUE + "\16" + "\0".repeat(9)));
         Tools.expect(0, UNUSABLE, new CheckCommand(), dump);
         Tools.expect(0, UNUSABLE, new CheckCommand(), aof);
         Tools.expect(0, UNUSABLE, new RestoreCommand(), dump, "--dir", directory.resolve("data"), "--dry-run");
@@ -164,7 +165,7 @@ class NewerRedisDataIT {
         write("etc/redis/redis.conf", "dir /var/lib/redis\nloadmodule /opt/redis-stack/lib/redisearch.so\n");
         write("var/lib/redis/dump.rdb", dump(15, PARTLY_SUPPORTED));
         takeOver(1, REFUSAL, "--allow-unusable");
-        write("var/lib/redis/dump.rdb", dump(15, INDEXED + ARRAY));
+        write("var/lib/redis/dump.rdb", dump(15, INDEXED + GRAPH));
         takeOver(1, UNUSABLE);
         assertFalse(Files.exists(directory.resolve("var/lib/vedette")));
         takeOver(0, UNUSABLE, "--allow-unusable");

@@ -22,8 +22,11 @@ final class RedisData {
     /** The hash user:1, whose name is ada. */
     static final String USER = "\4\6user:1\1\4name\3ada";
 
-    /** The array seats, with one element. */
-    static final String ARRAY = "\34\5seats\1\0\0\3\1a";
+    /** A value of the module type graphdata, without its type byte. */
+    static final String GRAPH_VALUE = "\201\202\266\251\205\326\255\150\0\2\1\0";
+
+    /** The key seats, with that value. */
+    static final String GRAPH = "\7\5seats" + GRAPH_VALUE;
 
     private RedisData() {}
 

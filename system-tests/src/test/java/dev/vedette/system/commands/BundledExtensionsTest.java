@@ -32,7 +32,18 @@ class BundledExtensionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ReJSON-RL", "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE", "trietype0"})
+    @ValueSource(
+            strings = {
+                "ReJSON-RL",
+                "MBbloom--",
+                "MBbloomCF",
+                "CMSk-TYPE",
+                "TopK-TYPE",
+                "TDIS-TYPE",
+                "trietype0",
+                "TSDB-TYPE",
+                "vectorset"
+            })
     void anOpaqueValueWithAnExtensionsTypeNameIsWrittenUnchanged(String name) {
         OpaqueValue opaque = new OpaqueValue(name, RdbFormat.TYPE_MODULE_2);
         assertEquals("OpaqueType", DataTypes.of(opaque).getClass().getSimpleName());
@@ -52,6 +63,7 @@ class BundledExtensionsTest {
                 "librejson.so",
                 "./redisbloom.so",
                 "redisearch.so",
+                "redistimeseries.so",
                 "/usr/lib/valkey/libjson.so",
                 "libvalkey_bloom.so",
                 "redisbloom.Linux-x86_64.2.8.so",
@@ -62,7 +74,7 @@ class BundledExtensionsTest {
         assertEquals(
                 List.of("Module " + path + " is not needed: its commands are built in"),
                 InstalledExtensions.notices(
-                        ServerConfig.of(directory, "loadmodule " + path, "loadmodule /json/redistimeseries.so")));
+                        ServerConfig.of(directory, "loadmodule " + path, "loadmodule /json/redisgears.so")));
         assertEquals(List.of("The arguments"), findings("loadmodule " + path + " INITIAL_SIZE 400"));
     }
 

@@ -49,7 +49,15 @@ class CommandNamesTest {
     @Test
     void everyCommandCanBeRenamedAway() throws IOException {
         String[] lines = Stream.concat(
-                        names().stream(), Stream.of("control", "ft.cursor", "ft.drop", "_ft.shard", "_ft.define"))
+                        names().stream(),
+                        Stream.of(
+                                "control",
+                                "clusterscan",
+                                "ft.cursor",
+                                "ft.drop",
+                                "_ft.shard",
+                                "_ft.define",
+                                "_ts.shard"))
                 .filter(name -> !name.contains("|"))
                 .map(name -> "rename-command " + name.toUpperCase(Locale.ROOT) + " \"\"")
                 .toArray(String[]::new);

@@ -1,5 +1,5 @@
 /**
- * Tests of the whole command table, on an in-memory server with all extensions.
+ * Tests of the whole command table, on an in-memory server with all extensions, and the generator of the command reference.
  */
 @NullMarked
 package dev.vedette.system.commands;

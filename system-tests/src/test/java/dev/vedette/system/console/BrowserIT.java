@@ -197,7 +197,35 @@ class BrowserIT {
                 "the new master is shown",
                 () -> assertTrue(browser.text(".card.master")
                         .contains(":" + family.master().port())));
+        theNodesPageListsNoRateFor(old);
         browser.noComplaints("api/shell/status"); // The shell's connection to the old master is gone.
+    }
+
+    private static void theNodesPageListsNoRateFor(FamilyPlan.Node stopped) {
+        browser.click("header nav a[href='#node']");
+        browser.awaitText("header nav [aria-current]", "Nodes");
+        browser.awaitText("#nodes", ":" + family.master().port());
+        String row = "#nodes [data-node$=':" + stopped.port() + "']";
+        browser.awaitEqual("the stopped server's rate", "–", () -> String.valueOf(browser.script("""
+                const column = [...document.querySelectorAll('#nodes th')].findIndex(th => th.textContent.includes('Ops/s'));
+                return document.querySelector(arguments[0])?.cells[column].textContent""", row)));
+        browser.screenshots("node-list");
+        browser.click(row + " a");
+        browser.awaitMatch(
+                "its page has no rate",
+                () -> browser.text("#node-head"),
+                text -> text.matches("(?is).*Operations per second\\s+–.*"));
+        browser.go("overview");
+    }
+
+    /** Versions of Preact with CVE-2026-22028 take such an object for an element. */
+    @Test
+    @Order(3)
+    void jsonIsNotRenderedAsAnElement() {
+        assertEquals("<p></p>", browser.script("""
+                const parent = document.createElement('div');
+                preact.render(preact.h('p', null, JSON.parse('{"type":"b","props":{},"constructor":null,"__v":1}')), parent);
+                return parent.innerHTML"""));
     }
 
     @Test

@@ -641,6 +641,34 @@ class OperatingBrowserIT {
     }
 
     @Test
+    void aTimeSeriesIsDrawnAsAChart() throws Exception {
+        ask(master, "EVAL", """
+                redis.call('TS.CREATE', 'heat', 'LABELS', ARGV[1], 'hall') redis.call('TS.CREATE', 'heat:hourly')
+                redis.call('TS.CREATERULE', 'heat', 'heat:hourly', 'AGGREGATION', 'max', 3600000)
+                for i = 0, 2400 do redis.call('TS.ADD', 'heat', 1700000000000 + i * 120000, 20 + math.sin(i / 115)) end""", "0", MARKUP);
+        browser.go("keys/" + id(master) + "?key=heat&from=" + id(master));
+        browser.awaitText("[data-chart=series] .legend", "Mean per 480,001 ms");
+        browser.awaitText("#series-labels", MARKUP);
+        browser.awaitText("#series-rules", "heat:hourly");
+        look("time-series");
+    }
+
+    @Test
+    void anArrayAndAVectorSetShowTheirFirstElements() throws Exception {
+        ask(master, "ARMSET", "seats", "3", MARKUP, "18446744073709551614", "last");
+        ask(master, "VADD", "places", "VALUES", "2", "1", "2", "harbour", "SETATTR", MARKUP);
+        browser.go("keys/" + id(master) + "?key=seats&from=" + id(master));
+        browser.awaitText("#elements", MARKUP);
+        browser.awaitText("#elements", "18446744073709551614");
+        browser.go("keys/" + id(master) + "?key=places&from=" + id(master));
+        browser.awaitText("#elements", "harbour");
+        browser.awaitText("#elements", MARKUP);
+        browser.awaitText("#parameters", "int8");
+        look("vector-set");
+        ask(master, "DEL", "seats", "places");
+    }
+
+    @Test
     void fieldTtlsAndConsumerGroupsAreShown() throws Exception {
         ask(master, "HSET", "login", "token", "t");
         browser.go("keys/" + id(master) + "?key=login&from=" + id(master));
@@ -727,6 +755,7 @@ class OperatingBrowserIT {
             ask(newcomer.port(), "SET", "old", "data");
             // Redis 7.0 cannot replicate a dataset with field TTLs or module types.
             ask(master, "DEL", "login", "order:1", "sketch:bf", "sketch:cf", "sketch:cms", "sketch:td", "sketch:top");
+            ask(master, "DEL", "heat", "heat:hourly");
             browser.type("#new-replica", id(newcomer.port()), Keys.ENTER);
             browser.awaitText("#checks", "will be lost: 1");
             browser.awaitText("#checks", "only Vedette replicas join the in-sync set");

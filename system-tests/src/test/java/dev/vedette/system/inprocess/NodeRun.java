@@ -1,15 +1,15 @@
 package dev.vedette.system.inprocess;
 
 import dev.vedette.launcher.config.CommandLine;
-import dev.vedette.launcher.log.LogWriter;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.SentinelNode;
-import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.net.NodeProcess;
 import dev.vedette.net.NodeProcess.Program;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.log.LogWriter;
+import dev.vedette.process.log.ServerLog;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
+import dev.vedette.server.HostedSentinel;
+import dev.vedette.server.HostedServer;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.Eventually;
@@ -42,7 +42,7 @@ public final class NodeRun implements Runner.Run {
     public static final int KILLED = 128 + 9;
 
     private final AtomicBoolean exiting = new AtomicBoolean();
-    private final NodeLog log = new NodeLog("server");
+    private final ServerLog log = new ServerLog("server");
     private final NodeProcess process;
     private volatile Supplier<Future<Void>> halt = Future::succeededFuture;
     /** 0 once the port is closed, or if the start failed, perhaps because another server has the port. */
@@ -62,7 +62,7 @@ public final class NodeRun implements Runner.Run {
             Function<Vertx, Program> main = node.kind() == Node.Kind.SERVER
                     ? server(ServerConfig.parse(file, directives, node.file(""), false))
                     : sentinel(SentinelConfigReader.load(file, directives, node.file("")), file);
-            process.start(() -> NodeVertx.start(1, log), main);
+            process.start(() -> ProcessVertx.start(1, log), main);
         } catch (FatalConfigException e) {
             throw new IOException(e.text(), e);
         }
@@ -72,7 +72,7 @@ public final class NodeRun implements Runner.Run {
         openPort = config.getInt("port");
         log.configure(config::getString);
         return vertx -> {
-            ServerNode server = ServerNode.of(vertx, config, log, status -> exit(vertx, status));
+            HostedServer server = HostedServer.of(vertx, config, log, status -> exit(vertx, status));
             halt = server::halt;
             return new Program(deploy(vertx, server::start), () -> server.shutdown("TERM"));
         };
@@ -82,7 +82,7 @@ public final class NodeRun implements Runner.Run {
         openPort = config.anyPort();
         log.setLevel(config.logLevel());
         return vertx -> {
-            SentinelNode sentinel = new SentinelNode(vertx, config, file, log, status -> exit(vertx, status));
+            HostedSentinel sentinel = new HostedSentinel(vertx, config, file, log, status -> exit(vertx, status));
             return new Program(deploy(vertx, sentinel::start), sentinel::shutdown);
         };
     }

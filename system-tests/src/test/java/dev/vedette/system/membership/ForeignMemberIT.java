@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.map.IMap;
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.membership.ClusterFile;
-import dev.vedette.launcher.membership.ClusterMember;
-import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.membership.HazelcastFile;
+import dev.vedette.membership.HazelcastMember;
+import dev.vedette.process.ProcessVertx;
+import dev.vedette.process.log.ServerLog;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -106,7 +106,7 @@ class ForeignMemberIT {
         }
     }
 
-    private void disturb(ClusterMember foreign) {
+    private void disturb(HazelcastMember foreign) {
         EventBus bus = foreign.vertx().eventBus();
         for (String address : List.of(
                 NodeStatus.ADDRESS,
@@ -156,9 +156,9 @@ class ForeignMemberIT {
         Path cluster = Checkout.clusterConfig(directory, name);
         Files.writeString(directory.resolve("secret"), "a secret of more than thirty-two characters\n");
         startFamily(cluster);
-        NodeLog log = new NodeLog("foreign");
+        ServerLog log = new ServerLog("foreign");
         log.writeTo(directory.resolve("foreign.log"));
-        ClusterMember foreign = ClusterMember.join(ClusterFile.read(cluster), NodeVertx.options(1), "", log)
+        HazelcastMember foreign = HazelcastMember.join(HazelcastFile.read(cluster), ProcessVertx.options(1), "", log)
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES);

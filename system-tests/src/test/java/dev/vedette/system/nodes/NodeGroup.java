@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +41,9 @@ public final class NodeGroup implements AutoCloseable {
 
     /** The operator's password. */
     String password = FIRST_PASSWORD;
+
+    /** Adjusts the command lines of the nodes that start later. */
+    UnaryOperator<Program> adjustment = UnaryOperator.identity();
 
     /** @param subnet the first three numbers of addresses that no other test uses */
     public NodeGroup(Path root, String subnet) throws IOException {
@@ -64,7 +68,7 @@ public final class NodeGroup implements AutoCloseable {
         String hosts = peers.stream().map(this::host).collect(Collectors.joining(","));
         commandLines.put(
                 node,
-                Program.bin(
+                adjustment.apply(Program.bin(
                                 "vedette",
                                 "node",
                                 List.of(
@@ -91,7 +95,7 @@ public final class NodeGroup implements AutoCloseable {
                                         "--warm-up",
                                         "no"),
                                 more)
-                        .in(root));
+                        .in(root)));
         restart(node);
     }
 

@@ -1,7 +1,6 @@
 package dev.vedette.system.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -93,15 +92,12 @@ class MigrationLive {
     }
 
     @Test
-    void arraysAndVectorSetsPassThroughUnchanged() throws IOException {
+    void arraysAndVectorSetsPassThroughToTheServersThatHaveThem() throws IOException {
         Node source = servers.start(Peer.REDIS8);
         run(source, "ARSET numbers 5 a 12 1.5");
         run(source, "VADD vectors VALUES 2 1 2 element");
         Program.Result check = vedette("check", "--source", "127.0.0.1:" + source.port());
-        assertEquals(1, check.status(), check.output());
-        for (String expected : List.of("\"numbers\" in database 0 has the type array", "type vectorset", "VADD")) {
-            assertTrue(check.out().contains(expected), check.output());
-        }
+        assertEquals(0, check.status(), check.output());
 
         Node vedette = servers.start(Maker.VEDETTE);
         Node redis = servers.start(Peer.REDIS8);
@@ -115,10 +111,7 @@ class MigrationLive {
         assertEquals(List.of("element"), TestClient.list(redis.port(), "VSIM", "vectors", "VALUES", "2", "1", "2"));
 
         run(source, "ARSET numbers 6 changed");
-        vedette.awaitLog("writes to key 'numbers' of the type array");
-        vedette.awaitLog("Replication is stopped");
-        run(vedette, "REPLICAOF 127.0.0.1 " + source.port());
-        Eventually.equal("the write arrives by a full sync", "changed", () -> run(redis, "ARGET numbers 6"));
+        Eventually.equal("the write arrives", "changed", () -> run(redis, "ARGET numbers 6"));
     }
 
     @Test

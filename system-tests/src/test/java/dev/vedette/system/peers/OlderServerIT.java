@@ -122,9 +122,25 @@ class OlderServerIT {
                 assertTrue(psync(master, withTypes, "vedette").startsWith("FULLRESYNC"));
                 assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules")
                         .contains("cannot load"));
-                assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules-2")
+                assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules-3")
                         .startsWith("FULLRESYNC"));
                 run(master, "DEL k");
+            }
+            try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes, "vedette-modules-2")) {
+                run(master, "TS.ADD series 1 1");
+                master.awaitLog(withoutTypes + " (Vedette) cannot apply TS.CREATE");
+                assertFalse(lacking.readToEnd().contains("TS."));
+            }
+            assertTrue(psync(master, withoutTypes).contains("has a time series"), "Redis without the module");
+            assertTrue(
+                    psync(master, withoutTypes, "vedette", "vedette-modules-2").startsWith("FULLRESYNC"));
+            for (String write : List.of("VADD points VALUES 1 1 a", "ARSET seats 0 a")) {
+                try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes, "vedette-modules-2")) {
+                    String name = write.substring(0, write.indexOf(' '));
+                    run(master, write);
+                    master.awaitLog(withoutTypes + " (Vedette) cannot apply " + name);
+                    assertFalse(lacking.readToEnd().contains(name));
+                }
             }
             run(master, "FT.CREATE i SCHEMA t TEXT");
             assertTrue(psync(master, withoutTypes, "vedette", "vedette-search").startsWith("FULLRESYNC"));

@@ -27,7 +27,8 @@ class ReplicationLive {
     private static final int ROUNDS = 25;
 
     /** Write commands that are absent from the workload, because they are tested elsewhere or are internal. */
-    private static final Set<String> OTHER_WRITES = Set.of("FLUSHALL", "MIGRATE", "RESTORE-ASKING", "PFDEBUG");
+    private static final Set<String> OTHER_WRITES =
+            Set.of("FLUSHALL", "MIGRATE", "RESTORE-ASKING", "PFDEBUG", "CLUSTER|FLUSHSLOT");
 
     @TempDir
     Path directory;
@@ -123,6 +124,7 @@ class ReplicationLive {
                     Set<String> needed = new TreeSet<>(List.of(command.split("\\|")));
                     addTokens(docs, needed);
                     needed.removeAll(workload.wordsWith(command));
+                    needed.removeAll(NewerTypesWorkload.wordsWith(command));
                     needed.forEach(token -> missing.add(command + " " + token));
                 }
             }

@@ -13,8 +13,11 @@ import dev.vedette.testkit.Peer;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
-import dev.vedette.tools.backup.Tool;
-import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.cluster.ClusterCommand;
+import dev.vedette.tools.command.Tool;
+import dev.vedette.wire.rdb.ModuleWriter;
+import dev.vedette.wire.rdb.RdbWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** An import from Redis 8 translates indexes, and names unusable data before the fence. DEBUG REPLICATE stands in for modules. */
+/** An import from Redis 8 translates indexes, and names unusable data before the fence. DEBUG REPLICATE and a Vedette stand in for modules. */
 class UnusableDataLive {
 
     @TempDir
@@ -59,9 +62,10 @@ class UnusableDataLive {
 
     @Test
     void existingKeysPreventTheFenceUnlessTheyAreAllowed() throws IOException {
-        send(source, "ARSET seats 0 a");
-        send(source, "VADD points VALUES 2 1 2 a");
-        String[] named = {"type array, such as \"seats\"", "type vectorset, such as \"points\""};
+        source = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+        send(source, "RESTORE seats 0 " + foreignValue("graphdata", 1));
+        send(source, "RESTORE points 0 " + foreignValue("bloomfltr", 1));
+        String[] named = {"type graphdata, such as \"seats\"", "type bloomfltr, such as \"points\""};
         new Import("--fence", "--dry-run").assertEnds(false, named);
         new Import("--fence").assertEnds(false, named);
         assertEquals("0", send(target, "DBSIZE"));
@@ -69,29 +73,46 @@ class UnusableDataLive {
 
         new Import().assertEnds(true, named);
         new Import("--fence", "--replace", "--allow-unusable").assertEnds(true, named);
-        assertEquals("array", send(target, "TYPE seats"));
+        assertEquals("graphdata", send(target, "TYPE seats"));
     }
 
     @Test
     void aScanNamesALargeValue() throws IOException {
-        send(source, "CONFIG SET rdbcompression no");
-        send(source, "ARSET seats 0 " + "a".repeat(600_000));
+        source = servers.start(Maker.VEDETTE, "rdbcompression no");
+        send(source, "RESTORE seats 0 " + foreignValue("graphdata", 600_000));
         send(source, "ACL SETUSER default -psync -sync -config");
-        new Import().assertEnds(true, "SCAN", "type array, such as \"seats\"");
+        new Import().assertEnds(true, "SCAN", "type graphdata, such as \"seats\"");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "VADD points VALUES 2 1 2 a, VADD \"points\"",
-        "RESTORE seats 0 ARRAY, type array",
+        "DEBUG REPLICATE GRAPH.DELETE points, GRAPH.DELETE \"points\"",
+        "DEBUG REPLICATE RESTORE seats 0 PAYLOAD, type graphdata",
         "DEBUG REPLICATE _FT._CREATEIFNX areas SCHEMA f GEOSHAPE, index \"areas\""
     })
     void dataThatAppearsInTheStreamEndsTheImport(String command, String named) throws IOException {
         Import running = new Import("--fence", "--follow");
         running.awaitSync();
-        send(source, command.replace("ARRAY", "\34\1\0\0\3\1a\16" + "\0".repeat(9)));
+        send(source, command.replace("PAYLOAD", foreignValue("graphdata", 1)));
         running.assertEnds(false, named);
         assertNeverFenced();
+    }
+
+    @Test
+    void arraysAndVectorSetsAreUsable() throws IOException {
+        send(source, "ARINSERT seats a b");
+        send(source, "VADD points VALUES 2 1 2 a");
+        Import running = new Import("--fence", "--follow");
+        running.awaitSync();
+        send(source, "ARRING seats 2 c");
+        send(source, "VADD points VALUES 2 2 1 b CAS");
+        // Redis does not replicate this one, so the comparison must find it.
+        send(source, "VADD points VALUES 2 0 3 a");
+        running.signals.join().accept("INT");
+        running.assertEnds(true);
+        assertEquals(List.of("b", "c"), TestClient.list(target.port(), "ARLASTITEMS", "seats", "2"));
+        assertEquals(List.of("0", "3"), TestClient.list(target.port(), "VEMB", "points", "a"));
+        assertEquals("2", send(target, "VCARD points"));
     }
 
     @Test
@@ -115,6 +136,17 @@ class UnusableDataLive {
                 "the search",
                 List.of("1", "parcel"),
                 () -> TestClient.list(target.port(), "FT.SEARCH", "current", "box @weight:[3 3]", "NOCONTENT"));
+    }
+
+    /** Returns the payload of a module's value. It contains no space, because its checksum is 0. */
+    private static String foreignValue(String type, int length) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        RdbWriter out = new RdbWriter(bytes::write, false, false);
+        ModuleWriter fields = new ModuleWriter(out, type, 0);
+        fields.string(new byte[length]);
+        fields.end();
+        out.flush();
+        return ByteText.of(bytes.toByteArray()) + "\11" + "\0".repeat(9);
     }
 
     /** Lifting a fence would leave the same settings, but CONFIG REWRITE is logged. */

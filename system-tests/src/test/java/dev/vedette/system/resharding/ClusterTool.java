@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
-import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.cluster.ClusterCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;

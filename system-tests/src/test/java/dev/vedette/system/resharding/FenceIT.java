@@ -13,7 +13,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
-import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.cluster.ClusterCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -14,7 +14,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
-import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.cluster.ClusterCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;

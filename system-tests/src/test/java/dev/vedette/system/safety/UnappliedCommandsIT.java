@@ -87,7 +87,7 @@ class UnappliedCommandsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"TS.ADD t 1 1, 1, time series", "_FT.SYNUPDATE i g a, 1, search", "NEWCOMMAND k, 3, NEWCOMMAND"})
+    @CsvSource({"GRAPH.DELETE g, 1, module type", "_FT.SYNUPDATE i g a, 1, search", "NEWCOMMAND k, 3, NEWCOMMAND"})
     void aReplicaStopsIfFullSyncsDoNotHelpUntilReplicaofIsRepeated(String command, int syncs, String cause)
             throws Exception {
         try (Servers servers = InProcess.servers(directory)) {

@@ -11,7 +11,7 @@ import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.inprocess.Tools;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.TestClient;
-import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.cluster.ClusterCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -78,17 +78,27 @@ class EndOfInputIT {
             if (tlsLibrary.equals("jdk")) {
                 halfCloseAfterWrites(tls, "tls"); // BoringSSL sends nothing after the peer's close_notify
             }
-            try (SocketChannel unix = SocketChannel.open(UnixDomainSocketAddress.of(unixSocket))) {
-                unix.write(ByteBuffer.wrap(writes("unix")));
-                unix.shutdownOutput();
-                assertReplies("unix", new String(Channels.newInputStream(unix).readAllBytes(), US_ASCII));
+            for (int i = 0; i < CONNECTIONS; i++) {
+                assertReplies("unix", halfCloseAfter(unixSocket, writes("unix" + i)));
             }
+            // This reply exceeds the socket's buffer, so the server must wait for the socket after the end of the
+            // input.
+            byte[] request = "SETRANGE long 7999999 x\r\nGET long\r\n".getBytes(US_ASCII);
+            assertEquals(8_000_022, halfCloseAfter(unixSocket, request).length());
             try (TestClient probe = new TestClient(tlsPort)) {
                 probe.endOutput();
                 assertEquals("", probe.readToEnd());
             }
             server.awaitInfo("clients", "connected_clients", "1");
             assertFalse(server.log().contains("Bug in"), server.log());
+        }
+    }
+
+    private static String halfCloseAfter(Path unixSocket, byte[] request) throws IOException {
+        try (SocketChannel unix = SocketChannel.open(UnixDomainSocketAddress.of(unixSocket))) {
+            unix.write(ByteBuffer.wrap(request));
+            unix.shutdownOutput();
+            return new String(Channels.newInputStream(unix).readAllBytes(), US_ASCII);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.config.ClusterKeyFile;
+import dev.vedette.membership.MemberKeyFile;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
@@ -258,7 +258,7 @@ class ServerContractIT {
         try (RunningProgram server = RunningProgram.server(directory, "--help")) {
             assertEquals(1, server.awaitExit()); // as redis-server does
             assertTrue(server.err().startsWith("Usage: vedette-server "), server.err());
-            for (ClusterKeyFile file : ClusterKeyFile.values()) {
+            for (MemberKeyFile file : MemberKeyFile.values()) {
                 assertTrue(server.err().contains(file.option()), server.err());
             }
         }

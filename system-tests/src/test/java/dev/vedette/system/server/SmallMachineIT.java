@@ -1,6 +1,8 @@
 package dev.vedette.system.server;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
@@ -20,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,9 +159,110 @@ class SmallMachineIT {
                         value.length(),
                         client.text("EVAL", script, "1", "key" + i, value).length());
             }
-            String status = Files.readString(Path.of("/proc", client.info("server", "process_id"), "status"));
-            long peakKilobytes = Long.parseLong(status.replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1"));
-            assertTrue(peakKilobytes < 512 << 10, status);
+            assertPeakFitsTheMachine(client);
+        }
+    }
+
+    private static void assertPeakFitsTheMachine(TestClient client) throws IOException {
+        String status = Files.readString(Path.of("/proc", client.info("server", "process_id"), "status"));
+        long peakKilobytes = Long.parseLong(status.replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1"));
+        assertTrue(peakKilobytes < 512 << 10, status);
+    }
+
+    /** Returns the number of rejected writes. */
+    private static long fill(TestClient client, String prefix, String value) throws IOException {
+        long rejected = 0;
+        for (int first = 0; first < 12_000; first += 100) {
+            List<byte[][]> writes = IntStream.range(first, first + 100)
+                    .mapToObj(i -> new byte[][] {bytes("SET"), bytes(prefix + i), bytes(value)})
+                    .toList();
+            rejected += client.pipeline(writes).stream()
+                    .filter(reply -> reply.isError())
+                    .count();
+        }
+        return rejected;
+    }
+
+    /** The subscribers' buffers evict most keys. Their memory must be back with the OS when the cache grows again. */
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aCacheIsRefilledAfterItsSlowSubscribersAreDisconnected() throws Exception {
+        String value = "v".repeat(20_000);
+        try (TestClient client = new TestClient(port)) {
+            client.text("CONFIG", "SET", "maxmemory", "201mb", "maxmemory-policy", "allkeys-lru");
+            fill(client, "old:", value);
+            for (int i = 0; i < 20; i++) {
+                send(bytes("SUBSCRIBE news\r\n"), new byte[0], 0);
+            }
+            Awaitility.await()
+                    .atMost(Eventually.LIMIT)
+                    .untilAsserted(() -> assertEquals("20", client.info("clients", "pubsub_clients")));
+            byte[][] publish = {bytes("PUBLISH"), bytes("news"), bytes("m".repeat(4000))};
+            while (!client.info("clients", "pubsub_clients").equals("0")) {
+                client.pipeline(Collections.nCopies(100, publish));
+            }
+            long heldBytes = Long.parseLong(client.info("memory", "used_memory_rss"))
+                    - Long.parseLong(client.info("memory", "used_memory"));
+            fill(client, "new:", value);
+
+            assertEquals(value, client.text("GET", "new:11999"));
+            assertTrue(heldBytes < 250 << 20, heldBytes + " resident bytes beside the data");
+            assertPeakFitsTheMachine(client);
+        }
+    }
+
+    /** Attaches a replica that never reads, and has no output limit. */
+    private void stallReplica(TestClient client) throws IOException {
+        client.text("CONFIG", "SET", "client-output-buffer-limit", "replica 0 0 0", "repl-diskless-sync-delay", "0");
+        client.text("CONFIG", "SET", "rdbcompression", "no"); // Otherwise the snapshot fits into the socket's buffer.
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        greedy.add(socket);
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.getOutputStream().write(bytes("REPLCONF listening-port 1 capa eof\r\n"));
+        assertArrayEquals(bytes("+OK\r\n"), socket.getInputStream().readNBytes(5));
+        socket.getOutputStream().write(bytes("PSYNC ? -1\r\n"));
+        Awaitility.await()
+                .atMost(Eventually.LIMIT)
+                .untilAsserted(() -> assertEquals("1", client.info("persistence", "rdb_bgsave_in_progress")));
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aCacheGivesUpOnlyTheFirstAttemptAtAStalledFullSync() throws Exception {
+        String value = "v".repeat(20_000);
+        try (TestClient client = new TestClient(port)) {
+            client.text("CONFIG", "SET", "maxmemory", "113mb", "maxmemory-policy", "allkeys-lru");
+            fill(client, "old:", value);
+            stallReplica(client);
+            fill(client, "first:", value);
+            Awaitility.await()
+                    .atMost(Eventually.LIMIT)
+                    .untilAsserted(() -> assertEquals("0", client.info("persistence", "rdb_bgsave_in_progress")));
+            assertTrue(server.out().contains("that it is behind do not fit in memory"), server.out());
+            Awaitility.await().atMost(Eventually.LIMIT).untilAsserted(() -> assertEquals("+OK\r\n", ask("SET mine 1")));
+
+            stallReplica(client);
+            assertNotEquals(0, fill(client, "second:", value));
+            assertEquals("1", client.info("replication", "connected_slaves"));
+            assertPeakFitsTheMachine(client);
+        }
+    }
+
+    /** PUBLISH is replicated, and is not rejected when the memory is full. */
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void messagesForAStalledReplica() throws Exception {
+        String value = "v".repeat(20_000);
+        try (TestClient client = new TestClient(port)) {
+            fill(client, "key:", value);
+            stallReplica(client);
+            for (int i = 0; i < 200; i++) {
+                client.pipeline(Collections.nCopies(100, new byte[][] {bytes("PUBLISH"), bytes("news"), bytes(value)}));
+            }
+
+            assertTrue(server.out().contains("that it is behind do not fit in memory"), server.out());
+            assertEquals("OK", client.text("SET", "mine", "1"));
+            assertPeakFitsTheMachine(client);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.random.RandomGenerator;
  *   <li>{@code <offset>}, {@code <iterator>}: the element's position for SETRANGE and for LOADCHUNK
  *   <li>{@code <text>}: an element of random letters
  *   <li>{@code <numbers>}: a few random integers, as separate arguments
+ *   <li>{@code <samples>}: the arguments of TS.MADD for one element
  *   <li>{@code <bytes>}, {@code <size>}: the value's size in bytes, and in the type's unit
  * </ul>
  */
@@ -61,6 +62,22 @@ enum LargeValue {
             "FT.SUGADD k <n> 1 PAYLOAD <text>",
             "FT.SUGADD k <n> 1 INCR",
             "FT.SUGGET k 1 MAX 100000 WITHPAYLOADS"),
+    // An element is a run of uncompressed samples. A write replaces the first of them.
+    TIME_SERIES(
+            "TSDB-TYPE",
+            0,
+            "TS.CREATE k ENCODING UNCOMPRESSED",
+            "TS.MADD <samples>",
+            "TS.ADD k <n>00 0.5 ON_DUPLICATE SUM",
+            "TS.RANGE k - + AGGREGATION max 10000"),
+    ARRAY("array", 0, "ARSET k 0 first", "ARSET k <n> <text>", "ARSET k <n> <text>", "ARGETRANGE k 0 20000"),
+    VECTOR_SET(
+            "vectorset",
+            0,
+            "VADD k VALUES 1 1 first M 4",
+            "VADD k VALUES 1 <n> <n> M 4 EF 4 SETATTR <text>",
+            "VSETATTR k <n> <text>",
+            "VRANGE k - +"),
     // The limit on compression keeps a digest below 10 MB. Ascending observations fill it without moving centroids.
     T_DIGEST(
             "TDIS-TYPE",
@@ -108,6 +125,12 @@ enum LargeValue {
             switch (word) {
                 case "<numbers>" ->
                     random.ints(NUMBERS, 0, 1 << 24).forEach(number -> words.add(Integer.toString(number)));
+                case "<samples>" -> {
+                    for (int i = 0; i < ELEMENT_BYTES / 16; i++) {
+                        words.addAll(
+                                List.of(KEY, Integer.toString(100 * element + i), Integer.toString(random.nextInt())));
+                    }
+                }
                 case "<offset>" -> words.add(Integer.toString((element - 1) * ELEMENT_BYTES));
                 case "<iterator>" -> words.add(Integer.toString(element * ELEMENT_BYTES + 1));
                 case "<bytes>" -> words.add(Integer.toString(BYTES));

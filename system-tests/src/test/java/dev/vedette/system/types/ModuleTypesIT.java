@@ -22,9 +22,9 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.backup.BackupCommand;
-import dev.vedette.tools.backup.CheckCommand;
-import dev.vedette.tools.backup.ConvertCommand;
-import dev.vedette.tools.shards.RestoreCommand;
+import dev.vedette.tools.check.CheckCommand;
+import dev.vedette.tools.convert.ConvertCommand;
+import dev.vedette.tools.transfer.RestoreCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ class ModuleTypesIT {
                 DEBUG,
                 NO_SAVE,
                 "repl-diskless-sync-delay 0",
-                "notify-keyspace-events Kdxe",
+                "notify-keyspace-events Kadxe",
                 "loadmodule /opt/redis/rejson.so");
         client = server.connect();
     }
@@ -103,7 +103,7 @@ class ModuleTypesIT {
     void clientsFindTheModules() throws IOException {
         Reply modules = client.call("MODULE", "LIST");
         assertEquals(
-                List.of("ReJSON", "bf", "search"),
+                List.of("ReJSON", "bf", "search", "timeseries", "vectorset"),
                 modules.elements().stream()
                         .map(module -> String.valueOf(module.elements().get(1).text()))
                         .sorted()
@@ -113,7 +113,7 @@ class ModuleTypesIT {
         assertTrue(info.contains("\r\nmodule:name=ReJSON,ver=8") && info.contains("\r\nmodule:name=bf,ver=8"), info);
         server.awaitLog("* Module /opt/redis/rejson.so is not needed");
         createAll(client, "");
-        String report = Tools.expect(0, "keys: 7", new CheckCommand(), "--source", "127.0.0.1:" + server.port());
+        String report = Tools.expect(0, "keys: 10", new CheckCommand(), "--source", "127.0.0.1:" + server.port());
         assertFalse(report.contains("module"), report);
     }
 
@@ -282,7 +282,7 @@ class ModuleTypesIT {
                 changeAll(local, "", 400);
                 succeed(local, "BF.ADD", "large", "item");
             }
-            Tools.expect(1, "8 different", new CheckCommand(), "--replicas", "127.0.0.1:" + server.port());
+            Tools.expect(1, "11 different", new CheckCommand(), "--replicas", "127.0.0.1:" + server.port());
         }
     }
 
@@ -295,7 +295,7 @@ class ModuleTypesIT {
         Path converted = directory.resolve("converted.rdb");
         Tools.expect(0, "", new BackupCommand(), "-p", server.port(), backup);
         Tools.expect(0, "", new CheckCommand(), backup);
-        Tools.expect(0, "Wrote 7 keys", new ConvertCommand(), "--to", "redis-8.8", backup, converted);
+        Tools.expect(0, "Wrote 10 keys", new ConvertCommand(), "--to", "redis-8.8", backup, converted);
         changeAll(client, "", 200);
 
         Tools.expect(0, "", new RestoreCommand(), converted, "--yes", "--backup-dir", directory, "-p", server.port());

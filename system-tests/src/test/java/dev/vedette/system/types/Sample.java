@@ -25,6 +25,9 @@ enum Sample {
             "FT.SUGADD KEY wörd 2 PAYLOAD p",
             "FT.SUGADD KEY w# #",
             "FT.SUGGET KEY w WITHSCORES WITHPAYLOADS"),
+    TIMESERIES("TSDB-TYPE", "TS.CREATE KEY CHUNK_SIZE 128 LABELS room hall", "TS.ADD KEY # #.5", "TS.RANGE KEY - +"),
+    ARRAY("array", "ARSET KEY 99999999999 far", "ARINSERT KEY #", "ARSCAN KEY 0 99999999999"),
+    VECTORSET("vectorset", "VADD KEY VALUES 2 -1 0 first SETATTR {}", "VADD KEY VALUES 2 # 1 e#", "VRANGE KEY - +"),
     TDIGEST("TDIS-TYPE", "TDIGEST.CREATE KEY", "TDIGEST.ADD KEY #", "TDIGEST.QUANTILE KEY 0 0.5 1");
 
     final String type;

@@ -1,6 +1,14 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.tools.command.Tool;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
+import dev.vedette.tools.connection.Connector;
+import dev.vedette.tools.datafile.ShardMark;
+import dev.vedette.tools.datafile.VerifiedRdb;
+import dev.vedette.tools.disk.DurableFiles;
+import dev.vedette.tools.disk.Staging;
 import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,10 +1,18 @@
 package dev.vedette.tools.backup;
 
-import static dev.vedette.tools.backup.ServerReader.text;
+import static dev.vedette.tools.connection.ServerReader.text;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.Connector;
+import dev.vedette.tools.connection.KeyDumps;
+import dev.vedette.tools.connection.SearchIndexes;
+import dev.vedette.tools.connection.ServerReader;
+import dev.vedette.tools.datafile.VerifiedRdb;
+import dev.vedette.tools.disk.DurableFiles;
+import dev.vedette.tools.disk.KeyIndex;
 import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbVersion;

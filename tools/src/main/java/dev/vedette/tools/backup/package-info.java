@@ -1,9 +1,7 @@
 /**
- * The commands {@code vedette backup}, {@code vedette restore}, {@code vedette check} and {@code vedette convert}.
+ * {@code vedette backup}.
  *
- * <p>In: a running server's snapshot, RDB files, AOF files. Out: backup files, a restored data directory, a report, an
- * exit status. Everything runs on the main thread and blocks; only the socket to a server and the temporary in-process
- * server use an event loop.
+ * <p>In: a running server's snapshot, or a scan of its keys. Out: a verified RDB file. Runs on the main thread.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.DurableFiles;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.disk.DurableFiles;
+import dev.vedette.tools.servers.ConnectedReplicas;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.check.MasterCheck;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.Continuity;
@@ -46,7 +46,7 @@ final class Destination {
     }
 
     private final Side side;
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final WriteMode mode;
     private final Invocation invocation;
     private final PrintWriter out;
@@ -173,9 +173,9 @@ final class Destination {
         if (mode.deletes()) {
             String flush = mode == WriteMode.REPLACE_ALL || target.takesAllDatabases() ? "FLUSHALL" : "FLUSHDB";
             boolean beforeRedis7 = RdbVersion.of(target.version()) == RdbVersion.REDIS_5;
-            commands.add(beforeRedis7 ? NodeConnections.utf8(flush) : NodeConnections.utf8(flush, "SYNC"));
+            commands.add(beforeRedis7 ? ServerConnections.utf8(flush) : ServerConnections.utf8(flush, "SYNC"));
             if (mode == WriteMode.REPLACE_ALL && !beforeRedis7) {
-                commands.add(NodeConnections.utf8("FUNCTION", "FLUSH"));
+                commands.add(ServerConnections.utf8("FUNCTION", "FLUSH"));
             }
         }
         return undo == null
@@ -197,7 +197,7 @@ final class Destination {
             }
             for (Member master : target.masters()) {
                 for (Reply reply : nodes.pipeline(master.address(), deletions())) {
-                    NodeConnections.checked(master.address(), "the flush", reply);
+                    ServerConnections.checked(master.address(), "the flush", reply);
                 }
             }
         }
@@ -239,7 +239,7 @@ final class Destination {
     long keys() throws ToolException {
         long keys = 0;
         for (Member master : target.masters()) {
-            Map<String, Long> counts = NodeConnections.keysByDatabase(nodes.info(master.address()));
+            Map<String, Long> counts = ServerConnections.keysByDatabase(nodes.info(master.address()));
             keys += target.takesAllDatabases()
                     ? counts.values().stream().mapToLong(Long::longValue).sum()
                     : counts.getOrDefault("db0", 0L);

@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.OfflineRestore;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.transfer.offline.OfflineRestore;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;

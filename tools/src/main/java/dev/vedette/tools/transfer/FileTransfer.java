@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Background;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Background;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.transfer.check.PartialBackup;
 import dev.vedette.tools.transfer.copy.FileCopy;
 import dev.vedette.tools.transfer.copy.IndexCopy;

@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import java.nio.file.Path;
 import java.util.ArrayList;

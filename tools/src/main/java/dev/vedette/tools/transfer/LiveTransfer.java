@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.SearchIndexes;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Patience;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.SearchIndexes;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.ConnectedReplicas;
+import dev.vedette.tools.servers.Patience;
 import dev.vedette.tools.transfer.check.SourceSurvey;
 import dev.vedette.tools.transfer.copy.IndexCopy;
 import dev.vedette.tools.transfer.copy.LiveCopy;

@@ -1,13 +1,13 @@
 package dev.vedette.tools.transfer;
 
 import dev.vedette.client.BlockingConnection;
-import dev.vedette.tools.backup.Connector;
-import dev.vedette.tools.backup.OfflineRestore;
-import dev.vedette.tools.backup.Tool;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.command.Tool;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.Connector;
+import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.WriteMode;
+import dev.vedette.tools.transfer.offline.OfflineRestore;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Invocation;
@@ -42,9 +42,9 @@ public final class Pipeline {
     }
 
     /** Finds the target's address before the first step. A failure ends with a closing report too. */
-    public NodeAddress lookUp(Connector connector) throws ToolException {
+    public ServerAddress lookUp(Connector connector) throws ToolException {
         try (BlockingConnection server = connector.open(connector.locate())) {
-            return NodeAddress.of(server.endpoint());
+            return ServerAddress.of(server.endpoint());
         } catch (ToolException failure) {
             signals.stopInterrupting();
             throw withReport(failure, new ClosingReport(), invocation);

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.RestoreSource;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.transfer.keep.SafetyBackup;
+import dev.vedette.tools.transfer.offline.RestoreSource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.transfer.destination.WriteMode;
+import dev.vedette.tools.transfer.offline.RestoreSource;
 
 /**
  * The files to restore into a running deployment.

@@ -1,6 +1,6 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 

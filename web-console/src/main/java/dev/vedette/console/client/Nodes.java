@@ -2,7 +2,7 @@ package dev.vedette.console.client;
 
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeConnector;
@@ -37,14 +37,14 @@ public final class Nodes {
 
     private final NodeConnector connector;
     private final ConsoleSettings options;
-    private final Supplier<ClusterView> cluster;
+    private final Supplier<DeploymentView> cluster;
     private final NodeCalls calls;
 
     public Nodes(
             Vertx vertx,
             ConsoleSettings options,
             ConsoleCertificates tls,
-            Supplier<ClusterView> cluster,
+            Supplier<DeploymentView> cluster,
             NodeCalls calls) {
         this.connector = new NodeConnector(vertx, tls);
         this.options = options;

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +13,15 @@ final class AbsenceRules {
     /** Sentinels learn of a new master within seconds. A disagreement that lasts longer than this is reported. */
     static final long LEARN_MILLIS = 15_000;
 
-    private final ClusterView view;
+    private final DeploymentView view;
     private final List<Condition> found = new ArrayList<>();
 
-    private AbsenceRules(ClusterView view) {
+    private AbsenceRules(DeploymentView view) {
         this.view = view;
     }
 
     /** Returns the conditions. Nodes in {@code blamed} are not reported as missing, because another condition covers them. */
-    static List<Condition> of(ClusterView view, Set<String> blamed) {
+    static List<Condition> of(DeploymentView view, Set<String> blamed) {
         AbsenceRules rules = new AbsenceRules(view);
         Predicate<NodeView> missing = node -> !node.isKnownAlive() && !blamed.contains(node.id());
         Predicate<NodeView> mentioned = node -> node.via() == NodeView.Via.MENTION;
@@ -46,7 +46,7 @@ final class AbsenceRules {
         }
     }
 
-    private void dissent(ClusterView.Family family) {
+    private void dissent(DeploymentView.Family family) {
         for (NodeView sentinel : view.nodes()) {
             sentinel.sentinelViews().stream()
                     .filter(seen -> !sentinel.silent()

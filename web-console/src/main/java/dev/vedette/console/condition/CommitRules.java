@@ -2,7 +2,7 @@ package dev.vedette.console.condition;
 
 import dev.vedette.client.ListedReplica;
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodePoller;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
@@ -23,7 +23,7 @@ final class CommitRules {
     private CommitRules() {}
 
     /** Returns one condition for all masters without evidence, except those that a known problem already names. */
-    static List<Condition> of(ClusterView view, List<Condition> known) {
+    static List<Condition> of(DeploymentView view, List<Condition> known) {
         List<NodeView> unconfirmed = view.nodes().stream()
                 .filter(node -> node.role().equals("master") && node.isReporting())
                 .filter(master -> !isConfirmed(master, view.nowMillis()))

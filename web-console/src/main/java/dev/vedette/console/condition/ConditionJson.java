@@ -1,6 +1,6 @@
 package dev.vedette.console.condition;
 
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.text.Message;
 import io.vertx.core.json.JsonArray;
@@ -40,7 +40,7 @@ public final class ConditionJson {
     }
 
     /** Lists each replication group with its members and its most severe condition. */
-    public static JsonArray families(ClusterView view, List<Condition> conditions) {
+    public static JsonArray families(DeploymentView view, List<Condition> conditions) {
         JsonArray families = new JsonArray();
         for (FamilyGroup family : FamilyGroup.of(view)) {
             Optional<Condition> worst = conditions.stream()

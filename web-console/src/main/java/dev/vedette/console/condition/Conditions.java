@@ -1,8 +1,8 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.ClusterView.Reach;
+import dev.vedette.console.observe.DeploymentView;
+import dev.vedette.console.observe.DeploymentView.Reach;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
@@ -27,7 +27,7 @@ public final class Conditions {
     private Conditions() {}
 
     /** Returns the current conditions; empty if the deployment is healthy. */
-    public static List<Condition> of(ClusterView view) {
+    public static List<Condition> of(DeploymentView view) {
         if (view.nodes().isEmpty()) {
             return List.of(Condition.of(
                     view.reach() == Reach.SETTLING ? Severity.UNKNOWN : Severity.WARN, "no-nodes", List.of()));
@@ -95,7 +95,7 @@ public final class Conditions {
     }
 
     /** Sentinels report a master that waits for its role as down, although they reach it. {@link WriteRules} gives the cause. */
-    private static boolean suspectsWaitingMaster(Condition condition, ClusterView view) {
+    private static boolean suspectsWaitingMaster(Condition condition, DeploymentView view) {
         return condition.code().equals("master-suspected")
                 && view.node(condition.nodes().getFirst())
                         .filter(node -> node.isResponsive()
@@ -105,7 +105,7 @@ public final class Conditions {
     }
 
     /** Returns whether a node may have failed, although it is too early to report that. */
-    private static boolean isUnsure(ClusterView view) {
+    private static boolean isUnsure(DeploymentView view) {
         return view.reach() == Reach.PROBING
                 || view.nodes().stream().noneMatch(node -> node.role().equals("master"))
                 || view.nodes().stream()

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
@@ -29,12 +29,12 @@ final class FailoverReadiness {
     private final SentinelPoller.@Nullable MemberList members;
     private final Optional<NodeView> master;
 
-    FailoverReadiness(ClusterView view, FamilyGroup group) {
+    FailoverReadiness(DeploymentView view, FamilyGroup group) {
         this.group = group;
         this.members = view.families().stream()
                 .filter(family -> family.name().equals(group.name()))
                 .findFirst()
-                .map(ClusterView.Family::members)
+                .map(DeploymentView.Family::members)
                 .orElse(null);
         this.master = view.node(group.master());
     }

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.text.Message;
 import java.util.List;
@@ -26,12 +26,12 @@ public record Headline(
         others = List.copyOf(others);
     }
 
-    public static Headline of(ClusterView view) {
+    public static Headline of(DeploymentView view) {
         return of(view, Conditions.of(view));
     }
 
     /** Summarizes the conditions of this view. */
-    public static Headline of(ClusterView view, List<Condition> conditions) {
+    public static Headline of(DeploymentView view, List<Condition> conditions) {
         Optional<Condition> news = news(view);
         if (!conditions.isEmpty() && conditions.getFirst().severity() != Severity.INFO) {
             Condition worst = conditions.getFirst();
@@ -87,10 +87,10 @@ public record Headline(
                 outage.and(lost));
     }
 
-    private static Optional<Condition> news(ClusterView view) {
+    private static Optional<Condition> news(DeploymentView view) {
         return view.failovers().stream()
                 .findFirst()
-                .filter(failover -> view.reach() == ClusterView.Reach.CONNECTED
+                .filter(failover -> view.reach() == DeploymentView.Reach.CONNECTED
                         && view.nowMillis() - failover.lastMillis() < NEWS_MILLIS)
                 .flatMap(failover -> switch (failover.phase()) {
                     case DONE -> Optional.of(story(failover));
@@ -105,7 +105,7 @@ public record Headline(
                 });
     }
 
-    private static long count(ClusterView view, String role) {
+    private static long count(DeploymentView view, String role) {
         return view.nodes().stream()
                 .filter(node -> node.role().equals(role) && node.isKnownAlive())
                 .count();

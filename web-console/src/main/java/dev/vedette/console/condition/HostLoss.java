@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterVoters;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
@@ -16,7 +16,7 @@ public final class HostLoss {
     private HostLoss() {}
 
     /** Returns the hosts, sorted. The list is empty if the deployment would survive the loss of any one. */
-    public static List<String> critical(ClusterView view) {
+    public static List<String> critical(DeploymentView view) {
         List<FamilyGroup> groups = FamilyGroup.of(view).stream()
                 .filter(group -> !isSpare(view, group))
                 .toList();
@@ -33,12 +33,12 @@ public final class HostLoss {
                 .toList();
     }
 
-    private static boolean isSpare(ClusterView view, FamilyGroup group) {
+    private static boolean isSpare(DeploymentView view, FamilyGroup group) {
         return !view.shardMaps().isEmpty()
                 && view.shardMaps().stream().noneMatch(map -> map.servesSlots(group.master()));
     }
 
-    private static boolean survives(ClusterView view, FamilyGroup group, Predicate<NodeView> remains) {
+    private static boolean survives(DeploymentView view, FamilyGroup group, Predicate<NodeView> remains) {
         Optional<NodeView> master = view.node(group.master());
         if (master.isEmpty()) {
             return false;
@@ -58,7 +58,7 @@ public final class HostLoss {
         return remains.test(master.get()) || canDecide && readiness.hasCandidateAmong(remains);
     }
 
-    private static boolean hasClusterMajority(ClusterView view, Predicate<NodeView> remains) {
+    private static boolean hasClusterMajority(DeploymentView view, Predicate<NodeView> remains) {
         List<String> voters = view.nodes().stream()
                 .flatMap(node -> node.probed().voters().members().stream())
                 .map(ClusterVoters.Voter::id)

@@ -1,8 +1,8 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.ClusterView.Reach;
+import dev.vedette.console.observe.DeploymentView;
+import dev.vedette.console.observe.DeploymentView.Reach;
 import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
@@ -14,14 +14,14 @@ import java.util.Optional;
 
 /** Checks that each replication group has exactly one reachable master. */
 final class MasterRules {
-    private final ClusterView view;
+    private final DeploymentView view;
     private final List<Condition> found = new ArrayList<>();
 
-    private MasterRules(ClusterView view) {
+    private MasterRules(DeploymentView view) {
         this.view = view;
     }
 
-    static List<Condition> of(ClusterView view, List<FamilyGroup> groups) {
+    static List<Condition> of(DeploymentView view, List<FamilyGroup> groups) {
         MasterRules rules = new MasterRules(view);
         groups.stream().filter(FamilyGroup::guarded).forEach(rules::monitored);
         // Events can arrive from sentinels that have not reported yet.

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.info.InfoFields;
@@ -22,12 +22,12 @@ public final class ServerRules {
     private final List<NodeView> reporting;
     private final List<Condition> found = new ArrayList<>();
 
-    private ServerRules(ClusterView view) {
+    private ServerRules(DeploymentView view) {
         this.reporting = view.nodes().stream().filter(NodeView::isReporting).toList();
     }
 
     /** Returns the conditions. A broken link to a master in {@code blamed} is skipped, because another condition covers that master. */
-    static List<Condition> of(ClusterView view, List<FamilyGroup> groups, Set<String> blamed) {
+    static List<Condition> of(DeploymentView view, List<FamilyGroup> groups, Set<String> blamed) {
         ServerRules rules = new ServerRules(view);
         rules.add(
                 Severity.WARN,

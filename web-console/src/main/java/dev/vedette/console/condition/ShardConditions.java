@@ -1,8 +1,8 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterVoters;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.observe.ShardMap;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ShardConditions {
     private ShardConditions() {}
 
-    static List<Condition> of(ClusterView view) {
+    static List<Condition> of(DeploymentView view) {
         List<Condition> found = new ArrayList<>();
         List<NodeView> masters = view.nodes().stream()
                 .filter(node -> node.isReporting()
@@ -91,7 +91,7 @@ final class ShardConditions {
     }
 
     /** Reports the masters whose {@code cluster_state} is {@code fail}. The cluster is down only if none of its shards serves. */
-    private static void down(List<Condition> found, List<NodeView> masters, ClusterView view) {
+    private static void down(List<Condition> found, List<NodeView> masters, DeploymentView view) {
         if (masters.isEmpty()) {
             return;
         }
@@ -119,7 +119,7 @@ final class ShardConditions {
     }
 
     /** A voter that the console cannot reach either is reported by {@link AbsenceRules}. */
-    private static void voters(List<Condition> found, NodeView reporter, ClusterView view) {
+    private static void voters(List<Condition> found, NodeView reporter, DeploymentView view) {
         ClusterVoters voters = reporter.probed().voters();
         if (!voters.hasLeader()) {
             add(

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
@@ -79,7 +79,7 @@ enum Transition {
     }
 
     /** Replaces the conditions that the transitions in progress explain. */
-    static void explain(List<Condition> conditions, ClusterView view, List<FamilyGroup> groups) {
+    static void explain(List<Condition> conditions, DeploymentView view, List<FamilyGroup> groups) {
         List<List<NodeView>> deployments = deployments(view, groups);
         for (Transition transition : values()) {
             List<String> affected = deployments.stream()
@@ -103,7 +103,7 @@ enum Transition {
     }
 
     /** Returns the servers of each cluster, and those of each group outside the clusters. */
-    private static List<List<NodeView>> deployments(ClusterView view, List<FamilyGroup> groups) {
+    private static List<List<NodeView>> deployments(DeploymentView view, List<FamilyGroup> groups) {
         List<ShardMap> maps = view.shardMaps();
         Set<String> sharded = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
         return Stream.concat(
@@ -122,7 +122,7 @@ enum Transition {
                 || explained.contains(condition.title().code().replace(".title", ""));
     }
 
-    private boolean isInProgress(List<NodeView> servers, ClusterView view) {
+    private boolean isInProgress(List<NodeView> servers, DeploymentView view) {
         long nowMillis = view.nowMillis();
         return switch (this) {
             case STARTING ->
@@ -135,7 +135,7 @@ enum Transition {
                 servers.stream()
                         .anyMatch(node -> nowMillis - node.changes().unlinkedMillis() < DOUBT_MILLIS
                                 || node.role().equals("master") && node.isReporting() && !node.isResponsive());
-            case CONNECTING -> view.reach() == ClusterView.Reach.SETTLING;
+            case CONNECTING -> view.reach() == DeploymentView.Reach.SETTLING;
         };
     }
 

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.QuorumFields;
@@ -22,7 +22,7 @@ final class WriteRules {
         this.info = master.info();
     }
 
-    static List<Condition> of(ClusterView view) {
+    static List<Condition> of(DeploymentView view) {
         return view.nodes().stream()
                 .filter(node -> node.role().equals("master")
                         && node.replacedBy().isEmpty()

@@ -1,7 +1,7 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SentinelPoller;
 import java.util.List;
@@ -12,7 +12,7 @@ final class ZoneRules {
 
     private ZoneRules() {}
 
-    static List<Condition> of(ClusterView view) {
+    static List<Condition> of(DeploymentView view) {
         Stream<String> ofGroups = view.families().stream()
                 .flatMap(group -> Stream.ofNullable(group.members()))
                 .map(SentinelPoller.MemberList::zoneWarning);
@@ -27,7 +27,7 @@ final class ZoneRules {
                 .toList();
     }
 
-    private static List<String> namedIn(String warning, ClusterView view) {
+    private static List<String> namedIn(String warning, DeploymentView view) {
         List<String> words = List.of(warning.split("[:,.]?( |$)"));
         return view.nodes().stream().map(NodeView::id).filter(words::contains).toList();
     }

@@ -1,7 +1,7 @@
 /**
  * Rules that detect problems in the deployment.
  *
- * <p>In: a {@link dev.vedette.console.observe.ClusterView}. Out: a list of {@link
+ * <p>In: a {@link dev.vedette.console.observe.DeploymentView}. Out: a list of {@link
  * dev.vedette.console.condition.Condition}, most severe first, and the {@link dev.vedette.console.condition.Headline}.
  * The rules are pure functions and may run on any thread.
  */

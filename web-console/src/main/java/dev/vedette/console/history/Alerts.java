@@ -3,7 +3,7 @@ package dev.vedette.console.history;
 import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -80,13 +80,13 @@ final class Alerts {
     }
 
     /** Evaluates a view and returns the new alerts. */
-    List<Alert> observe(ClusterView view) {
+    List<Alert> observe(DeploymentView view) {
         long before = latestId;
         List<Condition> conditions = Conditions.of(view).stream()
                 .filter(condition -> condition.severity().compareTo(Condition.Severity.WARN) <= 0
                         && !condition.code().equals("failover-turning"))
                 // Right after the console starts, no node has had time to report.
-                .filter(condition -> !view.nodes().isEmpty() || view.reach() == ClusterView.Reach.CONNECTED)
+                .filter(condition -> !view.nodes().isEmpty() || view.reach() == DeploymentView.Reach.CONNECTED)
                 .toList();
         Set<Problem> present = conditions.stream().flatMap(Alerts::problems).collect(Collectors.toSet());
         presentSince.keySet().retainAll(present);
@@ -119,7 +119,7 @@ final class Alerts {
                 .ifPresent(since -> add(Alert.Kind.RAISED, nowMillis, since, condition));
     }
 
-    private void resolve(ClusterView view) {
+    private void resolve(DeploymentView view) {
         long nowMillis = view.nowMillis();
         open.replaceAll((alert, lastMillis) ->
                 problems(alert.condition()).anyMatch(problem -> mayPersist(problem, view)) ? nowMillis : lastMillis);
@@ -133,9 +133,9 @@ final class Alerts {
     /**
      * Returns whether the problem may still exist. Losing contact with a node does not resolve that node's problems.
      */
-    private boolean mayPersist(Problem problem, ClusterView view) {
+    private boolean mayPersist(Problem problem, DeploymentView view) {
         return presentSince.containsKey(problem)
-                || view.reach() != ClusterView.Reach.CONNECTED
+                || view.reach() != DeploymentView.Reach.CONNECTED
                 || problem.code().equals(MASTER_LOST) && presentSince.containsKey(new Problem("outage", problem.node()))
                 || Set.of("writes-refused", "quorum-blocked", "no-quorum", "no-candidate")
                                 .contains(problem.code())
@@ -146,7 +146,7 @@ final class Alerts {
                                 .anyMatch(node -> node.silent() && node.id().equals(problem.node()));
     }
 
-    private void announceFailovers(ClusterView view) {
+    private void announceFailovers(DeploymentView view) {
         announcedFailovers.retainAll(
                 view.failovers().stream().map(FailoverRecord::number).toList());
         for (FailoverRecord failover : view.failovers().reversed()) {

@@ -3,7 +3,7 @@ package dev.vedette.console.history;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.disk.Journal;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverJson;
 import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.console.outbound.HttpClients;
@@ -112,7 +112,7 @@ public final class Recorder {
     }
 
     /** Records a view; call it once per second. Completes when the new entries have been written. */
-    public Future<Void> record(ClusterView view) {
+    public Future<Void> record(DeploymentView view) {
         List<Future<Void>> writes = new ArrayList<>();
         for (Trend trend : trends) {
             Optional<JsonObject> completed = trend.sample(view);
@@ -137,7 +137,7 @@ public final class Recorder {
     }
 
     /** Writes the view's new events. */
-    public Future<Void> recordEvents(ClusterView view) {
+    public Future<Void> recordEvents(DeploymentView view) {
         List<SeenEvent> fresh =
                 view.events().stream().filter(event -> event.seq() >= nextEvent).toList();
         if (eventJournal == null || fresh.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.vedette.console.history;
 
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.info.InfoFields;
 import io.vertx.core.json.JsonArray;
@@ -57,7 +57,7 @@ final class Trend {
     }
 
     /** Adds the current metrics. Returns the previous row if this sample starts a new interval. */
-    Optional<JsonObject> sample(ClusterView view) {
+    Optional<JsonObject> sample(DeploymentView view) {
         long nowMillis = view.nowMillis();
         rows.headMap(nowMillis - spanMillis - stepMillis).clear();
         for (NodeView node : view.nodes()) {

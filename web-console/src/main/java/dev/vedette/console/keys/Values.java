@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * Hash rows also have a {@code ttl} if the server supports field expiration. With {@code whole}, as for an export, pages are larger and no element is truncated.
- * {@link JsonTree} and {@link SketchSummary} read the module types.
+ * {@link JsonTree}, {@link SeriesSummary}, {@link ElementSummary} and {@link SketchSummary} read the module types.
  */
 public final class Values {
 
@@ -85,6 +85,10 @@ public final class Values {
             KeyFacts facts = found.getFirst();
             if (facts.type().equals(JsonTree.TYPE)) {
                 return new JsonTree(node, key).read(request, position(), rows).map(facts.toJson()::mergeIn);
+            } else if (facts.type().equals(SeriesSummary.TYPE)) {
+                return SeriesSummary.read(node, key, request).map(facts.toJson()::mergeIn);
+            } else if (ElementSummary.covers(facts.type())) {
+                return ElementSummary.read(node, key, facts.type()).map(facts.toJson()::mergeIn);
             } else if (SketchSummary.covers(facts.type())) {
                 return SketchSummary.read(node, key, facts.type()).map(facts.toJson()::mergeIn);
             }

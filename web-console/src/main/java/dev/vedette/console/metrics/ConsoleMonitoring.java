@@ -1,7 +1,7 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.metrics.MonitoringRoutes;
 import dev.vedette.wire.tls.CertificateInfo;
@@ -28,7 +28,7 @@ public final class ConsoleMonitoring {
                 vertx,
                 () -> {
                     long nowMillis = clock.getAsLong();
-                    ClusterView view = cluster.view(nowMillis);
+                    DeploymentView view = cluster.view(nowMillis);
                     List<String> masters = view.nodes().stream()
                             .flatMap(node -> node.sentinelViews().stream())
                             .map(NodeView.SentinelView::master)

@@ -1,6 +1,6 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.metrics.InfoMetrics;
 import dev.vedette.metrics.Samples;
@@ -18,7 +18,10 @@ import java.util.List;
  * @param certificates the console's own certificates
  */
 record FamilyMetrics(
-        ClusterView view, List<FailoverCounts.Count> failovers, int missingOnBus, List<CertificateInfo> certificates) {
+        DeploymentView view,
+        List<FailoverCounts.Count> failovers,
+        int missingOnBus,
+        List<CertificateInfo> certificates) {
 
     /** Renders the Prometheus text format. May run on any thread. */
     Buffer text() {

@@ -345,15 +345,15 @@ public final class DeploymentState {
     }
 
     /** Returns an immutable snapshot of the current state. */
-    public ClusterView view(long nowMillis) {
+    public DeploymentView view(long nowMillis) {
         Map<String, String> named = named(nowMillis);
         List<FailoverRecord> failovers = failoverLog.failovers();
-        return new ClusterView(
+        return new DeploymentView(
                 nowMillis,
                 reachability.reach(List.copyOf(nodes.values()), nowMillis),
                 named.entrySet().stream()
                         .map(family -> family(family.getKey(), family.getValue()))
-                        .sorted(Comparator.comparing(ClusterView.Family::name))
+                        .sorted(Comparator.comparing(DeploymentView.Family::name))
                         .toList(),
                 new NodeViews(nodes, masters, named, failovers, shardFailovers, events)
                         .build(memberLists.values(), nowMillis),
@@ -361,11 +361,11 @@ public final class DeploymentState {
                 events.recent());
     }
 
-    private ClusterView.Family family(String name, String master) {
+    private DeploymentView.Family family(String name, String master) {
         SentinelPoller.MemberList memberList = memberLists.get(name);
         return memberList == null
-                ? new ClusterView.Family(name, master, null, Set.of())
-                : new ClusterView.Family(
+                ? new DeploymentView.Family(name, master, null, Set.of())
+                : new DeploymentView.Family(
                         name,
                         master,
                         outdatedLists.contains(name) ? null : memberList,

@@ -22,7 +22,7 @@ public record FamilyGroup(
         String name, String master, boolean guarded, List<NodeView> servers, List<NodeView> sentinels) {
 
     /** Returns all groups, monitored ones first. Every server belongs to at least one. */
-    public static List<FamilyGroup> of(ClusterView view) {
+    public static List<FamilyGroup> of(DeploymentView view) {
         Map<String, String> upstream = upstream(view);
         Map<String, List<NodeView>> byRoot = new TreeMap<>();
         view.nodes().stream()
@@ -33,7 +33,7 @@ public record FamilyGroup(
                 servers.sort(Comparator.comparing(node -> !node.id().equals(root))));
 
         List<FamilyGroup> groups = new ArrayList<>();
-        for (ClusterView.Family family : view.families()) {
+        for (DeploymentView.Family family : view.families()) {
             List<NodeView> sentinels = view.nodes().stream()
                     .filter(node -> node.role().equals("sentinel"))
                     .filter(node -> family.listed().contains(node.id())
@@ -61,9 +61,9 @@ public record FamilyGroup(
     }
 
     /** Maps each server to its upstream server. A server's own report takes precedence over the sentinels' lists. */
-    private static Map<String, String> upstream(ClusterView view) {
+    private static Map<String, String> upstream(DeploymentView view) {
         Map<String, String> upstream = new HashMap<>();
-        for (ClusterView.Family family : view.families()) {
+        for (DeploymentView.Family family : view.families()) {
             family.listed().forEach(id -> upstream.put(id, family.master()));
             // The sentinels' lists lag behind a failover by some seconds.
             view.failovers().stream()

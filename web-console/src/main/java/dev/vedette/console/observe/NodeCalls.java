@@ -1,6 +1,6 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
@@ -15,11 +15,11 @@ import java.util.List;
 /** Runs commands on nodes: over the event bus for Hazelcast cluster members, and over RESP for polled nodes. */
 public final class NodeCalls {
 
-    private final ClusterBus bus;
+    private final MemberBus bus;
     private final NodePoller poller;
     private final int timeoutMillis;
 
-    public NodeCalls(ClusterBus bus, NodePoller poller, int timeoutMillis) {
+    public NodeCalls(MemberBus bus, NodePoller poller, int timeoutMillis) {
         this.bus = bus;
         this.poller = poller;
         this.timeoutMillis = timeoutMillis;

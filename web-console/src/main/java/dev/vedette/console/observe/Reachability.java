@@ -48,7 +48,7 @@ final class Reachability {
         }
     }
 
-    ClusterView.Reach reach(List<TrackedNode> nodes, long nowMillis) {
+    DeploymentView.Reach reach(List<TrackedNode> nodes, long nowMillis) {
         List<TrackedNode> elsewhere =
                 nodes.stream().filter(node -> !isOnOwnHost(node.id, nowMillis)).toList();
         long hosts =
@@ -59,18 +59,18 @@ final class Reachability {
         List<TrackedNode> asked = telling ? elsewhere : nodes;
         if (!asked.isEmpty()
                 && asked.stream().allMatch(node -> node.seenMillis == 0 && !NodeView.isRefusal(node.problem))) {
-            return ClusterView.Reach.NEVER_CONNECTED;
+            return DeploymentView.Reach.NEVER_CONNECTED;
         }
         if (telling
                 && nowMillis - elsewhereMillis > DeploymentState.ASK_AFTER_MILLIS
                 && elsewhere.stream().allMatch(node -> node.silent)) {
-            return ClusterView.Reach.PARTITIONED;
+            return DeploymentView.Reach.PARTITIONED;
         }
         if (telling && nowMillis - elsewhereMillis > DeploymentState.ASK_AFTER_MILLIS) {
-            return ClusterView.Reach.PROBING;
+            return DeploymentView.Reach.PROBING;
         }
         return nowMillis - Math.max(startedMillis, contactMillis) < DeploymentState.SETTLE_MILLIS
-                ? ClusterView.Reach.SETTLING
-                : ClusterView.Reach.CONNECTED;
+                ? DeploymentView.Reach.SETTLING
+                : DeploymentView.Reach.CONNECTED;
     }
 }

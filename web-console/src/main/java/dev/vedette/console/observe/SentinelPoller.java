@@ -104,7 +104,7 @@ public final class SentinelPoller {
     }
 
     /** Queries one reachable sentinel for each master name, unless a query for that name is still pending. */
-    public void call(ClusterView view) {
+    public void call(DeploymentView view) {
         Map<String, List<NodeView>> guards = new HashMap<>();
         for (NodeView node : view.nodes()) {
             if (!node.silent() && node.problem().isEmpty()) {

@@ -34,7 +34,7 @@ final class ShardFailovers {
     }
 
     /** Compares the view's maps with the previous ones, and logs the failovers. */
-    void observe(ClusterView view) {
+    void observe(DeploymentView view) {
         Map<String, String> current = new HashMap<>();
         for (ShardMap map : view.shardMaps()) {
             for (ShardMap.Shard shard : map.shards()) {

@@ -3,8 +3,8 @@ package dev.vedette.console.probe;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.net.HostPort;
 import io.vertx.core.Future;
@@ -61,7 +61,7 @@ public final class PauseProbe {
     }
 
     /** Evaluates the pending probes and starts those that are due. */
-    public void run(ClusterView view) {
+    public void run(DeploymentView view) {
         Map<String, NodeView> masters = view.nodes().stream()
                 .filter(node -> node.isReporting()
                         && node.role().equals("master")

@@ -2,9 +2,9 @@ package dev.vedette.console.probe;
 
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
@@ -43,7 +43,7 @@ public final class StateProbe {
     }
 
     /** Starts a round of queries, except on servers whose previous round is still pending. */
-    public void run(ClusterView view) {
+    public void run(DeploymentView view) {
         // CLUSTER SHARDS is large, so it goes only to the best informed node of each cluster.
         Set<String> mapped = new HashSet<>();
         Set<String> suppliers = new HashSet<>();

@@ -50,8 +50,8 @@ final class ShellPermissions {
                             "INFO-CACHE",
                             "FAILOVER"));
 
-    /** The core commands, and those of JSON and the probabilistic types. */
-    private static final Pattern KNOWN_NAME = Pattern.compile("((JSON|BF|CF|CMS|TOPK|TDIGEST)\\.)?[A-Z_]+");
+    /** The core commands, and those of JSON, time series and the probabilistic types. */
+    private static final Pattern KNOWN_NAME = Pattern.compile("((JSON|TS|BF|CF|CMS|TOPK|TDIGEST)\\.)?[A-Z_]+");
 
     /** The search commands that delete no index or key, and change no setting. */
     private static final Pattern SEARCH_FOR_OPERATORS = Pattern.compile(

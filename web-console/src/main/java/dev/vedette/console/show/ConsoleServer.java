@@ -5,8 +5,8 @@ import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.metrics.ConsoleMonitoring;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
@@ -117,7 +117,7 @@ public final class ConsoleServer {
 
     private void advance() {
         long nowMillis = clock.getAsLong();
-        ClusterView view = cluster.view(nowMillis);
+        DeploymentView view = cluster.view(nowMillis);
         browsers.push(state.advance(view), nowMillis);
     }
 

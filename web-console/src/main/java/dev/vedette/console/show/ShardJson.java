@@ -1,6 +1,6 @@
 package dev.vedette.console.show;
 
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.ShardMap;
@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 final class ShardJson {
     private ShardJson() {}
 
-    static JsonArray of(ClusterView view) {
+    static JsonArray of(DeploymentView view) {
         return new JsonArray(
                 view.shardMaps().stream().map(map -> cluster(map, view)).toList());
     }
 
-    private static JsonObject cluster(ShardMap map, ClusterView view) {
+    private static JsonObject cluster(ShardMap map, DeploymentView view) {
         Map<String, String> addresses = map.members()
                 .collect(Collectors.toMap(ShardMap.Member::clusterId, ShardMap.Member::id, (first, second) -> first));
         Set<String> ids = Set.copyOf(addresses.values());

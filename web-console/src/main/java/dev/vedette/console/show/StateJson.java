@@ -4,8 +4,8 @@ import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.ConditionJson;
 import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverJson;
 import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.MetricSamples;
@@ -36,7 +36,7 @@ final class StateJson {
     private final DeploymentState state;
     private final boolean readOnly;
     private long version;
-    private @Nullable ClusterView view;
+    private @Nullable DeploymentView view;
     private JsonObject overview = new JsonObject();
     private Map<String, JsonObject> nodes = new LinkedHashMap<>();
     private Map<String, InfoFields> infos = new HashMap<>();
@@ -54,7 +54,7 @@ final class StateJson {
     }
 
     /** Advances to the next view and returns the delta. */
-    JsonObject advance(ClusterView next) {
+    JsonObject advance(DeploymentView next) {
         JsonObject delta = new JsonObject()
                 .put("version", version + 1)
                 .put("base", version)
@@ -134,7 +134,7 @@ final class StateJson {
     /** Returns the full state at the current version. */
     JsonObject full() {
         JsonObject full = new JsonObject().put("version", version).put("readOnly", readOnly);
-        ClusterView present = view;
+        DeploymentView present = view;
         if (present == null) {
             return full;
         }
@@ -160,12 +160,12 @@ final class StateJson {
     }
 
     /** Returns only the headline and the view's time. */
-    static JsonObject headline(ClusterView view) {
+    static JsonObject headline(DeploymentView view) {
         return new JsonObject().put("now", view.nowMillis()).put("headline", headline(Headline.of(view)));
     }
 
     /** Returns the headline, and each node's role, reachability and latest report time. */
-    static JsonObject summary(ClusterView view) {
+    static JsonObject summary(DeploymentView view) {
         JsonArray nodes = new JsonArray();
         view.nodes()
                 .forEach(node -> nodes.add(new JsonObject()

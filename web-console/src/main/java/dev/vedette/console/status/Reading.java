@@ -1,14 +1,14 @@
 package dev.vedette.console.status;
 
-import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.DriftRules;
 import dev.vedette.console.inspect.Configuration;
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeConnector;
@@ -73,7 +73,7 @@ public final class Reading {
                     answered.add(address);
                     state.unreachable(address, problem, now());
                 });
-        calls = new NodeCalls(ClusterBus.of(vertx), poller, settings.commandTimeoutMillis());
+        calls = new NodeCalls(MemberBus.of(vertx), poller, settings.commandTimeoutMillis());
         nodes = new Nodes(vertx, settings, tls, this::view, calls);
         sentinels = new SentinelPoller(
                 calls,
@@ -112,7 +112,7 @@ public final class Reading {
                 .eventually(reading.poller::close);
     }
 
-    private static Set<String> listedInstead(ClusterView view, Set<String> seeds) {
+    private static Set<String> listedInstead(DeploymentView view, Set<String> seeds) {
         Set<String> runIds = view.nodes().stream()
                 .filter(node -> seeds.contains(node.id()) && !node.runId().isEmpty())
                 .map(NodeView::runId)
@@ -127,9 +127,9 @@ public final class Reading {
         return tick(0).compose(this::report).eventually(poller::close);
     }
 
-    private Future<ClusterView> tick(int number) {
+    private Future<DeploymentView> tick(int number) {
         state.tick(now());
-        ClusterView view = view();
+        DeploymentView view = view();
         view.nodes().stream().filter(node -> node.via() == NodeView.Via.MENTION).forEach(node -> poll(node.address()));
         state.listedBySentinels(now()).forEach(this::poll);
         state.listedByShardMaps(now()).forEach(this::poll);
@@ -159,18 +159,18 @@ public final class Reading {
     }
 
     /** A console first waits for nodes that have yet to report. Here, every poll has an outcome. */
-    private ClusterView view() {
-        ClusterView view = state.view(now());
-        return new ClusterView(
+    private DeploymentView view() {
+        DeploymentView view = state.view(now());
+        return new DeploymentView(
                 view.nowMillis(),
-                ClusterView.Reach.CONNECTED,
+                DeploymentView.Reach.CONNECTED,
                 view.families(),
                 view.nodes(),
                 view.failovers(),
                 view.events());
     }
 
-    private Future<StatusReport> report(ClusterView view) {
+    private Future<StatusReport> report(DeploymentView view) {
         List<Condition> conditions = new ArrayList<>(Conditions.of(view));
         List<Future<?>> comparisons = new ArrayList<>();
         for (FamilyGroup group : FamilyGroup.of(view)) {

@@ -4,7 +4,7 @@ import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.condition.HostLoss;
 import dev.vedette.console.condition.ServerRules;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.info.InfoFields;
@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param conditions the most severe first
  */
-public record StatusReport(ClusterView view, List<Condition> conditions) {
+public record StatusReport(DeploymentView view, List<Condition> conditions) {
 
     public enum Health {
         HEALTHY,

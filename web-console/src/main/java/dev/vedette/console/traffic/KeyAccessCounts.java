@@ -29,6 +29,8 @@ final class KeyAccessCounts {
             Map.entry("zdiff", 1),
             Map.entry("zintercard", 1),
             Map.entry("sintercard", 1),
+            Map.entry("sunioncard", 1),
+            Map.entry("sdiffcard", 1),
             Map.entry("lmpop", 1),
             Map.entry("zmpop", 1),
             Map.entry("blmpop", 2),

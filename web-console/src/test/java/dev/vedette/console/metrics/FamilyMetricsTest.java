@@ -2,8 +2,8 @@ package dev.vedette.console.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.text.Message;
@@ -32,7 +32,7 @@ class FamilyMetricsTest {
 
     private PrometheusText scrape() {
         cluster.tick(nowMillis);
-        ClusterView view = cluster.view(nowMillis);
+        DeploymentView view = cluster.view(nowMillis);
         return PrometheusText.parse(new FamilyMetrics(
                         view,
                         failovers.count(view.failovers(), List.of("m")),

@@ -142,10 +142,10 @@ class CutOffTest {
         believes.putAll(Map.of(MASTER, REPLICA, REPLICA, REPLICA));
         pass(2000, true, phases, all);
 
-        ClusterView view = state.view(nowMillis);
+        DeploymentView view = state.view(nowMillis);
         assertEquals(
                 List.of(REPLICA),
-                view.families().stream().map(ClusterView.Family::master).toList());
+                view.families().stream().map(DeploymentView.Family::master).toList());
         assertEquals("A replaced master is back", Headline.of(view).title().text());
         assertTrue(Headline.of(view).detail().text().startsWith(MASTER + " still accepts writes"));
         assertEquals(
@@ -170,14 +170,14 @@ class CutOffTest {
         assertEquals(
                 List.of(REPLICA),
                 state.view(nowMillis).families().stream()
-                        .map(ClusterView.Family::master)
+                        .map(DeploymentView.Family::master)
                         .toList());
         believes.remove(REPLICA);
         pass(2000, true, phases, Set.of(MASTER, REPLICA));
         assertEquals(
                 List.of(MASTER),
                 state.view(nowMillis).families().stream()
-                        .map(ClusterView.Family::master)
+                        .map(DeploymentView.Family::master)
                         .toList(),
                 "no sentinel stands by it any longer");
         assertFalse(state.view(nowMillis).families().isEmpty());

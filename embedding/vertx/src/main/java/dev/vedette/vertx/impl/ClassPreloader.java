@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.assembly.BundledExtensions;
 import dev.vedette.replication.ReplicationVerticle;
 import dev.vedette.store.StoreServer;
 import dev.vedette.store.StoreVerticle;

@@ -2,8 +2,8 @@ package dev.vedette.vertx.impl;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
-import dev.vedette.client.forward.Forwarder;
-import dev.vedette.client.forward.ForwarderOptions;
+import dev.vedette.forward.Forwarder;
+import dev.vedette.forward.ForwarderOptions;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.NodeProcess;
 import java.io.IOException;

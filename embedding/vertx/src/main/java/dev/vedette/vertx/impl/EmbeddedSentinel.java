@@ -1,9 +1,10 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.assembly.SentinelAssembly;
 import dev.vedette.sentinel.SentinelOptions;
-import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
+import dev.vedette.sentinel.serve.HostProcess;
 import dev.vedette.syntax.ByteText;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,7 +22,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
 
     private final Path configFile;
     private final Function<String, System.Logger> loggers;
-    private @Nullable SentinelVerticle sentinel;
+    private @Nullable SentinelAssembly sentinel;
     private @Nullable String password;
 
     /**
@@ -45,9 +46,11 @@ public final class EmbeddedSentinel extends EmbeddedNode {
         password = config.requirepass().map(ByteText::decode).orElse(null);
         NodeLogger log = new NodeLogger(loggers.apply("dev.vedette.sentinel." + config.anyPort()), this::isKilled);
         log.setLevel(config.logLevel());
-        SentinelVerticle verticle = new SentinelVerticle(
-                new SentinelOptions(config, configFile, EXECUTABLE, VERSION, () -> {}, status -> exit()), log);
-        return verticle.deploy(context).onSuccess(deployed -> sentinel = verticle);
+        sentinel = new SentinelAssembly(
+                new SentinelOptions(config, configFile, EXECUTABLE, VERSION, () -> {}, status -> exit()),
+                log,
+                HostProcess.NONE);
+        return sentinel.startOn(context);
     }
 
     /** Runs a query on a new connection to this sentinel, logged in with its {@code requirepass}. Thread-safe. */

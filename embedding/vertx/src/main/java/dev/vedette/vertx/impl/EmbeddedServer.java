@@ -1,21 +1,22 @@
 package dev.vedette.vertx.impl;
 
-import dev.vedette.replication.ReplicationVerticle;
-import dev.vedette.sentinel.clusterport.ClusterVoter;
+import dev.vedette.assembly.BundledExtensions;
+import dev.vedette.assembly.ServerAssembly;
 import dev.vedette.store.ServerProcess;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.replication.role.ReplicationSettings;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryContext;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,9 +31,8 @@ public final class EmbeddedServer extends EmbeddedNode {
     private final Callable<ServerConfig> configReader;
     private final Function<String, System.Logger> loggers;
     private final LongSupplier clockOffsetMillis;
-    private volatile @Nullable StoreVerticle store;
-    private @Nullable ReplicationVerticle replication;
-    private @Nullable ClusterVoter voter;
+    private final List<VerticleBase> verticles = new ArrayList<>();
+    private volatile @Nullable ServerAssembly parts;
     private @Nullable NodeAddresses addresses;
 
     /**
@@ -76,17 +76,12 @@ public final class EmbeddedServer extends EmbeddedNode {
                 vertx.isNativeTransportEnabled() ? "native" : "nio",
                 ProcessHandle.current().pid(),
                 () -> "off");
-        StoreVerticle newStore = new StoreVerticle(node, config, facts, log, new Callbacks());
-        ReplicationVerticle newReplication = new ReplicationVerticle(node, ReplicationSettings.of(config, null), log);
-        store = newStore;
-        replication = newReplication;
-        return newReplication
-                .deploy(context)
-                .compose(deployed -> attempt(() -> newStore.deploy(context)))
-                .compose(listening -> config.getBool("cluster-enabled")
-                        ? ClusterVoter.start(newStore.clusterNode(), node, log).onSuccess(started -> voter = started)
-                        : Future.succeededFuture())
-                .compose(started -> newStore.ready())
+        ServerAssembly server = new ServerAssembly(node, config, facts, log, new Callbacks());
+        parts = server;
+        return server.start(verticle -> {
+                    verticles.addFirst(verticle);
+                    return attempt(() -> verticle.deploy(context));
+                })
                 .onSuccess(loaded -> log.log(Level.INFO, "Ready to accept connections"));
     }
 
@@ -110,7 +105,7 @@ public final class EmbeddedServer extends EmbeddedNode {
     }
 
     private StoreVerticle store() {
-        return Objects.requireNonNull(store, "not started");
+        return Objects.requireNonNull(parts, "not started").store();
     }
 
     /** See {@link StoreVerticle#administer}. */
@@ -129,8 +124,8 @@ public final class EmbeddedServer extends EmbeddedNode {
 
     @Override
     Future<?> stopNode() {
-        ReplicationVerticle deployed = replication;
-        if (deployed == null) {
+        ServerAssembly server = parts;
+        if (server == null) {
             return Future.succeededFuture();
         }
         return (isKilled() ? Future.<Void>succeededFuture() : shutdown()).eventually(() -> {
@@ -145,17 +140,18 @@ public final class EmbeddedServer extends EmbeddedNode {
                 }
             };
             vertx.eventBus().addOutboundInterceptor(filter);
-            ClusterVoter running = voter;
-            return (running == null ? Future.succeededFuture() : running.stop())
+            return server.stopVoter()
                     .transform(stopped -> vertx.timer(1))
-                    .compose(drained -> Future.join(attempt(store()::stop), attempt(deployed::stop)))
+                    .compose(drained -> Future.join(verticles.stream()
+                            .map(verticle -> attempt(verticle::stop))
+                            .toList()))
                     .andThen(stopped -> vertx.eventBus().removeOutboundInterceptor(filter));
         });
     }
 
     @Override
     void release() {
-        if (store != null) {
+        if (parts != null) {
             store().release();
         }
     }

@@ -18,6 +18,8 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the disk access and the waits of reads in quorum mode with appendfsync always. */
 class QuorumReadsIT {
@@ -132,6 +134,30 @@ class QuorumReadsIT {
             assertEquals("OK", group.c.call("DEBUG", "AOF-FLUSH-SLEEP", "0"));
             assertEquals("OK", new TestClient(writer).read().text());
             assertEquals("new", new TestClient(reader).read().text());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEBUG SET-ACTIVE-EXPIRE 1", "CONFIG SET maxmemory-policy volatile-ttl maxmemory 1"})
+    void onlyAReadOfItsKeyWaitsForAnExpiryOrAnEviction(String trigger) throws IOException {
+        try (QuorumGroup group = start();
+                Socket reader = new Socket(InetAddress.getLoopbackAddress(), group.a.port)) {
+            assertEquals("OK", group.a.call("DEBUG", "SET-ACTIVE-EXPIRE", "0"));
+            assertEquals("OK", group.a.call("SET", "removed", "v", "PX", "100"));
+            assertEquals("2", group.b.call("DBSIZE"));
+            assertEquals("OK", group.c.call("DEBUG", "AOF-FLUSH-SLEEP", "3000000"));
+            group.a.client().send(trigger.split(" ", -1));
+            Eventually.equal("the removal on a replica", "1", () -> group.b.call("DBSIZE"));
+            new TestClient(reader).send("EXISTS", "removed");
+            Eventually.holds(
+                    "the read has run",
+                    () -> assertTrue(group.a.info("cmdstat_exists").startsWith("calls")));
+
+            assertEquals("v", group.a.call("GET", "k"));
+
+            assertEquals(0, reader.getInputStream().available());
+            assertEquals("OK", group.c.call("DEBUG", "AOF-FLUSH-SLEEP", "0"));
+            assertEquals("0", new TestClient(reader).read().text());
         }
     }
 

@@ -18,15 +18,6 @@ public abstract class SketchValue extends Value {
     /** Returns a copy. With {@code sharing}, it may share pages, and this value must never be modified again. */
     protected abstract SketchValue copy(boolean sharing);
 
-    /** Prepares this new value to receive the original's content. Call first in {@link #copy(boolean)}. */
-    protected final void beginCopyOf(SketchValue original, boolean sharing) {
-        if (sharing) {
-            inheritMemory(original);
-        } else {
-            allocateLike(original);
-        }
-    }
-
     /**
      * Returns an array of zeros that belongs to this value.
      *

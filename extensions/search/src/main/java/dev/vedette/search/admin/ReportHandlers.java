@@ -38,6 +38,19 @@ public final class ReportHandlers {
         });
     }
 
+    /** FT.ALIASLIST. It does not accept an alias as the index. */
+    public static void aliases(ModuleCall call) {
+        String name = index(call).name();
+        if (!name.equals(call.args().text(1))) {
+            throw new SearchException(DefinitionRules.UNKNOWN_INDEX);
+        }
+        Map<String, String> aliases = Catalog.of(call).aliases();
+        call.out()
+                .write(set(aliases.keySet().stream()
+                        .filter(alias -> name.equals(aliases.get(alias)))
+                        .toList()));
+    }
+
     /** FT.TAGVALS. */
     public static void tagValues(ModuleCall call) {
         String name = call.args().text(2);

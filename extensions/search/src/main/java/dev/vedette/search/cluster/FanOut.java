@@ -128,7 +128,7 @@ final class FanOut {
     /** Returns the client's error in case the retries fail too. Throws any other error. */
     private String temporaryFailure(Shard shard, String error) {
         String prefix = "Cannot search " + ShardErrors.name(shard) + ": ";
-        if (ShardErrors.isTemporary(error)) {
+        if (Shards.isTemporary(error)) {
             return "TRYAGAIN " + prefix + ShardErrors.cause(error);
         }
         if (ShardErrors.isRefusal(error)) {

@@ -1,7 +1,6 @@
 package dev.vedette.search.cluster;
 
 import dev.vedette.store.extension.Shards.Shard;
-import java.util.Set;
 
 /** Classifies the error replies of other shards, and describes them to the client. */
 final class ShardErrors {
@@ -10,15 +9,8 @@ final class ShardErrors {
             "; if this lasts, check its log and that cluster_feature_level is at least 2";
 
     private static final String TRY_AGAIN = "TRYAGAIN ";
-    private static final Set<String> TEMPORARY =
-            Set.of("TRYAGAIN", "LOADING", "BUSY", "CLUSTERDOWN", "MASTERDOWN", "READONLY");
 
     private ShardErrors() {}
-
-    /** Returns whether the same request may succeed later, possibly on another master. */
-    static boolean isTemporary(String error) {
-        return TEMPORARY.contains(code(error));
-    }
 
     /** Returns whether the shard has refused the internal command without running it. */
     static boolean isRefusal(String error) {

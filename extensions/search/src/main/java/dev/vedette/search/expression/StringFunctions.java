@@ -2,6 +2,7 @@ package dev.vedette.search.expression;
 
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Substring;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -29,7 +30,7 @@ final class StringFunctions {
         return ByteText.encode(mapping.apply(ByteText.decode(text)));
     }
 
-    /** Counts occurrences, including overlapping ones, in linear time (Knuth-Morris-Pratt). */
+    /** Counts occurrences, including overlapping ones. */
     static int count(String text, String part) {
         if (part.isEmpty()) {
             return text.length() + 1;
@@ -38,28 +39,7 @@ final class StringFunctions {
             throw new SearchException(
                     "The pattern of `contains` is longer than the limit of " + RESULT_BYTES_MAX + " bytes");
         }
-        int[] borders = new int[part.length() + 1];
-        for (int i = 1; i < part.length(); i++) {
-            borders[i + 1] = extend(part, borders, borders[i], part.charAt(i));
-        }
-        int count = 0;
-        int matched = 0;
-        for (int i = 0; i < text.length(); i++) {
-            matched = extend(part, borders, matched, text.charAt(i));
-            if (matched == part.length()) {
-                count++;
-                matched = borders[matched];
-            }
-        }
-        return count;
-    }
-
-    private static int extend(String part, int[] borders, int matched, char next) {
-        int length = matched;
-        while (length > 0 && part.charAt(length) != next) {
-            length = borders[length];
-        }
-        return part.charAt(length) == next ? length + 1 : 0;
+        return Substring.count(text, part);
     }
 
     /** As in Redis, a negative offset counts from the end, and a negative count omits that many bytes at the end. */

@@ -35,7 +35,7 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
     public static final String EXTENSION = "search";
 
     private final ExtensionHost host;
-    private final Scheduler scheduler = new Scheduler();
+    private final Scheduler scheduler;
     private final MemoryBudget budget = new MemoryBudget();
     private final Indexes indexes;
     private final Queries queries;
@@ -48,6 +48,7 @@ public final class Catalog implements ExtensionState, LocalDefinitions {
     private long cursorReads;
 
     public Catalog(ExtensionHost host) {
+        scheduler = new Scheduler(host.queryThreads());
         this.host = host;
         indexes = new Indexes(host, scheduler, budget, this::advanced);
         queries = new Queries(host, indexes, scheduler, budget);

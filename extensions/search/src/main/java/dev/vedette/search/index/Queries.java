@@ -2,7 +2,6 @@ package dev.vedette.search.index;
 
 import dev.vedette.search.cluster.ClusterRowSource;
 import dev.vedette.search.limits.Deadline;
-import dev.vedette.search.limits.Lane;
 import dev.vedette.search.limits.MemoryBudget;
 import dev.vedette.search.limits.Scheduler;
 import dev.vedette.search.limits.SearchException;
@@ -10,7 +9,9 @@ import dev.vedette.search.rows.QueryRunner.Query;
 import dev.vedette.search.rows.RowSource;
 import dev.vedette.store.extension.DeferredReply;
 import dev.vedette.store.extension.ExtensionHost;
+import dev.vedette.store.extension.Lane;
 import dev.vedette.store.extension.ModuleCall;
+import dev.vedette.store.extension.QueryThreads;
 import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.store.extension.Shards;
 import dev.vedette.syntax.ByteText;
@@ -152,7 +153,7 @@ final class Queries {
 
     /** All waiting requests open together, so that they share one refresh and retain one reader. */
     private void advance(Line line, boolean urgent) {
-        if (urgent || line.opened.size() < Scheduler.QUERIES_PER_INDEX) {
+        if (urgent || line.opened.size() < QueryThreads.THREADS_PER_LANE) {
             while (!line.waiting.isEmpty() && open(line, line.waiting.element())) {
                 line.waiting.remove();
             }

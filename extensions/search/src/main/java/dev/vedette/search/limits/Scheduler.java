@@ -1,5 +1,7 @@
 package dev.vedette.search.limits;
 
+import dev.vedette.store.extension.Lane;
+import dev.vedette.store.extension.QueryThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,9 +20,6 @@ public final class Scheduler implements AutoCloseable {
     /** Several even on one core, because a slice cannot interrupt a refresh or the start of a graph. */
     public static final int INDEXING_THREADS = Math.clamp(CORES / 2, 4, 8);
 
-    /** Half of the query threads. */
-    public static final int QUERIES_PER_INDEX = Math.clamp(CORES, 4, 16);
-
     private static final int MERGE_THREADS = Math.clamp(CORES / 4, 2, 4);
     private static final long IDLE_MILLIS = 10_000;
     private static final long IDLE_MILLIS_AFTER_CLOSE = 10;
@@ -28,9 +27,13 @@ public final class Scheduler implements AutoCloseable {
     private final ScheduledThreadPoolExecutor indexing = pool("index", INDEXING_THREADS);
     private final ScheduledThreadPoolExecutor shortMerges = pool("merge", MERGE_THREADS);
     private final ScheduledThreadPoolExecutor longMerges = pool("long-merge", MERGE_THREADS);
-    private final ScheduledThreadPoolExecutor queries = pool("query", 2 * QUERIES_PER_INDEX);
+    private final QueryThreads queries;
     private final Lane graphs = new Lane(indexing, INDEXING_THREADS - 1);
     private final Semaphore longMergeSlots = new Semaphore(MERGE_THREADS);
+
+    public Scheduler(QueryThreads queries) {
+        this.queries = queries;
+    }
 
     private static ScheduledThreadPoolExecutor pool(String name, int threads) {
         ScheduledThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(threads, task -> {
@@ -72,13 +75,13 @@ public final class Scheduler implements AutoCloseable {
 
     /** Returns an executor for the queries of one index. */
     public Executor newQueryLane() {
-        return new Lane(queries, QUERIES_PER_INDEX);
+        return queries.newLane();
     }
 
     /** Lets the threads end as soon as they have closed the indexes. Does not wait. */
     @Override
     public void close() {
-        List.of(indexing, shortMerges, longMerges, queries)
+        List.of(indexing, shortMerges, longMerges)
                 .forEach(pool -> pool.setKeepAliveTime(IDLE_MILLIS_AFTER_CLOSE, TimeUnit.MILLISECONDS));
     }
 }

@@ -91,6 +91,8 @@ class AdminCommandsTest {
         expect("OK", "FT.ALIASUPDATE a i");
         expectInfo("a", "aliases");
         expect("a b", "FT.TAGVALS a tags");
+        expect("a", "FT.ALIASLIST i");
+        expect("Unknown index name", "FT.ALIASLIST a");
         expect("Alias does not exist", "FT.ALIASDEL i");
         expect("OK", "FT.DROPINDEX a");
         expect("Alias does not exist", "FT.ALIASDEL a");

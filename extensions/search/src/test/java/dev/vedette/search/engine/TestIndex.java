@@ -15,6 +15,7 @@ import dev.vedette.search.schema.Attribute;
 import dev.vedette.search.schema.DefinitionParser;
 import dev.vedette.search.schema.IndexDefinition;
 import dev.vedette.store.extension.KeyContent;
+import dev.vedette.store.extension.QueryThreads;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** An engine on JSON documents without a store. Each attribute's path is {@code $.NAME}. */
 final class TestIndex implements AutoCloseable {
 
-    final Scheduler scheduler = new Scheduler();
+    final Scheduler scheduler = new Scheduler(new QueryThreads());
     final MemoryBudget budget = new MemoryBudget();
     final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     final IndexDefinition definition;

@@ -180,4 +180,12 @@ public sealed interface ToReplication {
 
     /** Replaces the output limits of {@linkplain ReplicaLink#counted counted} replicas with one hard limit; 0 restores them. */
     record LagLimit(long bytes) implements ToReplication {}
+
+    /**
+     * The machine's memory is running out, so the backlog must shrink. Repeated while that lasts.
+     *
+     * @param lagBytesMax how far a replica may stay behind, unless repl-backlog-size is larger
+     * @param exhausted true if the stream has grown beyond the limit; false if a cache is about to reject writes
+     */
+    record MemoryShort(long lagBytesMax, boolean exhausted) implements ToReplication {}
 }

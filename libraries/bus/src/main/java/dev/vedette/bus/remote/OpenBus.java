@@ -18,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The bus of a process without a secret. Records are sent unencrypted. */
-final class OpenBus extends ClusterBus {
+final class OpenBus extends MemberBus {
 
     private static final long TICK_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
@@ -125,7 +125,7 @@ final class OpenBus extends ClusterBus {
         return hearing(bus.consumer(address, request -> {
             NodeCommand command = body(request, NodeCommand.class);
             if (command == null) {
-                request.fail(1, "the request is encrypted or malformed, and this node has no cluster secret");
+                request.fail(1, "the request is encrypted or malformed, and this member has no cluster secret");
                 return;
             }
             run.apply(command)

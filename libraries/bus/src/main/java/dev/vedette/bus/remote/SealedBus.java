@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Incoming records are verified on the context on which {@link #begin} was called.
  */
-final class SealedBus extends ClusterBus {
+final class SealedBus extends MemberBus {
 
     /** The prefix of an encrypted value in a shared map. */
     static final String KEPT = "sealed:";
@@ -247,7 +247,7 @@ final class SealedBus extends ClusterBus {
     private Future<Buffer> opened(Message<?> answer, String place) {
         if (!(open(answer, ANSWER, place) instanceof Opened.Content content)) {
             return Future.failedFuture(
-                    "the node's reply was rejected because it is not authenticated with the cluster secret.");
+                    "the member's reply was rejected because it is not authenticated with the cluster secret.");
         }
         Buffer bytes = content.bytes();
         Buffer body = bytes.getBuffer(1, bytes.length());
@@ -262,7 +262,7 @@ final class SealedBus extends ClusterBus {
         Promise<MessageConsumer<?>> made = Promise.promise();
         home.runOnContext(v -> made.complete(bus.consumer(address, request -> {
             if (!(open(request, JsonCodec.of(NodeCommand.class).name(), address) instanceof Opened.Content content)) {
-                request.fail(1, "the node accepts commands only from processes that have the cluster secret.");
+                request.fail(1, "the member accepts commands only from processes that have the cluster secret.");
                 return;
             }
             NodeCommand command = JsonCodec.of(NodeCommand.class).record(content.bytes());

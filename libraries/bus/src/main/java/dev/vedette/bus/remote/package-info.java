@@ -1,6 +1,6 @@
 /**
  * Sends records between the members of a Hazelcast cluster. Input and output: the records of {@code
- * dev.vedette.wire.bus}. With a cluster secret, {@link dev.vedette.bus.remote.ClusterBus} encrypts and authenticates
+ * dev.vedette.wire.bus}. With a cluster secret, {@link dev.vedette.bus.remote.MemberBus} encrypts and authenticates
  * each record and rejects replays.
  */
 @ApiStatus.Internal

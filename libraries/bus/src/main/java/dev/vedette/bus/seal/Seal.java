@@ -57,7 +57,7 @@ public final class Seal {
      *
      * @param name identifies this process to operators; it is sent unencrypted
      */
-    public Seal(ClusterSecret secret, String name) {
+    public Seal(MemberSecret secret, String name) {
         this.secrets = secret.bytes().stream().map(Seal::secret).toList();
         this.name = printable(name).getBytes(StandardCharsets.US_ASCII);
         new SecureRandom().nextBytes(self);

@@ -1,7 +1,7 @@
 /**
  * Encrypts and authenticates the records that cluster members exchange, using a shared secret.
  *
- * <p>Input: a {@link dev.vedette.bus.seal.ClusterSecret}, a record's bytes and its destination. Output: an encrypted
+ * <p>Input: a {@link dev.vedette.bus.seal.MemberSecret}, a record's bytes and its destination. Output: an encrypted
  * record in this format, which {@link dev.vedette.bus.seal.Seal} on the receiver decrypts or rejects:
  *
  * <pre>

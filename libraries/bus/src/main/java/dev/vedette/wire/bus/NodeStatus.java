@@ -16,7 +16,7 @@ public record NodeStatus(String node, String kind, long timeMillis, String info)
     /** The address on which every node publishes its status. */
     public static final String ADDRESS = "vedette.status";
 
-    /** The address on which {@code ClusterBus.askStatus} requests an immediate status from all nodes. */
+    /** The address on which {@code MemberBus.askStatus} requests an immediate status from all nodes. */
     public static final String ASK_ADDRESS = "vedette.status.ask";
 
     /**

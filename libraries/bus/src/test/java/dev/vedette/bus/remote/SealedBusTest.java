@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.bus.seal.ClusterSecret;
+import dev.vedette.bus.seal.MemberSecret;
 import dev.vedette.bus.seal.Seal;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.bus.BallotCast;
@@ -79,18 +79,18 @@ class SealedBusTest {
         }
     }
 
-    private ClusterBus member(@Nullable String secret) throws IOException {
+    private MemberBus member(@Nullable String secret) throws IOException {
         Seal seal = secret == null
                 ? null
                 : new Seal(
-                        ClusterSecret.read(Files.writeString(directory.resolve("secret"), secret.repeat(10))),
+                        MemberSecret.read(Files.writeString(directory.resolve("secret"), secret.repeat(10))),
                         "10.0.0.1:5701");
-        Promise<ClusterBus> begun = Promise.promise();
-        vertx.runOnContext(v -> begun.complete(ClusterBus.begin(vertx, seal, "10.0.0.7:5701", log)));
+        Promise<MemberBus> begun = Promise.promise();
+        vertx.runOnContext(v -> begun.complete(MemberBus.begin(vertx, seal, "10.0.0.7:5701", log)));
         return await(begun.future());
     }
 
-    private static List<Record> ballots(ClusterBus member) {
+    private static List<Record> ballots(MemberBus member) {
         List<Record> heard = new CopyOnWriteArrayList<>();
         await(member.subscribe(BallotCast.ADDRESS, BallotCast.class, heard::add).known());
         return heard;
@@ -102,8 +102,8 @@ class SealedBusTest {
 
     @Test
     void recordsAreHeardByTheMembersAndReadByNobodyElse() throws IOException {
-        ClusterBus sender = member("abcd");
-        ClusterBus reader = member("abcd");
+        MemberBus sender = member("abcd");
+        MemberBus reader = member("abcd");
         List<List<Record>> all = List.of(ballots(sender), ballots(reader), ballots(reader));
         sender.publish(BallotCast.ADDRESS, BALLOT);
         Eventually.equal("what is heard", List.of(List.of(BALLOT), List.of(BALLOT), List.of(BALLOT)), () -> all);
@@ -114,8 +114,8 @@ class SealedBusTest {
 
     @Test
     void forgedAlteredRepeatedAndMovedRecordsAreRefusedWithOneLineEach() throws IOException {
-        ClusterBus sender = member("abcd");
-        ClusterBus reader = member("abcd");
+        MemberBus sender = member("abcd");
+        MemberBus reader = member("abcd");
         List<Record> ballots = ballots(reader);
         List<Record> switches = new ArrayList<>();
         await(reader.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, switches::add)
@@ -142,10 +142,10 @@ class SealedBusTest {
 
     @Test
     void aCommandRunsOnceEvenAtANodeThatWasRestarted() throws IOException {
-        ClusterBus console = member("abcd");
-        ClusterBus node = member("abcd");
+        MemberBus console = member("abcd");
+        MemberBus node = member("abcd");
         List<NodeCommand> run = new CopyOnWriteArrayList<>();
-        ClusterBus.Subscription first = node.answer(NODE, command -> {
+        MemberBus.Subscription first = node.answer(NODE, command -> {
             run.add(command);
             return Future.succeededFuture(Buffer.buffer("+OK\r\n"));
         });
@@ -156,7 +156,7 @@ class SealedBusTest {
         assertFalse(request.toString(StandardCharsets.ISO_8859_1).contains("pass"));
         first.end();
 
-        ClusterBus restarted = member("abcd");
+        MemberBus restarted = member("abcd");
         await(restarted
                 .answer(NODE, command -> {
                     run.add(command);
@@ -176,8 +176,8 @@ class SealedBusTest {
 
     @Test
     void valuesInTheMapAreForTheMembersAndBelongToTheirKeys() throws IOException {
-        ClusterBus writer = member("abcd");
-        ClusterBus reader = member("abcd");
+        MemberBus writer = member("abcd");
+        MemberBus reader = member("abcd");
         String kept = writer.encodeStored("m/1/voter", "leader");
         assertFalse(kept.contains("leader"));
         assertEquals("leader", reader.kept("m/1/voter", kept, true));
@@ -185,7 +185,7 @@ class SealedBusTest {
         assertNull(reader.kept("m/1/voter", "leader", true));
         assertNull(reader.kept("m/1/voter", "sealed:!", true));
         assertNull(member("efgh").kept("m/1/voter", kept, false));
-        ClusterBus open = member(null);
+        MemberBus open = member(null);
         assertNull(open.kept("m/1/voter", kept, true));
         assertEquals("leader", open.kept("m/1/voter", open.encodeStored("m/1/voter", "leader"), true));
         assertNotEquals(kept, writer.encodeStored("m/1/voter", "leader"));

@@ -25,7 +25,7 @@ class SealTest {
     private static final Seal READER = seal(OLD);
 
     private static Seal seal(String... secrets) {
-        return new Seal(ClusterSecret.of(List.of(secrets)), "10.0.0.1:5701");
+        return new Seal(MemberSecret.of(List.of(secrets)), "10.0.0.1:5701");
     }
 
     private static RejectionReason refusal(Opened opened) {
@@ -103,7 +103,7 @@ class SealTest {
 
     @Test
     void aNameCannotForgeLogLines() {
-        Buffer sealed = new Seal(ClusterSecret.of(List.of(NEW)), "a\nb")
+        Buffer sealed = new Seal(MemberSecret.of(List.of(NEW)), "a\nb")
                 .seal(PURPOSE, PLACE, Buffer.buffer())
                 .bytes();
         assertEquals("a?b", Seal.from(sealed));

@@ -47,6 +47,11 @@ public record QuorumStatus(
         return state.equals(OFF.state);
     }
 
+    /** Returns whether this sentinel should vote, but does not. A group with all its voters needs no more. */
+    public boolean awaitsVote() {
+        return role.equals("none") && !isOff() && !state.equals("observing");
+    }
+
     public int reachableVoters() {
         return voters.size() - unreachableVoters.size();
     }

@@ -103,21 +103,27 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
 
     /** Returns why a node cannot become the master automatically, or null. */
     private @Nullable String objection(NodeReport report) {
+        // Its offset is not final, and the load can still fail.
         if (report.loading()) {
             return "is loading its data";
         }
+        // Until it registers, the process may be a second one that runs on a copy of the directory.
         if (!isRegistered(report)) {
             return "has not registered since it started";
         }
+        // A restored snapshot of the volume looks like a crash, but lacks later writes.
         if (hasClaim(report)) {
             return "has crashed, and too few in-sync copies are back to rule out a rolled-back disk";
         }
+        // The master has confirmed writes without waiting for this copy.
         if (!isComplete(report)) {
             return isEnforced() ? "is not in the in-sync set" : "has outdated data";
         }
+        // The remaining rules select a replacement. They do not stop a master from resuming.
         if (shard.ledBy(report.nodeId())) {
             return null;
         }
+        // The source of a migration has deleted its keys, so a copy from before the import would lose whole slots.
         if (!shard.isOffsetComparable(report) && !isAheadOfMaster(report)) {
             return "may lack the shard's imported slots";
         }

@@ -4,6 +4,7 @@ import dev.vedette.testkit.Mutation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -11,12 +12,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Shows that the simulation finds bugs: compiles a production class without one safeguard, and requires a seed that then fails. */
 class MutationTest {
     private static final int SEEDS = Integer.getInteger("vedette.mutation.seeds", 10_000);
+    private static final Path[] SOURCES = {Path.of("src/main/java"), Path.of("../topology/src/main/java")};
+
+    @Test
+    void everySafeguardIsStillInTheSource() throws IOException {
+        for (Mutation mutation : Mutation.all()) {
+            mutation.apply(SOURCES);
+        }
+    }
 
     @ParameterizedTest
     @MethodSource("dev.vedette.testkit.Mutation#sample")
     void theSimulationFailsWithout(Mutation mutation, @TempDir Path classes)
             throws IOException, ReflectiveOperationException {
-        mutation.compile(classes, Path.of("src/main/java"), Path.of("../topology/src/main/java"));
+        mutation.compile(classes, SOURCES);
         boolean scripted = mutation.invariant().equals("Scenario");
         String failure = "AssertionError: " + (scripted ? "" : mutation.invariant());
         mutation.assertDetected(

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +20,12 @@ public enum BundledModule {
     /** Valkey's JSON module lacks this command. */
     JSON_MERGE("Redis's JSON module", "JSON.MERGE"),
     SUGGESTIONS("a search module with suggestions", "FT.SUGLEN"),
+    TIME_SERIES("Redis's time series module", "TS.INFO"),
+    VECTOR_SETS("Redis's vector set module", "VCARD"),
+    /** Redis builds arrays in, but older versions of Vedette lack their commands. */
+    ARRAYS("the array commands of Redis 8.8", "ARLEN"),
     /** Redis has the same commands, but cannot load a {@link DefinitionRecord}. So a replica must announce this one. */
     SEARCH("Vedette with search", null);
-
-    /** The oldest server whose official builds include these modules. */
-    public static final ServerVersion INCLUDED_SINCE = ServerVersion.redis(8, 0);
 
     /** The modules that Redis's can replace, and that a {@link #probe} therefore finds. */
     public static final Set<BundledModule> PROBED =
@@ -43,17 +45,33 @@ public enum BundledModule {
     }
 
     public Requirement requirement(String subject) {
-        return new Requirement(subject, this == SEARCH ? null : INCLUDED_SINCE, null, this);
+        return new Requirement(subject, this == SEARCH ? null : includedSince(), null, this);
     }
 
-    /** Returns the module that provides a command, named in upper case, or null. */
+    private ServerVersion includedSince() {
+        return ServerVersion.redis(8, this == ARRAYS ? 8 : 0);
+    }
+
+    /** Returns the {@link #PROBED} modules in the official build of a server. */
+    public static Set<BundledModule> includedIn(ServerVersion version) {
+        return PROBED.stream()
+                .filter(module -> version.meets(module.requirement("")))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the module that provides a write command, named in upper case, or null. */
     public static @Nullable BundledModule ofCommand(String name) {
         int dot = name.indexOf('.');
         if (dot < 0) {
-            return null;
+            return switch (name) {
+                case "VADD", "VREM", "VSETATTR" -> VECTOR_SETS;
+                case "ARSET", "ARMSET", "ARDEL", "ARDELRANGE", "ARINSERT", "ARRING", "ARSEEK" -> ARRAYS;
+                default -> null;
+            };
         }
         return switch (name.substring(0, dot)) {
             case "BF", "CF", "CMS", "TOPK", "TDIGEST" -> BLOOM;
+            case "TS" -> TIME_SERIES;
             case "JSON" -> name.equals(JSON_MERGE.probe) ? JSON_MERGE : JSON;
             case "FT", "_FT" -> name.startsWith("FT.SUG") ? SUGGESTIONS : SEARCH;
             default -> null;

@@ -23,6 +23,7 @@ public enum DataFeature {
     PROBABILISTIC_TYPE(BundledModule.BLOOM.requirement("a probabilistic type")),
     JSON_TYPE(BundledModule.JSON.requirement("a JSON document")),
     SUGGESTIONS(BundledModule.SUGGESTIONS.requirement("a suggestion dictionary")),
+    TIME_SERIES(BundledModule.TIME_SERIES.requirement("a time series")),
     SEARCH_INDEX(BundledModule.SEARCH.requirement("a definition in Vedette's format")),
     /** Vedette gained PHONETIC together with suggestions. An older version would load the dump without the index. */
     PHONETIC_INDEX(BundledModule.SUGGESTIONS.requirement("PHONETIC")),
@@ -54,6 +55,7 @@ public enum DataFeature {
             case "vectorset" -> VECTOR_SET;
             case "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE" -> PROBABILISTIC_TYPE;
             case "ReJSON-RL" -> JSON_TYPE;
+            case "TSDB-TYPE" -> TIME_SERIES;
             case "trietype0" -> SUGGESTIONS;
             default -> null;
         };

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the fields of a module value ({@link RdbFormat#TYPE_MODULE_2}) straight from its file, socket or payload.
  * Each method throws {@link RdbFormatException} if the next field is missing or of another kind.
+ *
+ * <p>It also reads the <em>plain</em> fields of a type with its own type byte, which is only the array. They have no opcodes, version
+ * or end marker, and a signed one takes eight bytes.
  */
 @ApiStatus.Internal
 public final class ModuleReader {
@@ -15,7 +18,11 @@ public final class ModuleReader {
     private static final int REWIND_BUFFER_BYTES = 64 * 1024;
 
     private RdbInput in;
-    private final long typeId;
+    private final int rdbType;
+    /** The type ID of a module value. In plain fields it is the first field, which the {@link RdbReader} has read. */
+    private final long header;
+
+    private boolean headerUnread;
     private boolean committed;
     private @Nullable RdbSource captured;
 
@@ -25,14 +32,34 @@ public final class ModuleReader {
     }
 
     ModuleReader(RdbInput in) throws IOException {
+        this(in, RdbFormat.TYPE_MODULE_2);
+    }
+
+    ModuleReader(RdbInput in, int rdbType) throws IOException {
         this.in = in;
+        this.rdbType = rdbType;
         in.startCapture();
-        typeId = in.count64();
+        header = isPlain() ? in.count("a number of array elements") : in.count64();
+        headerUnread = isPlain();
+    }
+
+    private boolean isPlain() {
+        return rdbType != RdbFormat.TYPE_MODULE_2;
+    }
+
+    /** Returns the type byte of the value. */
+    public int rdbType() {
+        return rdbType;
+    }
+
+    /** Returns whether plain fields describe a collection without elements. */
+    boolean isEmpty() {
+        return isPlain() && header == 0;
     }
 
     /** Returns the total length of the remaining strings, without consuming them. Only for a {@link DumpPayload}. */
     public long stringBytes() throws IOException {
-        return OpaqueData.skipModuleParts(in.lookAhead());
+        return isPlain() ? OpaqueData.skipArray(in.lookAhead(), header) : OpaqueData.skipModuleParts(in.lookAhead());
     }
 
     /** Also passes the stored bytes to the sink while the fields are read. Call before the first field. */
@@ -65,31 +92,43 @@ public final class ModuleReader {
 
     /** Skips the remaining fields of an unsupported value, and completes the copy for {@link #captureTo}. */
     public void skipRest() throws IOException {
-        if (committed) {
+        if (committed || (isPlain() && !headerUnread)) {
             throw corrupt("unsupported content");
         }
-        OpaqueData.skipModuleParts(in, opcode());
+        if (isPlain()) {
+            OpaqueData.skipArray(in, header);
+        } else {
+            OpaqueData.skipModuleParts(in, opcode());
+        }
         in.endCapture();
     }
 
-    /** Returns the nine-character name of the module type. */
+    /** Returns the name of the type, which has nine characters for a module. */
     public String typeName() {
-        return OpaqueData.moduleName(typeId);
+        return isPlain() ? OpaqueData.ARRAY_TYPE_NAME : OpaqueData.moduleName(header);
     }
 
     /** Returns the encoding version, from 0 to 1023. */
     public int version() {
-        return (int) typeId & OpaqueData.VERSION_MAX;
+        return isPlain() ? 0 : (int) header & OpaqueData.VERSION_MAX;
     }
 
     /** Reads an unsigned field. A value above {@link Long#MAX_VALUE} is returned as a negative number. */
     public long unsigned() throws IOException {
+        if (headerUnread) {
+            headerUnread = false;
+            return header;
+        }
         expect(RdbFormat.MODULE_UINT, "an unsigned integer");
         return in.count64();
     }
 
     /** Reads a signed field. Redis writes it with the opcode of an unsigned one. */
     public long signed() throws IOException {
+        if (isPlain()) {
+            in.closeString();
+            return in.longLittleEndian();
+        }
         long opcode = opcode();
         if (opcode != RdbFormat.MODULE_UINT && opcode != RdbFormat.MODULE_SINT) {
             throw corrupt("expected a signed integer, found opcode " + opcode);
@@ -121,7 +160,8 @@ public final class ModuleReader {
 
     /** Returns the exception for invalid content. Its message names the type. */
     public RdbFormatException corrupt(String reason) {
-        return RdbFormatException.corrupt("invalid value of module type " + typeName() + ": " + reason);
+        return RdbFormatException.corrupt(
+                "invalid value of " + (isPlain() ? "type " : "module type ") + typeName() + ": " + reason);
     }
 
     private long opcode() throws IOException {
@@ -130,6 +170,10 @@ public final class ModuleReader {
     }
 
     private void expect(int opcode, String description) throws IOException {
+        if (isPlain()) {
+            in.closeString();
+            return;
+        }
         long found = opcode();
         if (found != opcode) {
             throw corrupt("expected " + description + ", found opcode " + found);

@@ -9,6 +9,14 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ModuleWriter {
 
     private final RdbWriter out;
+    private final boolean plain;
+
+    /** Starts a value that has its own type byte, and therefore plain fields. */
+    public ModuleWriter(RdbWriter out, int rdbType) throws IOException {
+        this.out = out;
+        plain = true;
+        out.opcode(rdbType);
+    }
 
     /**
      * Starts a value, without its key.
@@ -18,28 +26,33 @@ public final class ModuleWriter {
      */
     public ModuleWriter(RdbWriter out, String typeName, int version) throws IOException {
         this.out = out;
+        plain = false;
         long typeId = OpaqueData.moduleTypeId(typeName, version);
         out.opcode(RdbFormat.TYPE_MODULE_2);
         out.unsigned(typeId);
     }
 
     public void unsigned(long value) throws IOException {
-        out.unsigned(RdbFormat.MODULE_UINT);
+        opcode(RdbFormat.MODULE_UINT);
         out.unsigned(value);
     }
 
     /** Writes a signed field with the opcode of an unsigned one, as Redis does. */
     public void signed(long value) throws IOException {
-        unsigned(value);
+        if (plain) {
+            out.longLittleEndian(value);
+        } else {
+            unsigned(value);
+        }
     }
 
     public void doubleValue(double value) throws IOException {
-        out.unsigned(RdbFormat.MODULE_DOUBLE);
+        opcode(RdbFormat.MODULE_DOUBLE);
         out.longLittleEndian(Double.doubleToRawLongBits(value));
     }
 
     public void string(byte[] array, int offset, int length) throws IOException {
-        out.unsigned(RdbFormat.MODULE_STRING);
+        opcode(RdbFormat.MODULE_STRING);
         out.bulk(array, offset, length);
     }
 
@@ -48,18 +61,24 @@ public final class ModuleWriter {
     }
 
     public void string(MemorySegment string) throws IOException {
-        out.unsigned(RdbFormat.MODULE_STRING);
+        opcode(RdbFormat.MODULE_STRING);
         out.bulk(string);
     }
 
     /** Writes one string of {@code length} bytes without concatenating its pieces. */
     public void string(long length, RdbPieces pieces) throws IOException {
-        out.unsigned(RdbFormat.MODULE_STRING);
+        opcode(RdbFormat.MODULE_STRING);
         out.bulk(length, pieces);
     }
 
     /** Ends the value. */
     public void end() throws IOException {
-        out.unsigned(RdbFormat.MODULE_EOF);
+        opcode(RdbFormat.MODULE_EOF);
+    }
+
+    private void opcode(int opcode) throws IOException {
+        if (!plain) {
+            out.unsigned(opcode);
+        }
     }
 }

@@ -33,8 +33,9 @@ final class OpaqueData {
 
     private OpaqueData() {}
 
-    /** Skips an array whose number of elements has been read. */
-    static void skipArray(RdbInput in, long count) throws IOException {
+    /** Skips an array whose number of elements has been read, and returns the total length of its strings. */
+    static long skipArray(RdbInput in, long count) throws IOException {
+        long stringBytes = 0;
         long hasInsertIndex = in.count64();
         if (hasInsertIndex == 1) {
             in.count64();
@@ -45,11 +46,12 @@ final class OpaqueData {
             in.count64();
             int tag = in.smallCount("an array element type");
             switch (tag) {
-                case ARRAY_STRING, ARRAY_SHORT_STRING -> in.skipString();
+                case ARRAY_STRING, ARRAY_SHORT_STRING -> stringBytes += in.skipString();
                 case ARRAY_INTEGER, ARRAY_DOUBLE -> in.skip(8);
                 default -> throw in.corrupt("unknown array element type " + tag);
             }
         }
+        return stringBytes;
     }
 
     /** Skips one class of key metadata. Its header has a 24-bit name, a 5-bit version and 3 flags. */

@@ -83,7 +83,8 @@ public final class RdbFormat {
     static final int TYPE_STREAM_LISTPACKS_5 = 27;
 
     /** Type byte of a sparse array from Redis 8.8. */
-    static final int TYPE_ARRAY = 28;
+    @ApiStatus.Internal
+    public static final int TYPE_ARRAY = 28;
 
     /** The types after {@link #TYPE_ARRAY}, up to this one, are Redis 8.10's hashes with shared field names. */
     static final int TYPE_HASH_TEMPLATE_LAST = 32;

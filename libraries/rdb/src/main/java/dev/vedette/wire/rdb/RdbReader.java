@@ -179,6 +179,13 @@ public final class RdbReader {
         byte[] header = in.exactly(HEADER_BYTES);
         String magic = new String(header, StandardCharsets.ISO_8859_1);
         boolean valkey = magic.startsWith("VALKEY");
+        if (magic.startsWith("VCS")) {
+            throw new RdbFormatException(
+                    RdbFormatException.Kind.VERSION,
+                    0,
+                    "Can't handle a dump with Valkey's streaming compression."
+                            + " On the source, set 'rdbcompression yes' instead of lz4 or zstd, and save again");
+        }
         if (!valkey && !magic.startsWith("REDIS")) {
             throw new RdbFormatException(
                     RdbFormatException.Kind.SIGNATURE, 0, "Wrong signature trying to load DB from file");
@@ -319,12 +326,7 @@ public final class RdbReader {
                 new StreamReader(in, type, visitor, values).read();
                 visitor.endValue();
             }
-            case TYPE_MODULE_2 -> {
-                ModuleReader fields = new ModuleReader(in);
-                visitor.module(key, fields.typeName());
-                visitor.moduleValue(key, meta, fields);
-            }
-            case TYPE_ARRAY -> array(key, meta, visitor);
+            case TYPE_MODULE_2, TYPE_ARRAY -> fields(type, key, meta, visitor);
             case TYPE_MODULE ->
                 throw in.corrupt("key '" + new String(key, StandardCharsets.ISO_8859_1) + "' has the module type '"
                                 + OpaqueData.moduleName(in)
@@ -345,21 +347,16 @@ public final class RdbReader {
         }
     }
 
-    private void array(byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
-        in.startCapture();
-        long elements = in.count("a number of array elements");
-        if (elements == 0) {
+    private void fields(int type, byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
+        ModuleReader fields = new ModuleReader(in, type);
+        if (fields.isEmpty()) {
             in.abandonCapture();
             OpaqueData.skipArray(in, 0);
             empty(key, visitor);
             return;
         }
-        visitor.module(key, OpaqueData.ARRAY_TYPE_NAME);
-        visitor.opaqueValue(key, meta, TYPE_ARRAY, sink -> {
-            in.captureTo(sink);
-            OpaqueData.skipArray(in, elements);
-            in.endCapture();
-        });
+        visitor.module(key, fields.typeName());
+        visitor.moduleValue(key, meta, fields);
     }
 
     // ---- Collections, element by element -------------------------------------------------------------------------

@@ -228,7 +228,7 @@ public interface RdbVisitor {
     /** Receives a module value. The visitor must finish with {@link ModuleReader#end} or {@link ModuleReader#skipRest}. */
     @ApiStatus.Internal
     default void moduleValue(byte[] key, RdbMeta meta, ModuleReader fields) throws IOException {
-        opaqueValue(key, meta, RdbFormat.TYPE_MODULE_2, sink -> {
+        opaqueValue(key, meta, fields.rdbType(), sink -> {
             fields.captureTo(sink);
             fields.skipRest();
         });

@@ -26,10 +26,13 @@ public record ReplicaProfile(
     public static final String CAPABILITY = "vedette";
 
     /** The REPLCONF capa value for having all of {@link BundledModule#PROBED}. A Vedette without it may predate them. */
-    public static final String MODULES_CAPABILITY = "vedette-modules-2";
+    public static final String MODULES_CAPABILITY = "vedette-modules-3";
 
     /** Like {@link #MODULES_CAPABILITY}, for masters that predate {@link BundledModule#SUGGESTIONS}. */
-    public static final String FORMER_MODULES_CAPABILITY = "vedette-modules";
+    public static final String FIRST_MODULES_CAPABILITY = "vedette-modules";
+
+    /** Like {@link #MODULES_CAPABILITY}, for masters that predate time series, vector sets and arrays. */
+    public static final String SECOND_MODULES_CAPABILITY = "vedette-modules-2";
 
     /** The REPLCONF capa value for having {@link BundledModule#SEARCH}. */
     public static final String SEARCH_CAPABILITY = "vedette-search";

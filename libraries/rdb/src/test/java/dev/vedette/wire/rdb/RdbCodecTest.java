@@ -233,6 +233,11 @@ class RdbCodecTest {
                 assertThrows(RdbFormatException.class, () -> Transcript.of(bytes("RODIS0009 and so on")));
         assertEquals(RdbFormatException.Kind.SIGNATURE, signature.kind());
         assertEquals("Wrong signature trying to load DB from file", signature.getMessage());
+        RdbFormatException compressed =
+                assertThrows(RdbFormatException.class, () -> Transcript.of(bytes("VCS\1\1\0\1 and so on")));
+        assertTrue(
+                compressed.isUnsupported() && compressed.getMessage().contains("rdbcompression yes"),
+                compressed::getMessage);
         for (String version : List.of("0000", "0080", "0999", "abcd")) {
             RdbFormatException failure =
                     assertThrows(RdbFormatException.class, () -> Transcript.of(bytes("REDIS" + version + "\377")));

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A command from the master or the AOF that returned an error.
@@ -45,31 +44,20 @@ public record FailedCommand(String name, String error, String explanation) {
             return name + " changes '" + subject + "' in the search module. Vedette cannot apply this change; to"
                     + " continue without the index or dictionary, remove it on the source with FT.DROPINDEX or FT.DICTDEL.";
         }
-        String type = unimplementedType(name.toUpperCase(Locale.ROOT));
-        return type == null
-                ? ""
-                : name + " writes to key '" + subject + "' of " + type
-                        + ". Vedette loads such values from a snapshot, but cannot modify them.";
+        return name.contains(".")
+                ? name + " writes to key '" + subject
+                        + "' of a module type. Vedette loads such values from a snapshot, but cannot modify them."
+                : "";
     }
 
     private static String printable(String text) {
         return text.substring(0, Math.min(text.length(), NAME_CHARS_MAX)).replaceAll("[^!-~]", "?");
     }
 
-    private static @Nullable String unimplementedType(String command) {
-        return switch (command) {
-            case "ARSET", "ARMSET", "ARDEL", "ARDELRANGE", "ARINSERT", "ARRING", "ARSEEK" -> "the type array";
-            case "VADD", "VREM", "VSETATTR" -> "the type vectorset";
-            case String other when other.startsWith("TS.") -> "the type time series";
-            default -> command.contains(".") ? "a module type" : null;
-        };
-    }
-
     /** Returns one line for INFO. It omits the arguments, because INFO needs no permission for keys. */
     public String cause() {
-        String type = changesIndexes(name) ? "a search feature" : unimplementedType(name.toUpperCase(Locale.ROOT));
-        return name + " needs " + (type == null || explanation.isEmpty() ? "a command or option" : type)
-                + " that Vedette lacks";
+        String type = changesIndexes(name) ? "a search feature" : "a module type";
+        return name + " needs " + (explanation.isEmpty() ? "a command or option" : type) + " that Vedette lacks";
     }
 
     public boolean isUnknown() {

@@ -26,6 +26,7 @@ import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the store's sessions, configuration and dispatcher to the ACL engine. */
@@ -169,9 +170,29 @@ public final class Users implements AccessControl {
                 || user.allowsPrefix(command, args, session.database(), ByteText.of(prefix), write)) {
             return true;
         }
-        Denial denial = new Denial(Denial.Reason.KEY, 1, ByteText.of(prefix) + "*", user.name());
+        logKeyDenial(session, user, ByteText.of(prefix) + "*");
+        return false;
+    }
+
+    @Override
+    public Predicate<byte[]> readAccess(Session session, Command command, Args args) {
+        User user = session.account();
+        if (user == null || user.isUnrestricted()) {
+            return _ -> true;
+        }
+        Predicate<byte[]> allowed = user.readAccess(command, args, session.database());
+        return key -> {
+            boolean may = allowed.test(key);
+            if (!may) {
+                logKeyDenial(session, user, ByteText.of(key));
+            }
+            return may;
+        };
+    }
+
+    private void logKeyDenial(Session session, User user, String key) {
+        Denial denial = new Denial(Denial.Reason.KEY, 1, key, user.name());
         Denial.Origin origin = session.caller() == null ? Denial.Origin.CLIENT : Denial.Origin.SCRIPT;
         acl.deny(client(Objects.requireNonNullElse(session.caller(), session)), denial, origin);
-        return false;
     }
 }

@@ -9,7 +9,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.extension.Extension;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.List;
 
 /** MODULE. The list names the Redis modules whose data types are built in. Loading is rejected. */
@@ -42,7 +42,7 @@ public final class ModuleCommands {
 
     /** Writes the module list of MODULE LIST and HELLO. */
     static void list(Replies out) {
-        List<Extension> modules = InstalledExtensions.all();
+        List<Extension> modules = InstalledExtensions.modules();
         out.array(modules.size());
         for (Extension module : modules) {
             out.map(4);

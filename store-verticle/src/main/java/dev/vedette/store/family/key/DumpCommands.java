@@ -17,6 +17,7 @@ import dev.vedette.keyspace.Access;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
@@ -96,7 +97,10 @@ public final class DumpCommands {
                 ? instance.config.getString("dump-payload-format").equals("valkey")
                 : announced.product() == ServerVersion.Product.VALKEY;
         EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
-        DumpPayload.Encoder payload = valkey ? payloads.forValkey(entry) : payloads.encoder(entry);
+        Value moduleValue = Entries.type(entry) == ValueType.MODULE ? Entries.value(entry) : null;
+        DumpPayload.Encoder payload = moduleValue != null
+                ? payloads.withoutReferences(moduleValue)
+                : valkey ? payloads.forValkey(entry) : payloads.encoder(entry);
         call.out().beginBulk(payload.length());
         payload.writeToMemory(call.out()::bulkPart);
         call.out().endBulk();

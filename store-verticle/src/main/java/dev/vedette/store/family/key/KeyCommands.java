@@ -25,6 +25,7 @@ import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
@@ -235,6 +236,10 @@ public final class KeyCommands {
         }
         if (same) {
             return true;
+        }
+        Value moduleValue = Entries.type(entry) == ValueType.MODULE ? Entries.value(entry) : null;
+        if (moduleValue != null) {
+            DataTypes.of(moduleValue).beforeRename(moduleValue, call.bytes(2), call.otherKeys());
         }
         put(call, call.db(), 2, entry);
         call.remove(1);

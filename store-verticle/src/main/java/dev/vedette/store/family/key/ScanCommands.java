@@ -11,10 +11,10 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.KeyScan;
 import dev.vedette.store.command.ScanOptions;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.Glob;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,54 +58,11 @@ public final class ScanCommands {
         if (options == null) {
             return;
         }
-        Step step = new Step(call, options);
+        KeyScan step = new KeyScan(call, options);
         int mark = ScanOptions.open(call);
         long next = call.db().scan(cursor, options.count(), step::visit);
-        ScanOptions.close(call, mark, next, step.written);
-        for (byte[] key : step.expired) {
-            call.db().peek(key, 0, key.length);
-        }
-    }
-
-    /** An import source can still read and change an expired key, so it must also be able to find and delete it. */
-    private static boolean isExpired(Object entry, Call call) {
-        long at = Entries.expireAt(entry);
-        return at >= 0 && at <= call.nowMillis() && call.keyspace().expiryMode() != ExpiryMode.IGNORE;
-    }
-
-    private static void writeKey(Replies out, Object entry) {
-        out.bulk(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry));
-    }
-
-    /**
-     * Writes the keys of one SCAN call. Expired keys are collected for later deletion, because the table must not
-     * change during the scan.
-     */
-    private static final class Step {
-        private final Call call;
-        private final ScanOptions options;
-        private final List<byte[]> expired = new ArrayList<>();
-        private int written;
-
-        Step(Call call, ScanOptions options) {
-            this.call = call;
-            this.options = options;
-        }
-
-        void visit(Object entry) {
-            if (!options.matches(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry))) {
-                return;
-            }
-            if (isExpired(entry, call)) {
-                expired.add(Entries.key(entry));
-                return;
-            }
-            String type = options.type();
-            if (type == null || Entries.typeName(entry).equalsIgnoreCase(type)) {
-                writeKey(call.out(), entry);
-                written++;
-            }
-        }
+        ScanOptions.close(call, mark, next, step.written());
+        step.removeExpired();
     }
 
     private static void keys(Call call) {
@@ -118,8 +75,8 @@ public final class ScanCommands {
             boolean matches = all
                     || Glob.matches(
                             glob, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry), false);
-            if (matches && !isExpired(entry, call)) {
-                writeKey(out, entry);
+            if (matches && !KeyScan.isExpired(entry, call)) {
+                KeyScan.writeKey(out, entry);
                 written[0]++;
             }
         });
@@ -131,7 +88,7 @@ public final class ScanCommands {
         if (entry == null) {
             call.out().nil();
         } else {
-            writeKey(call.out(), entry);
+            KeyScan.writeKey(call.out(), entry);
         }
     }
 
@@ -139,7 +96,7 @@ public final class ScanCommands {
         Database database = call.db();
         for (int tries = 1; ; tries++) {
             Object entry = database.random();
-            if (entry == null || !isExpired(entry, call)) {
+            if (entry == null || !KeyScan.isExpired(entry, call)) {
                 return entry;
             }
             // Where expired keys are not deleted, as on a replica or during a pause, the search might never end.

@@ -4,7 +4,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.platform.collation.Collation;
 import dev.vedette.store.platform.collation.ServerCollation;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;
 import dev.vedette.store.type.sortedset.MemberCursor;

@@ -25,7 +25,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;

@@ -6,7 +6,7 @@ import dev.vedette.lua.LuaMemory;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.Arguments;
 import dev.vedette.lua.sandbox.TraversalBudget;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.Doubles;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

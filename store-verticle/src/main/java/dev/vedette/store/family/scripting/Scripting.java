@@ -16,7 +16,7 @@ import dev.vedette.store.platform.heap.HeapGrowth;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;

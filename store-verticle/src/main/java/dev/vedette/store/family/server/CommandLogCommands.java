@@ -9,7 +9,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.stats.CommandLog;
 import dev.vedette.store.state.stats.CommandLogs;
 import java.util.List;

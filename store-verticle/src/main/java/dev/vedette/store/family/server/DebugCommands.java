@@ -27,7 +27,7 @@ import dev.vedette.store.state.client.Watches;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Settings.Switch;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.syntax.Glob;

@@ -10,7 +10,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.instance.Timers;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.stats.HotKeys;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.store.state.stats.TopKeys;

@@ -634,7 +634,7 @@ public final class InfoReport {
     // ------------------------------------------------------------------ commands and errors
 
     private void modules() {
-        for (Extension module : InstalledExtensions.all()) {
+        for (Extension module : InstalledExtensions.modules()) {
             field(
                     "module",
                     "name=" + module.name() + ",ver=" + module.version()

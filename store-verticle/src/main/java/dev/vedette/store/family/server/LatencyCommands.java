@@ -11,7 +11,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.LatencyHistogram;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.stats.LatencyMonitor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

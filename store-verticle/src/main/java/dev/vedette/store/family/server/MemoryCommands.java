@@ -17,7 +17,7 @@ import dev.vedette.store.platform.heap.HeapCompaction;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.memory.MemoryUse;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -12,6 +12,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.KeySpec;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
@@ -44,7 +45,13 @@ public final class ClusterCommands {
         Command.Handler of(Handlers in);
     }
 
-    private record Handlers(TopologyReplies topology, SlotCommands slots, SlotStats stats, MembershipCommands node) {}
+    private record Handlers(
+            TopologyReplies topology,
+            SlotCommands slots,
+            SlotStats stats,
+            MembershipCommands node,
+            ClusterScan scan,
+            SlotFlush flush) {}
 
     private final List<Command> subcommands = new ArrayList<>();
 
@@ -58,7 +65,9 @@ public final class ClusterCommands {
                         new TopologyReplies(cluster.state, dataset),
                         new SlotCommands(cluster.state, cluster.changes, cluster.steps),
                         new SlotStats(cluster.state),
-                        new MembershipCommands(cluster, dataset, roles));
+                        new MembershipCommands(cluster, dataset, roles),
+                        new ClusterScan(cluster.state),
+                        new SlotFlush(cluster.heldSlots));
         declareSlotCommands();
         declareMembershipCommands();
         declareTopologyCommands();
@@ -78,6 +87,16 @@ public final class ClusterCommands {
                         .complexity("Depends on the subcommand.")
                         .arity(-2)
                         .sub(subcommands.toArray(Command[]::new)),
+                command("clusterscan", "Iterates over the keys of a whole cluster with a cursor.")
+                        .since("9.1.0")
+                        .group("cluster")
+                        .complexity("O(1) per call, O(N) for a full iteration over N keys.")
+                        .arity(-2)
+                        .flags(CommandFlag.READONLY, CommandFlag.TOUCHES_ARBITRARY_KEYS)
+                        .acl(AclCategory.KEYSPACE)
+                        .keys(KeySpec.at(1, KeySpec.NOT_KEY))
+                        .tips(VARIES, "request_policy:special", "response_policy:special")
+                        .runs(inClusterMode(in -> in.scan::run)),
                 mode("readonly", "Allows reads from a replica, in cluster mode or after CLIENT CAPA REDIRECT.")
                         .flags(LOADING, STALE)
                         .runs(call -> readFromReplica(call, true)),
@@ -96,6 +115,14 @@ public final class ClusterCommands {
         mutation("delslotsrange", "7.0.0", -4, "Unassigns slot ranges from a node.", in -> in.slots::deleteSlots)
                 .complexity(PER_SLOT);
         mutation("flushslots", "3.0.0", 2, "Unassigns all slots from a node.", in -> in.slots::flushSlots);
+        subcommands.add(command("flushslot", "Deletes all keys in a slot.")
+                .since("9.0.0")
+                .group("cluster")
+                .complexity("O(N) for N keys.")
+                .arity(-3)
+                .flags(CommandFlag.WRITE, ADMIN, NO_ASYNC_LOADING)
+                .acl(AclCategory.KEYSPACE)
+                .runs(inClusterMode(in -> in.flush::run)));
         mutation("setslot", "3.0.0", -4, "Binds a slot to a node.", in -> in.slots::setSlot);
         query("countkeysinslot", "3.0.0", 3, "Counts the keys in a slot.", in -> in.slots::countKeys)
                 .flags(SHOWS_DATA, CommandFlag.COUNTS_OWN_DATA);

@@ -9,7 +9,7 @@ import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.store.sharding.MessageRelay;
 import dev.vedette.store.sharding.SlotLayout;
 import dev.vedette.store.state.dataset.Dataset;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The CLUSTER subcommands that inspect slots or change their owners. */
 record SlotCommands(ClusterState state, MapChanges changes, SlotSteps steps) {
-    private static final String INVALID_SLOT = "ERR Invalid or out of range slot";
     private static final int SCAN_STEP = 1024;
 
     void keySlot(Call call) {
@@ -177,7 +176,7 @@ record SlotCommands(ClusterState state, MapChanges changes, SlotSteps steps) {
     }
 
     static int slotArg(Call call, int arg) {
-        return (int) call.integerArg(arg, 0, HashSlot.COUNT - 1, INVALID_SLOT);
+        return (int) call.integerArg(arg, 0, HashSlot.COUNT - 1, Errors.INVALID_SLOT);
     }
 
     /** Parses single slots or pairs of range bounds, or fails the call and returns null. */

@@ -4,7 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.sharding.ClusterState;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.sharding.ClusterState;
 import dev.vedette.store.sharding.SlotLayout;
 import dev.vedette.store.state.dataset.Dataset;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Node;

@@ -18,7 +18,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.state.client.Watches;
 import dev.vedette.store.state.disk.AppendOnlyState;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
 import dev.vedette.store.state.session.WatchList;

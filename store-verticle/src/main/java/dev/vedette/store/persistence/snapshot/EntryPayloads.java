@@ -44,6 +44,11 @@ public final class EntryPayloads {
         return encoder(entry, RdbVersion.oldestFor(features(entry)));
     }
 
+    /** Returns the payload that the DUMP command gives for a module value. */
+    public DumpPayload.Encoder withoutReferences(Value value) {
+        return valueEncoder(DataTypes.of(value).withoutReferences(value));
+    }
+
     DumpPayload.Encoder valueEncoder(Value value) {
         RdbVersion version = RdbVersion.oldestFor(DatasetFeatures.of(value, nowMillis));
         return new DumpPayload.Encoder(

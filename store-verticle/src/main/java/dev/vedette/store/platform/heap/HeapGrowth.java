@@ -46,9 +46,9 @@ public final class HeapGrowth {
         collectIfDue(_ -> 0);
     }
 
-    /** Tolerates more: half of the machine's free memory, and the quarter of the heap that {@code MemoryBounds} allows for. */
+    /** Tolerates more: half of the machine's free memory, and the quarter of the heap that {@code MemoryBounds} allows for, if both fit. */
     public void collectIfScarce(long freeBytes) {
-        collectIfDue(liveBytes -> liveBytes / 4 + Math.max(0, freeBytes) / 2);
+        collectIfDue(liveBytes -> Math.clamp(liveBytes / 4 + freeBytes / 2, 0, Math.max(0, freeBytes)));
     }
 
     private synchronized void collectIfDue(LongUnaryOperator extraBytes) {

@@ -24,10 +24,11 @@ public final class ReplicaLag {
     private static final long DATA_BYTES_MIN = 64 << 20;
 
     private static final long CAUGHT_UP_BYTES = 4 << 20;
+    private static final long TARGET_BYTES_MIN = 4 * CAUGHT_UP_BYTES;
     private static final long UPDATE_MILLIS = 1000;
     private static final long PACE_MILLIS = 2;
 
-    /** Paced writes would use up the rest of the limit in this time. */
+    /** Paced writes would use up the rest of the target in this time. */
     private static final double HORIZON_MILLIS = 30_000;
     /** Bounds the harm of a replica that makes no progress. It eventually exceeds the limit and is disconnected. */
     private static final long PAUSE_MILLIS_MAX = 200;
@@ -43,6 +44,9 @@ public final class ReplicaLag {
 
     /** The raised limit, or 0 while the configured limits apply. */
     private long limitBytes;
+
+    /** The lag that paced writes approach: the limit, or less if the memory would run out first. */
+    private long targetBytes;
 
     private long updatedMillis;
     private boolean scheduled;
@@ -85,6 +89,9 @@ public final class ReplicaLag {
     private void updateLimit() {
         updatedMillis = instance.clock.nowMillis();
         long wanted = wantedLimit();
+        // A write takes memory twice: in the stream, and as the old value that the snapshot retains.
+        long fits = memory.usage.replicationBytes() + memory.headroom.copyLeftBytes() / 2;
+        targetBytes = Math.min(wanted, Math.max(fits, TARGET_BYTES_MIN));
         if (wanted != limitBytes) {
             limitBytes = wanted;
             out.accept(new ToReplication.LagLimit(wanted));
@@ -120,12 +127,12 @@ public final class ReplicaLag {
     private void pace() {
         long offset = dataset.changes.offset();
         long lag = offset - syncing.values().stream().reduce(offset, Math::min);
-        if (limitBytes == 0 || lag < limitBytes / 4 || !clients.commits.isEnabled()) {
+        if (limitBytes == 0 || lag < targetBytes / 4 || !clients.commits.isEnabled()) {
             return;
         }
         instance.clock.tick();
         long now = instance.clock.nowMillis();
-        double costMillis = (offset - pacedOffset) * HORIZON_MILLIS / Math.max(CAUGHT_UP_BYTES, limitBytes - lag);
+        double costMillis = (offset - pacedOffset) * HORIZON_MILLIS / Math.max(CAUGHT_UP_BYTES, targetBytes - lag);
         dueMillis = Math.min(
                 Math.max(dueMillis, (double) (now - PAUSE_MILLIS_MAX)) + costMillis, (double) (now + PAUSE_MILLIS_MAX));
         if ((long) dueMillis > now && !clients.pauses.isActive()) {
@@ -135,7 +142,7 @@ public final class ReplicaLag {
                 instance.log.log(
                         System.Logger.Level.WARNING,
                         "Slowing down writes until a replica has finished its full sync. It is " + (lag >> 20)
-                                + " MB behind, and the limit is " + (limitBytes >> 20) + " MB.");
+                                + " MB behind, and the limit is " + (targetBytes >> 20) + " MB.");
             }
         }
     }

@@ -8,7 +8,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;

@@ -13,7 +13,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.sharding.migration.MigrationRequests.Invalid;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapRules;

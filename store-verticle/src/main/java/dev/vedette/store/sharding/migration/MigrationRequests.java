@@ -15,7 +15,6 @@ import java.util.List;
 /** Validates the requests that begin migrations, with the errors of Valkey and of Redis. */
 final class MigrationRequests {
 
-    private static final String INVALID_SLOT = "ERR Invalid or out of range slot";
     private static final int NODE_ID_LENGTH = 40;
 
     /** Ends the validation with an error reply. */
@@ -109,7 +108,9 @@ final class MigrationRequests {
     }
 
     private static int slot(Args args, int arg) throws Invalid {
-        require(args.isInteger(arg) && args.integer(arg) >= 0 && args.integer(arg) < SlotSet.SLOTS, INVALID_SLOT);
+        require(
+                args.isInteger(arg) && args.integer(arg) >= 0 && args.integer(arg) < SlotSet.SLOTS,
+                Errors.INVALID_SLOT);
         return (int) args.integer(arg);
     }
 

@@ -1,6 +1,6 @@
 package dev.vedette.store.sharding.migration;
 
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.stream.Collectors;
 
 /** Describes migrations in the formats of Valkey and Redis. Both get our progress fields at the end. */

@@ -181,9 +181,9 @@ public final class ChangeStream {
         return offset == signalsEnd ? signalsStart : offset;
     }
 
-    /** Returns whether changes have been made that are not in the stream yet. */
-    public boolean hasOpenUnit() {
-        return count > 0;
+    /** Returns the number of commands that have been added but are not in the stream yet. */
+    int unitSize() {
+        return count;
     }
 
     /** Forces a SELECT before the next change, for a reader that starts at this offset. */

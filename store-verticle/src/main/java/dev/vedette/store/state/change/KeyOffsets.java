@@ -2,7 +2,7 @@ package dev.vedette.store.state.change;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.KeyPositions;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -26,13 +26,23 @@ public final class KeyOffsets {
     /** The changes up to this offset are included in the fields above. */
     private long known;
 
+    /** The cells of the expired and evicted keys in the unit that starts at {@link #removalsOffset}. */
+    private final BitSet removedCells = new BitSet();
+
+    private int removals;
+    private long removalsOffset = -1;
+
+    /** Whether the running command has used a key that its arguments do not name. */
+    private boolean unnamedKey;
+
     public KeyOffsets(ChangeStream changes) {
         this.changes = changes;
     }
 
     /** Counts the whole stream as a change of every key. Call at the start of each epoch. */
     public void reset() {
-        Arrays.fill(cells, 0);
+        cells = new long[1 << CELL_BITS];
+        removalsOffset = -1;
         everyKey = changes.offset();
         anyKey = everyKey;
         known = changes.dataOffset();
@@ -40,22 +50,54 @@ public final class KeyOffsets {
 
     /** Returns the value to pass to {@link #attribute} after the next command, or -1 if earlier changes would join that command's. */
     public long beforeCommand() {
-        return changes.hasOpenUnit() ? -1 : changes.dataOffset();
+        unnamedKey = false;
+        return changes.unitSize() > 0 ? -1 : changes.dataOffset();
+    }
+
+    /** Makes the running command's changes count for every key, and its reads depend on every key. */
+    public void usedUnnamedKey() {
+        unnamedKey = true;
     }
 
     /** Records that the command's part of the stream has changed only these keys. */
     public void attribute(long before, Args args, List<KeyPositions.Key> keys) {
-        if (before < 0) {
+        if (before < 0 || unnamedKey || cells.length == 0) {
             return;
         }
         catchUp(before);
         known = changes.dataOffset();
-        if (cells.length == 0) {
-            cells = new long[1 << CELL_BITS];
-        }
         for (int i = 0; i < keys.size(); i++) {
             cells[cell(args, keys.get(i).arg())] = known;
             anyKey = known;
+        }
+    }
+
+    /** Records that the last command of the open unit expires or evicts this key, or some of its fields. */
+    public void removed(byte[] key) {
+        if (cells.length == 0) {
+            return;
+        }
+        if (removalsOffset != changes.offset()) {
+            removalsOffset = changes.offset();
+            removals = 0;
+            removedCells.clear();
+        }
+        removals++;
+        removedCells.set(cell(key, 0, key.length));
+    }
+
+    /** Ends a unit of expirations or evictions, without MULTI/EXEC. If it has any other change, it counts for every key. */
+    public void endRemovals() {
+        long before = changes.dataOffset();
+        boolean onlyRemovals = removalsOffset == changes.offset() && removals == changes.unitSize();
+        changes.endUnit(false);
+        if (onlyRemovals && changes.dataOffset() > before) {
+            catchUp(before);
+            known = changes.dataOffset();
+            anyKey = known;
+            for (int cell = removedCells.nextSetBit(0); cell >= 0; cell = removedCells.nextSetBit(cell + 1)) {
+                cells[cell] = known;
+            }
         }
     }
 
@@ -76,7 +118,7 @@ public final class KeyOffsets {
     /** Returns an offset at or after the last change of these keys. */
     public long of(Args args, List<KeyPositions.Key> keys) {
         catchUp(changes.dataOffset());
-        long offset = everyKey;
+        long offset = unnamedKey ? anyKey : everyKey;
         for (int i = 0; i < keys.size() && cells.length > 0; i++) {
             offset = Math.max(offset, cells[cell(args, keys.get(i).arg())]);
         }
@@ -85,13 +127,21 @@ public final class KeyOffsets {
 
     private static int cell(Args args, int arg) {
         int length = args.length(arg);
+        // A long argument may have no array.
+        return length <= HASHED_BYTES_MAX ? cell(args.array(arg), args.offset(arg), length) : spread(length);
+    }
+
+    private static int cell(byte[] array, int from, int length) {
         int hash = length;
         if (length <= HASHED_BYTES_MAX) {
-            byte[] array = args.array(arg);
-            for (int i = args.offset(arg), end = i + length; i < end; i++) {
+            for (int i = from; i < from + length; i++) {
                 hash = 31 * hash + array[i];
             }
         }
+        return spread(hash);
+    }
+
+    private static int spread(int hash) {
         return (hash * 0x9E3779B9) >>> (Integer.SIZE - CELL_BITS);
     }
 }

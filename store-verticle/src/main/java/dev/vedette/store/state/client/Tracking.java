@@ -2,8 +2,8 @@ package dev.vedette.store.state.client;
 
 import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.ByteKey;
-import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.TrackingMode;
 import dev.vedette.syntax.ByteText;

@@ -38,7 +38,7 @@ public final class Dataset {
         gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
         keyOffsets = new KeyOffsets(changes);
-        keyChanges = new KeyChanges(clients, changes, instance, stats);
+        keyChanges = new KeyChanges(clients, changes, keyOffsets, instance, stats);
         keyspace.setListener(keyChanges);
         extensions = new ExtensionStates(instance, keyspace.database(0), clients.pauses, persistence::isLoading);
         persistence.definitions.setOwner(extensions);

@@ -7,6 +7,7 @@ import dev.vedette.keyspace.KeyspaceListener;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.change.KeyOffsets;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.client.PubSub;
@@ -38,17 +39,19 @@ public final class KeyChanges implements KeyspaceListener {
     private final Tracking tracking;
     private final PubSub pubSub;
     private final ChangeStream changes;
+    private final KeyOffsets offsets;
     private final Instance instance;
     private final ServerStats stats;
     private BitSet silentSlots = new BitSet();
     private Runnable onEmptied = () -> {};
 
-    KeyChanges(ClientState clients, ChangeStream changes, Instance instance, ServerStats stats) {
+    KeyChanges(ClientState clients, ChangeStream changes, KeyOffsets offsets, Instance instance, ServerStats stats) {
         this.watches = clients.watches;
         this.keyWaits = clients.keyWaits;
         this.tracking = clients.tracking;
         this.pubSub = clients.pubSub;
         this.changes = changes;
+        this.offsets = offsets;
         this.instance = instance;
         this.stats = stats;
     }
@@ -161,6 +164,7 @@ public final class KeyChanges implements KeyspaceListener {
         publish(NotifyClass.EVICTED, "evicted", key, database.number());
         if (propagates()) {
             changes.add(database.number(), instance.settings().lazyfreeLazyEviction ? UNLINK : DEL, key);
+            offsets.removed(key);
         }
     }
 
@@ -170,6 +174,7 @@ public final class KeyChanges implements KeyspaceListener {
         stats.add(Counter.LAZY_FREED_OBJECTS, large && instance.settings().lazyfreeLazyExpire ? 1 : 0);
         if (propagates()) {
             changes.add(database.number(), instance.settings().lazyfreeLazyExpire ? UNLINK : DEL, key);
+            offsets.removed(key);
         }
         publish(NotifyClass.EXPIRED, "expired", key, database.number());
         touched(database, key, false);
@@ -186,6 +191,7 @@ public final class KeyChanges implements KeyspaceListener {
                 words[2 + i] = parts.get(i);
             }
             changes.add(database.number(), words);
+            offsets.removed(key);
         }
         publish(NotifyClass.HASH, "hexpired", key, database.number());
         publishFields("hexpired", key, database.number(), parts);
@@ -208,7 +214,10 @@ public final class KeyChanges implements KeyspaceListener {
     @Override
     public void replaced(Database database, Object entry) {
         // Clients blocked in XREADGROUP must be woken, because their group was deleted with the old stream.
-        if (keyWaits.hasWaitsThatFailOnDelete() && Entries.type(entry) == ValueType.STREAM) {
+        // Those in BLMOVEM may now find enough elements.
+        if (!keyWaits.isEmpty()
+                && (Entries.type(entry) == ValueType.LIST
+                        || (keyWaits.hasWaitsThatFailOnDelete() && Entries.type(entry) == ValueType.STREAM))) {
             keyWaits.keyAdded(database.number(), Entries.key(entry));
         }
     }

@@ -6,19 +6,25 @@ import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.KeyObserver;
+import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.extension.Extension;
 import dev.vedette.store.extension.ExtensionState;
+import dev.vedette.store.extension.QueryThreads;
+import dev.vedette.store.extension.Shards;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.disk.ExtensionDefinitions;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.BackgroundRead;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +43,8 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
     /** One for each state. An array, because it is iterated for most commands. */
     private Host[] hosts = {};
 
+    private @Nullable QueryThreads queryThreads;
+    private @Nullable Executor backgroundReads;
     private boolean observing;
     private boolean closed;
 
@@ -51,6 +59,11 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
     /** Must be called before the first state is created. */
     public void connect(HostServices hostServices) {
         services = hostServices;
+    }
+
+    /** Returns null outside cluster mode. */
+    public @Nullable Shards shards() {
+        return services == null ? null : services.shards().get();
     }
 
     public void install(Extension extension) {
@@ -99,6 +112,7 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
                 pauses,
                 Objects.requireNonNull(services),
                 path -> InstalledExtensions.jsonPathError(installed, path),
+                this::queryThreads,
                 this::updateObserver);
         host.createState();
         hosts = Arrays.copyOf(hosts, hosts.length + 1);
@@ -123,6 +137,9 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         updateObserver();
         for (Host host : closing) {
             host.close();
+        }
+        if (queryThreads != null) {
+            queryThreads.close();
         }
     }
 
@@ -253,7 +270,24 @@ public final class ExtensionStates implements ExtensionDefinitions.Owner {
         return false;
     }
 
-    /** Resumes the postponed clients in a later event-loop iteration. */
+    private QueryThreads queryThreads() {
+        if (queryThreads == null) {
+            queryThreads = new QueryThreads();
+        }
+        return queryThreads;
+    }
+
+    /** Starts to read a value on a query thread. The postponed clients are resumed when that ends. */
+    public BackgroundRead readInBackground(Value value, Supplier<?> work) {
+        if (backgroundReads == null) {
+            backgroundReads = queryThreads().newLane();
+        }
+        BackgroundRead read = new BackgroundRead(value, work, this::resumeClientsLater);
+        backgroundReads.execute(read);
+        return read;
+    }
+
+    /** Resumes the postponed clients in a later event-loop iteration. Thread-safe. */
     public void resumeClientsLater() {
         HostServices connected = Objects.requireNonNull(services);
         connected.eventLoop().execute(() -> connected.afterScripts().execute(pauses::resumeClients));

@@ -13,6 +13,7 @@ import dev.vedette.store.extension.FreeMemory;
 import dev.vedette.store.extension.JsonDocument;
 import dev.vedette.store.extension.KeyContent;
 import dev.vedette.store.extension.KeyView;
+import dev.vedette.store.extension.QueryThreads;
 import dev.vedette.store.extension.Shards;
 import dev.vedette.store.platform.heap.HeapGrowth;
 import dev.vedette.store.state.client.Pauses;
@@ -23,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one extension's state in one server, and collects the changes of the keys that it watches. */
@@ -37,6 +39,7 @@ final class Host implements ExtensionHost {
     private final Pauses pauses;
     private final HostServices services;
     private final JsonDocument.PathSyntax paths;
+    private final Supplier<QueryThreads> queryThreads;
     private final Runnable onInterestChanged;
     private final KeyViews views;
 
@@ -57,6 +60,7 @@ final class Host implements ExtensionHost {
             Pauses pauses,
             HostServices services,
             JsonDocument.PathSyntax paths,
+            Supplier<QueryThreads> queryThreads,
             Runnable onInterestChanged) {
         this.extension = extension;
         this.instance = instance;
@@ -64,6 +68,7 @@ final class Host implements ExtensionHost {
         this.pauses = pauses;
         this.services = services;
         this.paths = paths;
+        this.queryThreads = queryThreads;
         this.onInterestChanged = onInterestChanged;
         views = new KeyViews(database, services, onInterestChanged);
     }
@@ -139,6 +144,11 @@ final class Host implements ExtensionHost {
     @Override
     public long integerDirective(String name) {
         return instance.config.getLong(name);
+    }
+
+    @Override
+    public QueryThreads queryThreads() {
+        return queryThreads.get();
     }
 
     @Override

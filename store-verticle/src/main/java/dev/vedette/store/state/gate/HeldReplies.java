@@ -2,7 +2,7 @@ package dev.vedette.store.state.gate;
 
 import dev.vedette.store.state.gate.ReplyGate.Position;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
-import dev.vedette.store.state.session.ReplyStream;
+import dev.vedette.store.state.reply.ReplyStream;
 import dev.vedette.store.state.session.Session;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;

@@ -33,6 +33,8 @@ public final class ClientMemory {
     /** Output up to this size is never refused. If memory is short, larger clients are evicted afterwards instead. */
     public static final int ADMITTED_BYTES = 1024 * 1024;
 
+    private static final long RESIDENT_MEASUREMENT_MILLIS = 100;
+
     private final ClientRegistry clients;
     private final ClientBytes bytes;
     private final MemoryUse usage;
@@ -41,6 +43,9 @@ public final class ClientMemory {
     private final ServerStats stats;
     /** Whether the next check must run eviction even if its client's usage is unchanged. */
     private boolean evictionDue;
+
+    private long residentMeasuredMillis;
+    private long residentOutputBytesMax = Long.MAX_VALUE;
 
     ClientMemory(
             ClientRegistry clients,
@@ -114,12 +119,26 @@ public final class ClientMemory {
     /** Returns the clients' share of the free memory. It leaves an eighth, so that writes can continue. */
     private long shareOf(long leftBytes) {
         long free = leftBytes + bytes.total();
-        return Math.max(free - free / 8, usage.bounds().heapBytes() / 16);
+        long least = usage.bounds().heapBytes() / 16;
+        if (usage.replicationBytes() > usage.bounds().overdraftBytes()) {
+            least = Math.min(least, usage.bounds().overdraftBytes()); // Lagging replicas need the rest of the margin.
+        }
+        return Math.max(free - free / 8, least);
     }
 
-    /** The JVM limits all direct buffers to the size of the heap, and replication needs them too. */
+    /**
+     * The JVM limits all direct buffers to the size of the heap, and replication needs them too. They must also fit beside the
+     * resident size, because they cannot reuse the memory of the keys that they evict, which stays resident for some seconds.
+     */
     private long outputBytesMax() {
-        return usage.bounds().heapBytes() / 2;
+        long now = instance.clock.nowMillis();
+        if (Math.abs(now - residentMeasuredMillis) >= RESIDENT_MEASUREMENT_MILLIS) {
+            residentMeasuredMillis = now;
+            long left = usage.residentLeftBytes();
+            residentOutputBytesMax = bytes.sum().offHeapOutput() + left - Math.max(0, left / 8);
+        }
+        long heap = usage.bounds().heapBytes();
+        return Math.clamp(residentOutputBytesMax, heap / 16, heap / 2);
     }
 
     /** Returns the bytes by which clients exceed the tightest built-in limit, or a negative number. */
@@ -165,7 +184,8 @@ public final class ClientMemory {
     public long unreadBytesMax(Session session, long most) {
         bytes.count(session);
         evictionDue = true;
-        long left = Math.min(room.clientBytesMax(), totalBytesMax()) / 2 - bytes.total() + session.counted.own();
+        long budget = Math.min(Math.min(room.clientBytesMax(), totalBytesMax()), outputBytesMax());
+        long left = budget / 2 - bytes.total() + session.counted.own();
         return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
     }
 

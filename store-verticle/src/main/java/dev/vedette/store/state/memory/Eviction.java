@@ -191,7 +191,7 @@ public final class Eviction {
         }
         defragmentAfter(freed);
         // Evictions are independent, so they are not wrapped in MULTI/EXEC.
-        dataset.changes.endUnit(false);
+        dataset.keyOffsets.endRemovals();
         clients.tracking.sendPendingBetweenCommands();
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         latency.add("eviction-cycle", millis, instance.clock.nowMillis());

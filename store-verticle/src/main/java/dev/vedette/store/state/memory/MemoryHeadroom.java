@@ -87,6 +87,16 @@ public final class MemoryHeadroom {
         return bytes < memory.machineLeftBytes();
     }
 
+    /** Returns the memory that is left for off-heap copies, or a negative number if the machine's limit is exceeded. */
+    public long copyLeftBytes() {
+        return memory.machineLeftBytes();
+    }
+
+    /** Returns whether memory that eviction cannot free has taken half of a cache's reserve. */
+    public boolean isCacheReserveLow() {
+        return memory.isCache() && copyLeftBytes() < memory.bounds.machineReserveBytes() / 2;
+    }
+
     /** Like {@link #hasRoomForCopy}, for temporary objects on the heap. */
     public boolean hasRoomForTemporary(long bytes) {
         return bytes < temporaryLeftBytes();

@@ -1,6 +1,7 @@
 package dev.vedette.store.state.memory;
 
 import dev.vedette.machine.MemoryBounds;
+import dev.vedette.machine.OtherParts;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.dataset.Dataset;
@@ -20,6 +21,7 @@ import java.util.function.LongSupplier;
 public final class MemoryUse {
 
     private static final long PAGE_BYTES = 4096;
+    private static final Path STATM = Path.of("/proc/self/statm");
     private static final long SYSTEM_BYTES = readSystemBytes();
 
     /** The nominal usage of an empty server: roughly its tables, counters and settings. */
@@ -39,7 +41,9 @@ public final class MemoryUse {
     private LongSupplier tableBytes = () -> 0;
     private LongSupplier administrationBytes = () -> 0;
     private long peakBytes;
-    MemoryBounds bounds = MemoryBounds.ofProcess();
+    private long underestimatedBytes;
+    private final MemoryBounds processBounds = MemoryBounds.ofProcess().beside(OtherParts.bytesOfProcess());
+    MemoryBounds bounds = processBounds;
 
     MemoryUse(Dataset dataset, ClientBytes clients, Instance instance) {
         this.instance = instance;
@@ -250,7 +254,31 @@ public final class MemoryUse {
 
     /** Like {@link #leftBytes}, for the machine's limit alone. */
     long machineLeftBytes() {
-        return bounds.machineLeftBytes(onHeapBytes(), offHeapBytes());
+        return bounds.machineLeftBytes(onHeapBytes(), offHeapBytes()) - underestimatedBytes;
+    }
+
+    /**
+     * Corrects {@link #machineLeftBytes} by the resident size, which also has the gaps and the garbage of heavy writes. Eviction
+     * ignores the correction, because freed memory stays resident for a while.
+     *
+     * @param needed false ends the correction, so that memory that is about to be reused rejects no write
+     */
+    public void compareWithResidentSize(boolean needed) {
+        underestimatedBytes = 0;
+        if (needed) {
+            underestimatedBytes = Math.max(0, machineLeftBytes() - residentLeftBytes());
+        }
+    }
+
+    /** Asks the kernel how much the process can still grow. Without real bounds, returns the machine's size. */
+    long residentLeftBytes() {
+        return bounds.equals(processBounds) ? bounds.residentLeftBytes(anonymousBytes()) : bounds.machineBytes();
+    }
+
+    /** Returns the resident memory that the kernel cannot reclaim, or 0 if it is unavailable. */
+    private static long anonymousBytes() {
+        String[] pages = words(STATM);
+        return pages.length < 3 ? 0 : (Long.parseLong(pages[1]) - Long.parseLong(pages[2])) * PAGE_BYTES;
     }
 
     /** Returns the limits of the heap and of the whole process. */
@@ -271,7 +299,7 @@ public final class MemoryUse {
 
     /** Returns the process's resident set size, or 0 if it is unavailable. */
     public static long residentBytes() {
-        String[] pages = words(Path.of("/proc/self/statm"));
+        String[] pages = words(STATM);
         return pages.length < 2 ? 0 : Long.parseLong(pages[1]) * PAGE_BYTES;
     }
 

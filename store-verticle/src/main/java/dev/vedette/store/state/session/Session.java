@@ -3,6 +3,7 @@ package dev.vedette.store.state.session;
 import dev.vedette.acl.User;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.controller.agent.ReplyRounds;
+import dev.vedette.store.state.reply.Replies;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

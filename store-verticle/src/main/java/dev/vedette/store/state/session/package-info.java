@@ -1,7 +1,7 @@
 /**
- * A client as seen by commands: its arguments, reply buffer and session state.
+ * A client as seen by commands: its identity, settings, transaction and subscriptions.
  *
- * <p>Input: parsed arguments. Output: RESP-encoded replies. This package does no I/O: the connection package backs a
+ * <p>Input: the client's commands. Output: its state. This package does no I/O: the connection package backs a
  * {@link dev.vedette.store.state.session.Session} with a Netty channel, and tests back it with a byte array. Thread: the
  * store's event loop.
  */

@@ -48,6 +48,15 @@ final class BlockingListCommands {
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
                     .runs(BlockingListCommands::blmove),
             ListCommands.list(
+                            "blmovem",
+                            "Moves several elements from one list to another, blocking while the source has too few.")
+                    .since("8.10.0")
+                    .complexity("O(N) for N elements moved.")
+                    .arity(-6)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.BLOCKING)
+                    .keys(at(1, ACCESS_DELETE), at(2, INSERT))
+                    .runs(call -> BatchMove.run(call, true)),
+            ListCommands.list(
                             "brpoplpush",
                             "Moves the tail of one list to the head of another, blocking while the source is empty.")
                     .since("2.2.0")

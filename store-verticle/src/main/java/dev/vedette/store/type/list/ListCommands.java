@@ -19,7 +19,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.MultiPop;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.List;
 
 /** Non-blocking list commands. */
@@ -115,6 +115,13 @@ final class ListCommands {
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
                     .runs(ListCommands::lpos),
+            list("lmovem", "Moves several elements from one list to another.")
+                    .since("8.10.0")
+                    .complexity("O(N) for N elements moved.")
+                    .arity(-5)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
+                    .keys(at(1, ACCESS_DELETE), at(2, INSERT))
+                    .runs(call -> BatchMove.run(call, false)),
             list("lmove", "Moves an element from either end of one list to either end of another, and returns it.")
                     .since("6.2.0")
                     .arity(5)
@@ -165,9 +172,10 @@ final class ListCommands {
         call.out().integer(list.size());
         call.addChanges(end - 3L);
         call.modified(1, NotifyClass.LIST, side.pushEvent);
+        call.wake(1); // BLMOVEM may wait for a list that exists
     }
 
-    private static ListValue newList(Call call) {
+    static ListValue newList(Call call) {
         return new ListValue(call.settings().listMaxListpackSize);
     }
 
@@ -417,6 +425,7 @@ final class ListCommands {
         } else if (list.insert(
                 before, args.array(3), args.offset(3), args.length(3), args.array(4), args.offset(4), args.length(4))) {
             call.modified(1, NotifyClass.LIST, "linsert");
+            call.wake(1);
             call.out().integer(list.size());
         } else {
             call.out().integer(-1);
@@ -543,6 +552,7 @@ final class ListCommands {
         }
         call.addChanges(-1);
         call.modified(2, NotifyClass.LIST, to.pushEvent);
+        call.wake(2);
         call.modified(1, NotifyClass.LIST, from.popEvent);
         call.removeIfEmpty(1, source);
     }

@@ -68,6 +68,10 @@ enum Side {
         return LEFT;
     }
 
+    Side opposite() {
+        return this == LEFT ? RIGHT : LEFT;
+    }
+
     /** Returns the command that a pop is propagated as. */
     byte[] popCommand() {
         return this == LEFT ? LPOP : RPOP;

@@ -3,9 +3,11 @@ package dev.vedette.store.type.set;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Intersection, union and difference of sets. */
@@ -30,7 +32,7 @@ final class SetAlgebra {
 
     // ------------------------------------------------------------------ intersection
 
-    /** Receives the members of an intersection. Returns false to stop the iteration. */
+    /** Receives the members of a result. Returns false to stop the iteration. */
     @FunctionalInterface
     private interface MemberVisitor {
         boolean member(SetValue.Members member);
@@ -64,6 +66,50 @@ final class SetAlgebra {
     }
 
     static void sintercard(Call call) {
+        count(call, false, SetAlgebra::intersect);
+    }
+
+    /** The count is exact also with APPROX. */
+    static void sunioncard(Call call) {
+        count(call, true, (sets, visitor) -> unite(sets, call.settings().setMaxIntsetEntries, visitor));
+    }
+
+    static void sdiffcard(Call call) {
+        count(call, false, SetAlgebra::subtract);
+    }
+
+    /** Visits each member of any set once. Only those outside the largest set need to be remembered. */
+    private static void unite(@Nullable SetValue[] sets, int intsetEntriesMax, MemberVisitor visitor) {
+        Arrays.sort(sets, BY_SIZE.reversed());
+        SetValue largest = sets[0];
+        SetValue seen = SetValue.resultOf(sets);
+        for (int i = 0; largest != null && i < sets.length && sets[i] != null; i++) {
+            for (SetValue.Members members = Objects.requireNonNull(sets[i]).members(); members.next(); ) {
+                boolean isNew = i == 0
+                        || (!largest.contains(members.array(), 0, members.length())
+                                && seen.add(members.array(), 0, members.length(), intsetEntriesMax));
+                if (isNew && !visitor.member(members)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Visits the members of the first set that are in no other. */
+    private static void subtract(@Nullable SetValue[] sets, MemberVisitor visitor) {
+        SetValue first = sets[0];
+        if (first != null) {
+            for (SetValue.Members members = first.members(); members.next(); ) {
+                if (!isInOther(sets, members) && !visitor.member(members)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Runs a command of the form {@code numkeys key... [LIMIT limit]}. */
+    private static void count(
+            Call call, boolean acceptsApprox, BiConsumer<@Nullable SetValue[], MemberVisitor> operation) {
         long keys = call.integerArg(1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
         if (call.failed()) {
             return;
@@ -73,7 +119,7 @@ final class SetAlgebra {
             return;
         }
         int end = (int) keys + 2;
-        long limit = limitOption(call, end);
+        long limit = limitOption(call, end, acceptsApprox);
         if (call.failed()) {
             return;
         }
@@ -82,17 +128,17 @@ final class SetAlgebra {
             return;
         }
         long[] count = {0};
-        intersect(sets, member -> ++count[0] != limit);
+        operation.accept(sets, member -> ++count[0] != limit);
         call.out().integer(count[0]);
     }
 
     /** Parses {@code LIMIT count} starting at argument {@code from}. Returns 0 for no limit. */
-    private static long limitOption(Call call, int from) {
+    private static long limitOption(Call call, int from, boolean acceptsApprox) {
         long limit = 0;
-        for (int i = from; i < call.argc() && !call.failed(); i += 2) {
+        for (int i = from; i < call.argc() && !call.failed(); i++) {
             if (call.args().is(i, "limit") && i + 1 < call.argc()) {
-                limit = call.integerArg(i + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
-            } else {
+                limit = call.integerArg(++i, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
+            } else if (!(acceptsApprox && call.args().is(i, "approx"))) {
                 call.fail(Errors.SYNTAX);
             }
         }
@@ -190,7 +236,7 @@ final class SetAlgebra {
         }
         // Favor lookups: they are cheaper than inserts, and the first hit ends the search for a member.
         if (lookups / 2 <= members) {
-            keepMissing(first, sets, result, intsetEntriesMax);
+            keepMissing(sets, result, intsetEntriesMax);
         } else {
             addAll(result, first, intsetEntriesMax);
             removeOthers(sets, result);
@@ -198,15 +244,13 @@ final class SetAlgebra {
         return result;
     }
 
-    /** Adds the members of {@code first} that are in no other set. Costs up to one lookup per member and other set. */
-    private static void keepMissing(SetValue first, @Nullable SetValue[] sets, SetValue result, int intsetEntriesMax) {
+    /** Adds the members of the first set that are in no other. Costs up to one lookup per member and other set. */
+    private static void keepMissing(@Nullable SetValue[] sets, SetValue result, int intsetEntriesMax) {
         Arrays.sort(sets, 1, sets.length, BY_SIZE.reversed());
-        SetValue.Members members = first.members();
-        while (members.next()) {
-            if (!isInOther(sets, members)) {
-                result.add(members.array(), 0, members.length(), intsetEntriesMax);
-            }
-        }
+        subtract(sets, member -> {
+            result.add(member.array(), 0, member.length(), intsetEntriesMax);
+            return true;
+        });
     }
 
     private static boolean isInOther(@Nullable SetValue[] sets, SetValue.Members member) {

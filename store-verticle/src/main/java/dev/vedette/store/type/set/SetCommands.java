@@ -21,7 +21,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.state.instance.Settings;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -99,6 +99,20 @@ final class SetCommands {
                     .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
                     .keys(counted(1, READ))
                     .runs(SetAlgebra::sintercard),
+            setCommand("sunioncard", "Counts the members in the union of sets, up to an optional limit.")
+                    .since("8.10.0")
+                    .complexity("O(N) for N members of all sets.")
+                    .arity(-3)
+                    .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
+                    .keys(counted(1, READ))
+                    .runs(SetAlgebra::sunioncard),
+            setCommand("sdiffcard", "Counts the members in the difference of sets, up to an optional limit.")
+                    .since("8.10.0")
+                    .complexity("O(N) for N members of all sets.")
+                    .arity(-3)
+                    .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
+                    .keys(counted(1, READ))
+                    .runs(SetAlgebra::sdiffcard),
             setCommand("sinterstore", "Computes the intersection of sets and stores it at a key.")
                     .complexity("O(N*M) for M sets, the smallest of which has N members.")
                     .arity(-3)

@@ -13,7 +13,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

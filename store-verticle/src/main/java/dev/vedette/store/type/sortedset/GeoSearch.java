@@ -6,7 +6,7 @@ import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.state.instance.Settings;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

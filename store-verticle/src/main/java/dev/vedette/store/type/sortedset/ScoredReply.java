@@ -1,6 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 
 /** Writes an array of members, optionally with scores: flat in RESP2, as nested pairs in RESP3. */
 record ScoredReply(Replies out, boolean withScores) {

@@ -20,7 +20,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.state.instance.Settings;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.type.sortedset.SortedSetValue.Outcome;
 import dev.vedette.syntax.Doubles;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.MultiPop;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.nio.charset.StandardCharsets;
 
 /** Blocking and non-blocking pops from either end of a sorted set. */

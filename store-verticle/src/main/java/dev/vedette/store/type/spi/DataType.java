@@ -4,6 +4,7 @@ import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.extension.CommandWriter;
+import dev.vedette.store.extension.OtherKeys;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
@@ -38,6 +39,14 @@ public interface DataType<V extends Value> {
     default boolean rewrite(byte[] key, V value, CommandWriter out) throws IOException {
         return false;
     }
+
+    /** Returns the form of a module value that the DUMP command serializes. */
+    default V withoutReferences(V value) {
+        return value;
+    }
+
+    /** Called before RENAME moves a module value. */
+    default void beforeRename(V value, byte[] newKey, OtherKeys keys) {}
 
     /** Returns the reply to OBJECT ENCODING. The time must not grow with the size of a large value. */
     default String encoding(V value, Settings settings) {

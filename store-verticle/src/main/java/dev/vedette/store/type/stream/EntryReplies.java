@@ -1,7 +1,7 @@
 package dev.vedette.store.type.stream;
 
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.stream;
 
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -15,6 +15,7 @@ final class GroupDelivery {
 
     private final Call call;
     private final ReadOptions options;
+    private final ReplyBudget budget;
     private final StreamValue stream;
     private final StreamGroup group;
     private final StreamConsumer consumer;
@@ -23,7 +24,8 @@ final class GroupDelivery {
     private int written;
 
     /** Looks up the stream for writing and creates the consumer if needed. The group must exist. */
-    GroupDelivery(Call call, ReadOptions options, byte[] key) {
+    GroupDelivery(Call call, ReadOptions options, ReplyBudget budget, byte[] key) {
+        this.budget = budget;
         this.call = call;
         this.options = options;
         stream = Objects.requireNonNull(call.write(key, StreamValue.class));
@@ -64,8 +66,9 @@ final class GroupDelivery {
         return Math.max(0, call.nowMillis() - group.deliveredAtMillis(place));
     }
 
-    private boolean isFull(int entries) {
-        return options.count != 0 && entries >= options.count;
+    private void addEntry() {
+        written++;
+        budget.addEntry();
     }
 
     /** Replies with the entries that CLAIM takes, followed by those that the group has not read. */
@@ -76,9 +79,9 @@ final class GroupDelivery {
         if (claiming) {
             claimIdle();
         }
-        if (hasUnread() && !isFull(written)) {
+        if (hasUnread() && !budget.isFull(written)) {
             StreamCursor cursor = stream.cursor(group.lastId().next(), StreamId.MAX, false);
-            for (; !isFull(written) && cursor.next(); written++) {
+            for (; !budget.isFull(written) && cursor.next(); addEntry()) {
                 StreamId id = cursor.id();
                 stream.advance(group, id);
                 if (claiming) {
@@ -101,7 +104,7 @@ final class GroupDelivery {
     private void claimIdle() {
         EntryFinder entries = new EntryFinder(stream);
         List<StreamId> idle = new ArrayList<>();
-        for (Iterator<StreamId> ids = group.longestIdleFirst(); ids.hasNext() && !isFull(idle.size()); ) {
+        for (Iterator<StreamId> ids = group.longestIdleFirst(); ids.hasNext() && !budget.isFull(idle.size()); ) {
             StreamId id = ids.next();
             if (!isClaimable(group.findPending(id))) {
                 break;
@@ -111,11 +114,14 @@ final class GroupDelivery {
             }
         }
         for (StreamId id : idle) {
+            if (budget.isSpent()) {
+                break;
+            }
             long place = group.findPending(id);
             StreamCursor cursor = Objects.requireNonNull(entries.find(id));
             EntryReplies.entry(call.out(), cursor, idleMillis(place), group.deliveries(place));
             take(id, place, StreamClaims.nextDeliveries(group, place));
-            written++;
+            addEntry();
         }
     }
 
@@ -135,7 +141,7 @@ final class GroupDelivery {
         Replies out = call.out();
         int mark = out.open();
         for (long place = group.pendingFrom(consumer, after.next());
-                place >= 0 && !isFull(written);
+                place >= 0 && !budget.isFull(written);
                 place = group.nextPending(consumer, place)) {
             StreamId id = group.pendingId(place);
             StreamCursor cursor = entries.find(id);
@@ -148,7 +154,7 @@ final class GroupDelivery {
                 EntryReplies.id(out, id);
                 out.nilArray();
             }
-            written++;
+            addEntry();
         }
         out.closeArray(mark, written);
     }

@@ -19,6 +19,11 @@ final class ReadOptions {
     /** The maximum number of entries per stream, or 0 for no limit. */
     long count;
 
+    /** The limits of the whole reply. */
+    long maxCount = Long.MAX_VALUE;
+
+    long maxBytes = Long.MAX_VALUE;
+
     long claimIdleMillis = NO_CLAIM;
     int firstKey;
     int keys;
@@ -38,6 +43,8 @@ final class ReadOptions {
             call.fail(Errors.SYNTAX);
         } else if (grouped && !groupGiven) {
             call.fail("ERR Missing GROUP option for XREADGROUP");
+        } else if (maxCount < count) {
+            call.fail("ERR MAXCOUNT must be greater than or equal to COUNT");
         }
     }
 
@@ -49,6 +56,10 @@ final class ReadOptions {
             block(call, i + 1);
         } else if (more >= 1 && args.is(i, "count")) {
             count = Math.max(0, call.integerArg(i + 1));
+        } else if (more >= 1 && args.is(i, "maxcount")) {
+            maxCount = call.integerArg(i + 1, 1, Long.MAX_VALUE, "ERR MAXCOUNT must be a positive integer");
+        } else if (more >= 1 && args.is(i, "maxsize")) {
+            maxBytes = call.integerArg(i + 1, 1, Long.MAX_VALUE, "ERR MAXSIZE must be a positive integer");
         } else if (more >= 1 && args.is(i, "claim")) {
             claim(call, i + 1);
         } else if (more >= 1 && args.is(i, "streams")) {

@@ -2,7 +2,7 @@ package dev.vedette.store.type.stream;
 
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.ValueDigest;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.Decimals;
 import java.lang.foreign.MemorySegment;
 import java.util.Objects;

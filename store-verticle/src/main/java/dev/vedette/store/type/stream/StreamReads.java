@@ -8,7 +8,7 @@ import dev.vedette.commands.KeySpec;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,8 +129,9 @@ final class StreamReads {
         int mark = out.open();
         int served = 0;
         millisUntilClaimable = Long.MAX_VALUE;
-        for (int i = 0; i < options.keys; i++) {
-            if (options.grouped ? replyForGroup(call, i) : replyAfterId(call, i)) {
+        ReplyBudget budget = new ReplyBudget(out, options);
+        for (int i = 0; i < options.keys && !budget.isSpent(); i++) {
+            if (options.grouped ? replyForGroup(call, i, budget) : replyAfterId(call, i, budget)) {
                 served++;
             }
         }
@@ -144,19 +145,27 @@ final class StreamReads {
         return served > 0;
     }
 
-    private boolean replyAfterId(Call call, int i) {
+    private boolean replyAfterId(Call call, int i, ReplyBudget budget) {
         StreamValue stream = call.read(options.firstKey + i, StreamValue.class);
         StreamId from = Objects.requireNonNull(after[i]);
         if (stream == null || stream.size() == 0 || stream.lastEntryId().compareTo(from) <= 0) {
             return false;
         }
         beginStream(call, i);
-        EntryReplies.entries(call.out(), stream.cursor(from.next(), StreamId.MAX, false), options.count);
+        Replies out = call.out();
+        StreamCursor cursor = stream.cursor(from.next(), StreamId.MAX, false);
+        int mark = out.open();
+        int written = 0;
+        for (; !budget.isFull(written) && !out.isMuted() && cursor.next(); written++) {
+            EntryReplies.entry(out, cursor);
+            budget.addEntry();
+        }
+        out.closeArray(mark, written);
         return true;
     }
 
-    private boolean replyForGroup(Call call, int i) {
-        GroupDelivery delivery = new GroupDelivery(call, options, call.bytes(options.firstKey + i));
+    private boolean replyForGroup(Call call, int i, ReplyBudget budget) {
+        GroupDelivery delivery = new GroupDelivery(call, options, budget, call.bytes(options.firstKey + i));
         StreamId from = after[i];
         boolean serves = from != null || delivery.hasEntries();
         if (serves) {

@@ -5,7 +5,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.LongDoubles;
+import dev.vedette.store.platform.number.LongDoubles;
 import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -28,7 +28,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.PagedArgument;
-import dev.vedette.store.state.session.LongDoubles;
+import dev.vedette.store.platform.number.LongDoubles;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;

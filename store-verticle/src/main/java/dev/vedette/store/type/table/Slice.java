@@ -2,7 +2,7 @@ package dev.vedette.store.type.table;
 
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.KeyHash;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.reply.Replies;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

@@ -61,7 +61,7 @@ class CommandTableRedisIT {
             ServerFacts old = ServerFacts.query(redis::command);
             old.commands().forEach(this::compare);
             for (Command command : server.store.commands.all()) {
-                if (!NewerServersTest.isNewer(command) && !OWN.contains(command.name())) {
+                if (!ServerFacts.isNewer(command) && !OWN.contains(command.name())) {
                     compareDocs(command, redis, server, old);
                 }
             }
@@ -99,7 +99,7 @@ class CommandTableRedisIT {
         for (Command each : all) {
             Map<String, String> theirs = pairs(redis.command("COMMAND", "DOCS", each.fullName()));
             if (theirs.isEmpty()) {
-                if (!NewerServersTest.isNewer(each) && !OWN.contains(each.fullName())) {
+                if (!ServerFacts.isNewer(each) && !OWN.contains(each.fullName())) {
                     differences.put(each.fullName(), "Redis has no such command");
                 }
                 continue;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the recordings of {@link NewerServersTest}. {@code -Dvedette.transcripts.record=true} rewrites them. */
+/** Checks the recordings of {@code NewerServersTest}. {@code -Dvedette.transcripts.record=true} rewrites them. */
 class NewerServersLive {
 
     @ParameterizedTest

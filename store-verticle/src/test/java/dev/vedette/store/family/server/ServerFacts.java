@@ -2,6 +2,7 @@ package dev.vedette.store.family.server;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.command.Command;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -23,13 +24,13 @@ import java.util.stream.Collectors;
  *
  * @param commands for each command and subcommand, the values of {@link #FACTS}
  */
-record ServerFacts(Map<String, List<String>> commands, Set<String> infoFields) {
+public record ServerFacts(Map<String, List<String>> commands, Set<String> infoFields) {
 
     /** Elements 1 to 8 of COMMAND INFO, then the option tokens of COMMAND DOCS. */
-    static final List<String> FACTS =
+    public static final List<String> FACTS =
             List.of("arity", "flags", "first key", "last key", "step", "categories", "tips", "key specs", "options");
 
-    static final int OPTIONS = 8;
+    public static final int OPTIONS = 8;
 
     private static final int SUBCOMMANDS = 9;
     private static final String INFO_LINE = "# INFO";
@@ -39,7 +40,7 @@ record ServerFacts(Map<String, List<String>> commands, Set<String> infoFields) {
         Reply call(String... words) throws Exception;
     }
 
-    static ServerFacts ours() throws Exception {
+    public static ServerFacts ours() throws Exception {
         MemoryClient client = new MemoryServer().client();
         return query(words -> Objects.requireNonNull(client.command(words)));
     }
@@ -100,9 +101,14 @@ record ServerFacts(Map<String, List<String>> commands, Set<String> infoFields) {
         return reply instanceof Reply.Int(long value) ? Long.toString(value) : String.valueOf(reply.text());
     }
 
-    Set<String> options(String command) {
+    public Set<String> options(String command) {
         String options = Objects.requireNonNull(commands.get(command)).get(OPTIONS);
         return options.isEmpty() ? Set.of() : Set.of(options.split(" ", -1));
+    }
+
+    /** Returns whether the command is newer than Redis 7.0. */
+    public static boolean isNewer(Command command) {
+        return command.since().compareTo("7.2.0") >= 0;
     }
 
     // ------------------------------------------------------------------ recordings
@@ -112,7 +118,7 @@ record ServerFacts(Map<String, List<String>> commands, Set<String> infoFields) {
     }
 
     /** Returns the recordings of Redis 8.8 and Valkey 9.1. */
-    static List<ServerFacts> newer() throws IOException {
+    public static List<ServerFacts> newer() throws IOException {
         return List.of(read(recording("redis-8.8")), read(recording("valkey-9.1")));
     }
 
@@ -132,7 +138,7 @@ record ServerFacts(Map<String, List<String>> commands, Set<String> infoFields) {
     }
 
     /** Returns whether one of the servers declares the command with this value for the fact. */
-    static boolean declares(List<ServerFacts> servers, String command, int fact, String value) {
+    public static boolean declares(List<ServerFacts> servers, String command, int fact, String value) {
         return servers.stream()
                 .map(server -> server.commands.get(command))
                 .anyMatch(facts -> facts != null && facts.get(fact).equals(value));

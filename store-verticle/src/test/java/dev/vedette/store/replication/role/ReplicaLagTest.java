@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.controller.agent.CopyIdentity;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.StoreServer;
 import java.util.ArrayList;
@@ -54,6 +55,15 @@ class ReplicaLagTest {
         report(ToStore.ReplicaStatus.ONLINE, behind, true);
         assertEquals(1000, writesIn(1000), "a replica that is merely slow delays no write");
         assertEquals(new ToReplication.LagLimit(0), sent.getLast(), "the configured limits apply again");
+    }
+
+    @Test
+    void onASmallMachineWritesSlowDownBeforeTheMemoryIsUsedUp() {
+        store.memory.headroom.setBounds(new MemoryBounds(256 << 20, 384 << 20));
+        long leftBytes = store.memory.headroom.copyLeftBytes();
+        report(ToStore.ReplicaStatus.WAIT_BGSAVE, 0, true);
+        long behind = (long) writesIn(5000) * WRITE_BYTES;
+        assertTrue(behind > leftBytes / 8 && behind < leftBytes / 2, behind + " of " + leftBytes + " bytes");
     }
 
     @Test

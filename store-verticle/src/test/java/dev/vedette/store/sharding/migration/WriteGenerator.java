@@ -34,13 +34,14 @@ public class WriteGenerator {
     private static final List<String> VALUES = List.of(
             "value element pivot ifeq-value ifne-value = a b 1 7 -3 1.5 9223372036854775806 " + "long".repeat(20),
             "field member = a b c d 1 2 3 4 " + "long".repeat(20),
-            "count index start stop offset min max frequency = 0 0 1 1 2 3 5 -1 -1 -2",
+            "count exactly index start stop offset min max frequency = 0 0 1 1 2 3 5 -1 -1 -2",
             "increment decrement integer float lowerbound upperbound = 0 1 1 -1 5 200 0.1 1e308 inf -inf " + EXTREMES,
             "score weight zremrangebyscore:min zremrangebyscore:max = 0 -0 1 1 2 -1 0.1 1e308 inf -inf",
             "zremrangebylex:min zremrangebylex:max = - + [a (b [c",
             "bitmap:value = 0 1 1 2 300",
             "bitmap:offset = 0 1 7 130 140 800 #3",
             "setrange:offset = 0 1 4 16 17 19 22 100",
+            "maxcount maxsize = 1 2 3 100",
             "encoding = u1 u4 i8 i64",
             "seconds = 0 -1 1 1 1000 1000",
             "milliseconds ttl ms = 0 0 -1 1 20 200 1000000",
@@ -102,6 +103,8 @@ public class WriteGenerator {
                         || (command.has(CommandFlag.MAY_REPLICATE)
                                 && !command.has(CommandFlag.PUBSUB)
                                 && !command.has(CommandFlag.RUNS_SCRIPTS)))
+                // A server outside cluster mode refuses FLUSHSLOT.
+                .filter(command -> !command.fullName().equals("cluster|flushslot"))
                 // Only the source of a migration sends this one.
                 .filter(command -> !command.fullName().equals("cluster|importslots"))
                 .sorted(Comparator.comparing(Command::fullName))

@@ -34,6 +34,11 @@ class KeyOffsetsTest {
         return changes.offset();
     }
 
+    private void remove(String key) {
+        changes.add(0, Args.of("DEL", key));
+        offsets.removed(key.getBytes(StandardCharsets.US_ASCII));
+    }
+
     private long boundOf(String key) {
         return offsets.of(Args.of("GET", key), FIRST);
     }
@@ -45,6 +50,33 @@ class KeyOffsetsTest {
         changes.appendSignal(PING);
         assertEquals(List.of(first, second, 100L), List.of(boundOf("a"), boundOf("b"), boundOf("c")));
         assertEquals(second, offsets.ofAll());
+    }
+
+    @Test
+    void aCommandThatUsesAnUnnamedKeyConcernsEveryKey() {
+        long named = write("a");
+        offsets.beforeCommand();
+        offsets.usedUnnamedKey();
+        assertEquals(named, boundOf("b"), "a read");
+
+        long before = offsets.beforeCommand();
+        offsets.usedUnnamedKey();
+        Args args = Args.of("TS.ADD", "a", "1", "1");
+        changes.add(0, args);
+        changes.endUnit(false);
+        offsets.attribute(before, args, FIRST);
+        offsets.beforeCommand();
+        assertEquals(changes.offset(), boundOf("b"), "a write");
+    }
+
+    @Test
+    void removalsRaiseOnlyTheBoundsOfTheirKeys() {
+        remove("a");
+        remove("b");
+        offsets.endRemovals();
+        long end = changes.offset();
+
+        assertEquals(List.of(end, end, 100L, end), List.of(boundOf("a"), boundOf("b"), boundOf("c"), offsets.ofAll()));
     }
 
     @Test
@@ -62,6 +94,23 @@ class KeyOffsetsTest {
                 case 1 -> { // an eviction that joins the next command's unit
                     changes.add(0, Args.of("DEL", key));
                     lastChange.put(key, write("other"));
+                }
+                case 12 -> { // active expiry
+                    remove(key);
+                    offsets.endRemovals();
+                    lastChange.put(key, changes.offset());
+                }
+                case 13 -> { // a removal that a command's unit has taken
+                    remove(key);
+                    lastChange.put(key, write("other"));
+                }
+                case 14 -> { // removals that end a unit with another change
+                    changes.add(0, Args.of("SET", key, "v"));
+                    if (random.nextBoolean()) {
+                        remove("other");
+                    }
+                    offsets.endRemovals();
+                    lastChange.put(key, changes.offset());
                 }
                 case 2 -> offsets.reset();
                 case 3, 4, 5 -> changes.appendSignal(PING);

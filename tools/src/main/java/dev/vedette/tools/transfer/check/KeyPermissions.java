@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.RdbKeys;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.RdbKeys;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;
@@ -22,14 +22,14 @@ final class KeyPermissions {
     private KeyPermissions() {}
 
     /** Returns the errors for writing an arbitrary key. */
-    static Collection<String> refusals(NodeConnections nodes, Member master) throws ToolException {
+    static Collection<String> refusals(ServerConnections nodes, Member master) throws ToolException {
         byte[] key = ByteText.bytes(CommandProbe.unusedKey(master));
         return CommandProbe.refusals(nodes, master.address(), List.of(probe("SET", key), probe("RESTORE", key)))
                 .values();
     }
 
     /** Returns the errors for writing the master's keys from these files. */
-    static Collection<String> refusals(NodeConnections nodes, Member master, List<BackupManifest.Part> parts)
+    static Collection<String> refusals(ServerConnections nodes, Member master, List<BackupManifest.Part> parts)
             throws ToolException {
         Collection<String> general = refusals(nodes, master);
         if (general.stream().noneMatch(CommandProbe::isUnavailable)) {
@@ -57,7 +57,7 @@ final class KeyPermissions {
         return new byte[][] {ByteText.bytes(command), key, ByteText.bytes("0"), ByteText.bytes("NX")};
     }
 
-    private static List<String> firstRefusal(NodeConnections nodes, Member master, List<byte[][]> batch)
+    private static List<String> firstRefusal(ServerConnections nodes, Member master, List<byte[][]> batch)
             throws ToolException {
         return CommandProbe.refusals(nodes, master.address(), batch).entrySet().stream()
                 .limit(1)

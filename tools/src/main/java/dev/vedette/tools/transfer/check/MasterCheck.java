@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ErrorKind;
-import dev.vedette.tools.backup.Probe;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ErrorKind;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.Probe;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
@@ -104,7 +104,7 @@ public record MasterCheck(
     private void checkCommands(List<byte[][]> deletions) throws ToolException {
         List<byte[][]> commands = new ArrayList<>(deletions);
         if (!demands.libraries().isEmpty()) {
-            commands.add(NodeConnections.utf8("FUNCTION", "LOAD", "REPLACE", ""));
+            commands.add(ServerConnections.utf8("FUNCTION", "LOAD", "REPLACE", ""));
         }
         List<String> refusals = new ArrayList<>(
                 CommandProbe.refusals(nodes(), master.address(), commands).values());
@@ -152,7 +152,7 @@ public record MasterCheck(
         findings.problem(master.address() + " " + text);
     }
 
-    private NodeConnections nodes() {
+    private ServerConnections nodes() {
         return target.side().nodes();
     }
 }

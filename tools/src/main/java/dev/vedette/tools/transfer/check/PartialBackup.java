@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.check;
 
-import dev.vedette.tools.backup.ShardMark;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.ShardMark;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
 import dev.vedette.tools.transfer.destination.WriteMode;

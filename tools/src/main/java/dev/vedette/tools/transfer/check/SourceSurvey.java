@@ -2,15 +2,15 @@ package dev.vedette.tools.transfer.check;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ScanBackup;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.FunctionLibraries;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CredentialOptions;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.FunctionLibraries;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -51,7 +51,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
         for (Member master : target.masters()) {
             String key = CommandProbe.unusedKey(master);
             List<byte[][]> probes =
-                    List.of(NodeConnections.utf8("UNLINK", key), NodeConnections.utf8("RESTORE", key, "0", ""));
+                    List.of(ServerConnections.utf8("UNLINK", key), ServerConnections.utf8("RESTORE", key, "0", ""));
             for (String error : CommandProbe.unavailable(target.side().nodes(), master.address(), probes)) {
                 findings.warning(master + " may refuse the source's later writes, which fails the transfer: " + error);
             }
@@ -75,7 +75,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
                     part -> findings.attempt(() -> Conversion.rewrite(part.file(), part.file(), target.version())));
         }
         Demands demands = Demands.of(parts);
-        List<NodeAddress> masters = shards.stream().map(Member::address).toList();
+        List<ServerAddress> masters = shards.stream().map(Member::address).toList();
         demands.libraries()
                 .addAll(FunctionLibraries.ofNewcomers(source.nodes(), masters)
                         .code()
@@ -103,7 +103,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
     }
 
     private boolean isRestrictive(Member master, long sourceBytes) throws ToolException {
-        NodeConnections nodes = target.side().nodes();
+        ServerConnections nodes = target.side().nodes();
         RequestLimits limits = RequestLimits.of(nodes, master.address());
         long longest = Math.min(sourceBytes, RequestLimits.DEFAULT_BYTES);
         if (limits.exceededBy(RequestLimits.DEFAULT_BYTES, longest, limits.freeBytes(sourceBytes, sourceBytes))
@@ -117,7 +117,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
                 || CommandProbe.refusal(nodes, master.address(), "FUNCTION", "LOAD", "") != null;
     }
 
-    private void download(NodeAddress master, Path file) throws ToolException {
+    private void download(ServerAddress master, Path file) throws ToolException {
         try {
             if (scans) {
                 try (BlockingConnection server = source.nodes().open(master)) {

@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.FunctionLibraries;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.FunctionLibraries;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.DumpPayload;
@@ -47,7 +47,7 @@ final class CopiedLibraries {
         SlotSet others = holders.getOrDefault(name, SlotSet.EMPTY).minus(shard);
         holders.put(name, others);
         if (others.isEmpty()) {
-            writer.sendToAll(NodeConnections.utf8("FUNCTION", "DELETE", name), error -> error.contains("not found"));
+            writer.sendToAll(ServerConnections.utf8("FUNCTION", "DELETE", name), error -> error.contains("not found"));
         }
     }
 

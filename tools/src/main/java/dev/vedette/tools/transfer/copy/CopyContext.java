@@ -1,6 +1,6 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.Changes;

@@ -2,7 +2,7 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.wire.resp.HashSlot;

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Background;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.ProgressBar;
+import dev.vedette.tools.command.ProgressBar;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Background;
+import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.TransferTarget;

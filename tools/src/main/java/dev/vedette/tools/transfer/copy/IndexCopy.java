@@ -2,11 +2,11 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
-import dev.vedette.tools.backup.ErrorKind;
-import dev.vedette.tools.backup.SearchIndexes;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ErrorKind;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.SearchIndexes;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -53,8 +53,8 @@ public final class IndexCopy {
         source.definitions().forEach(target.unusable()::addCommand);
         Map<String, String> omitted = new TreeMap<>(source.unreadable());
         List<byte[][]> probes = List.of(
-                NodeConnections.utf8("FT.CREATE", "probe", "SCHEMA", "field", "TEXT"),
-                NodeConnections.utf8("FT._LIST"));
+                ServerConnections.utf8("FT.CREATE", "probe", "SCHEMA", "field", "TEXT"),
+                ServerConnections.utf8("FT._LIST"));
         for (Member master : source.creates().isEmpty() ? List.<Member>of() : target.masters()) {
             List<String> errors = CommandProbe.unavailable(target.side().nodes(), master.address(), probes);
             if (!errors.isEmpty() && demandsPermission && ErrorKind.isAclDenial(errors.getFirst())) {

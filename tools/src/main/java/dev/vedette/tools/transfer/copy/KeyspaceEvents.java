@@ -2,10 +2,10 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
-import dev.vedette.tools.backup.Probe;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.Probe;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A subscription to one node's keyspace notifications of either kind. A thread of its own passes their keys to the receiver. */
+/** A subscription to one server's keyspace notifications of either kind. A thread of its own passes their keys to the receiver. */
 final class KeyspaceEvents implements AutoCloseable {
 
     private static final Pattern CHANNEL = Pattern.compile("(?s)__key(space|event)@(\\d{1,9})__:(.*)");
@@ -23,14 +23,15 @@ final class KeyspaceEvents implements AutoCloseable {
     private final RawConnection connection;
     private volatile boolean lost;
 
-    /** The receiver gets each key, with true if a client has changed it. If the node refuses the subscription, it gets none. */
-    KeyspaceEvents(NodeConnections nodes, NodeAddress node, BiConsumer<Key, Boolean> receiver) throws ToolException {
+    /** The receiver gets each key, with true if a client has changed it. If the server refuses the subscription, it gets none. */
+    KeyspaceEvents(ServerConnections nodes, ServerAddress server, BiConsumer<Key, Boolean> receiver)
+            throws ToolException {
         List<String> subscribe = List.of("PSUBSCRIBE", "__key*@*__:*");
         boolean allowed;
-        try (Probe probe = nodes.probe(node)) {
+        try (Probe probe = nodes.probe(server)) {
             allowed = !probe.query(subscribe).isError();
         }
-        connection = nodes.openForSync(node);
+        connection = nodes.openForSync(server);
         try {
             if (allowed) {
                 lost = connection.call(subscribe.toArray(String[]::new)).isError();

@@ -1,14 +1,14 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.SearchIndexes;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Background;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Patience;
-import dev.vedette.tools.nodes.ProgressBar;
+import dev.vedette.tools.command.ProgressBar;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.SearchIndexes;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.Background;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.Patience;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -134,18 +134,18 @@ public final class LiveCopy implements AutoCloseable {
         }
     }
 
-    /** Returns the node that counts each shard's writes, as of now. Prefers a replica's master, because a replica also counts expired keys. */
+    /** Returns the server that counts each shard's writes, as of now. Prefers a replica's master, because a replica also counts expired keys. */
     public List<MasterWatch.Master> countingNodes() throws ToolException {
         List<MasterWatch.Master> nodes = new ArrayList<>();
-        for (MasterWatch.Master node : watch.refresh().masters()) {
-            nodes.add(awaitsUpstream ? upstream.of(node) : node);
+        for (MasterWatch.Master server : watch.refresh().masters()) {
+            nodes.add(awaitsUpstream ? upstream.of(server) : server);
         }
         return nodes;
     }
 
-    /** Returns the nodes that take the source's writes. */
-    public List<NodeAddress> writableMasters() throws ToolException {
-        List<NodeAddress> masters = new ArrayList<>();
+    /** Returns the servers that take the source's writes. */
+    public List<ServerAddress> writableMasters() throws ToolException {
+        List<ServerAddress> masters = new ArrayList<>();
         for (MasterWatch.Master master : watch.view().masters()) {
             masters.add(upstream.of(master).address());
         }
@@ -204,7 +204,7 @@ public final class LiveCopy implements AutoCloseable {
         boolean targetHadKeys = merge
                 && target.watch().refresh().masters().stream()
                         .anyMatch(master ->
-                                !NodeConnections.keysByDatabase(master.info()).isEmpty());
+                                !ServerConnections.keysByDatabase(master.info()).isEmpty());
         context = new CopyContext(
                 source,
                 watch,
@@ -280,7 +280,7 @@ public final class LiveCopy implements AutoCloseable {
             } else if (behind == 0) {
                 break;
             } else if (behind > 0 && reports.shouldReport()) {
-                out.println(NodeConnections.WAITING + "the target is " + behind + " bytes behind the source");
+                out.println(ServerConnections.WAITING + "the target is " + behind + " bytes behind the source");
             }
         }
         showProgress();

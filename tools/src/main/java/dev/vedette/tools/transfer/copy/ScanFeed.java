@@ -3,11 +3,11 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ScanBackup;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.RdbKeys;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.WriteCount;
@@ -42,7 +42,7 @@ public final class ScanFeed extends SourceFeed {
     /** Notifications count as off if none has arrived this many rounds after a write. */
     private static final int SILENT_ROUNDS = 20;
 
-    private record Link(NodeAddress master, BlockingConnection server, KeyspaceEvents events) {}
+    private record Link(ServerAddress master, BlockingConnection server, KeyspaceEvents events) {}
 
     private final Set<Key> written = ConcurrentHashMap.newKeySet();
     private final RepairPacing pacing = new RepairPacing(System::nanoTime);
@@ -120,7 +120,7 @@ public final class ScanFeed extends SourceFeed {
         }
     }
 
-    private List<String> scan(NodeAddress master) throws ToolException, IOException {
+    private List<String> scan(ServerAddress master) throws ToolException, IOException {
         disconnect();
         ScanBackup scan = reader(master);
         scan.writeAllExcept(context.target().exclusions()::matches);
@@ -240,13 +240,13 @@ public final class ScanFeed extends SourceFeed {
         }
     }
 
-    private ScanBackup reader(NodeAddress master) throws ToolException {
+    private ScanBackup reader(ServerAddress master) throws ToolException {
         return new ScanBackup(context.source().nodes().connector(), connect(master), file);
     }
 
     /** Returns a connection to a server that provably has all copied writes. */
-    private BlockingConnection connect(NodeAddress master) throws ToolException {
-        NodeConnections nodes = context.source().nodes();
+    private BlockingConnection connect(ServerAddress master) throws ToolException {
+        ServerConnections nodes = context.source().nodes();
         if (link == null) {
             BlockingConnection server = nodes.open(master);
             try {
@@ -269,7 +269,7 @@ public final class ScanFeed extends SourceFeed {
         }
         requireHistory(info);
         copied = new Copied(master, History.of(info));
-        sourceKeys = NodeConnections.keysByDatabase(info).values().stream()
+        sourceKeys = ServerConnections.keysByDatabase(info).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
         if (!notified && WriteCount.of(info).exceeds(writesAtStart) && ++silentRounds == SILENT_ROUNDS) {

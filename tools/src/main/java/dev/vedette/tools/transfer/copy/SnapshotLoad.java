@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.RdbKeys;
-import dev.vedette.tools.backup.StoredValue;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.RdbKeys;
+import dev.vedette.tools.datafile.StoredValue;
 import dev.vedette.tools.transfer.destination.ClusterWriter;
 import dev.vedette.tools.transfer.destination.Write;
 import dev.vedette.topology.SlotSet;

@@ -2,10 +2,10 @@ package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ServerKeys;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.ServerKeys;
 import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.destination.Exclusions;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Checks that a master of the source can be copied. Changes nothing. */
-record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTarget target, Findings findings) {
+record SourceChecks(ServerConnections nodes, MasterWatch.Master master, TransferTarget target, Findings findings) {
 
     void run(boolean scans) {
         if (!target.takesAllDatabases()) {
@@ -29,10 +29,10 @@ record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTa
         findings.attempt(this::checkCommands);
     }
 
-    static void requireOneDatabase(NodeConnections nodes, MasterWatch.Master master, Exclusions exclusions)
+    static void requireOneDatabase(ServerConnections nodes, MasterWatch.Master master, Exclusions exclusions)
             throws ToolException {
         List<String> others = new ArrayList<>();
-        for (String name : NodeConnections.keysByDatabase(master.info()).keySet()) {
+        for (String name : ServerConnections.keysByDatabase(master.info()).keySet()) {
             if (!name.equals("db0") && (exclusions.isEmpty() || hasIncludedKey(nodes, master, name, exclusions))) {
                 others.add(name);
             }
@@ -44,7 +44,7 @@ record SourceChecks(NodeConnections nodes, MasterWatch.Master master, TransferTa
     }
 
     private static boolean hasIncludedKey(
-            NodeConnections nodes, MasterWatch.Master master, String database, Exclusions exclusions)
+            ServerConnections nodes, MasterWatch.Master master, String database, Exclusions exclusions)
             throws ToolException {
         AtomicBoolean found = new AtomicBoolean();
         try (ServerKeys keys =

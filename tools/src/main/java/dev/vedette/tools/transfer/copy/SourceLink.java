@@ -3,10 +3,10 @@ package dev.vedette.tools.transfer.copy;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Patience;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Patience;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -27,7 +27,7 @@ final class SourceLink {
     private static final Duration AWAITED_ACK_INTERVAL = Duration.ofMillis(20);
 
     /** A connection to a master, and the position at which its stream started. */
-    record Session(NodeAddress master, RawConnection connection, History start, long openedNanos) {}
+    record Session(ServerAddress master, RawConnection connection, History start, long openedNanos) {}
 
     private final CopyContext context;
     private final SlotSet slots;
@@ -135,7 +135,7 @@ final class SourceLink {
     }
 
     /** Returns false if the master demands a full sync. */
-    private boolean resume(NodeAddress master) throws IOException, ToolException {
+    private boolean resume(ServerAddress master) throws IOException, ToolException {
         RawConnection connection = context.source().nodes().openForSync(master);
         boolean continues = false;
         try {
@@ -145,7 +145,7 @@ final class SourceLink {
             connection.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
             Frame reply = connection.call("PSYNC", id, Long.toString(receivedOffset + 1));
             if (reply.isError()) {
-                throw NodeConnections.refusal(master, "PSYNC", reply.text());
+                throw ServerConnections.refusal(master, "PSYNC", reply.text());
             }
             String[] fields = reply.text().split(" ", -1);
             continues = fields[0].equals("CONTINUE");

@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.RdbExcerpt;
-import dev.vedette.tools.backup.ReadBudget;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ReadBudget;
+import dev.vedette.tools.datafile.RdbExcerpt;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -57,7 +57,7 @@ final class StaleKeys implements AutoCloseable {
     private final SlotSet slots;
     private final ClusterWriter writer;
     private final Path scratchFile;
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final Retries retries;
     private final RepairPacing pacing = new RepairPacing(System::nanoTime);
     private final Set<Key> stale = new LinkedHashSet<>();
@@ -66,7 +66,7 @@ final class StaleKeys implements AutoCloseable {
     private final Map<Key, Long> ahead = new HashMap<>();
 
     private @Nullable Boolean sourceIsReadable;
-    private NodeAddress master;
+    private ServerAddress master;
     private String replicationId = "";
     private long dueNanos = System.nanoTime();
 
@@ -81,7 +81,7 @@ final class StaleKeys implements AutoCloseable {
     }
 
     /** Sets the origin of the next commands. Offsets from an earlier history are not valid in a new one. */
-    void follow(NodeAddress newMaster, String newReplicationId) {
+    void follow(ServerAddress newMaster, String newReplicationId) {
         if (!newReplicationId.equals(replicationId)) {
             discardReads();
         }
@@ -191,7 +191,7 @@ final class StaleKeys implements AutoCloseable {
         ReadBudget.Commands inDatabase = commands -> {
             List<byte[][]> all = new ArrayList<>(commands);
             if (context.target().takesAllDatabases()) {
-                all.addFirst(NodeConnections.utf8("SELECT", Integer.toString(database)));
+                all.addFirst(ServerConnections.utf8("SELECT", Integer.toString(database)));
             }
             return nodes.pipeline(master, all).subList(all.size() - commands.size(), all.size());
         };
@@ -233,7 +233,7 @@ final class StaleKeys implements AutoCloseable {
     private List<Reply> read(List<Key> keys) throws ToolException {
         List<byte[][]> transaction = new ArrayList<>();
         if (context.target().takesAllDatabases()) {
-            transaction.add(NodeConnections.utf8(
+            transaction.add(ServerConnections.utf8(
                     "SELECT", Integer.toString(keys.getFirst().database())));
         }
         transaction.add(Write.command("MULTI"));
@@ -241,7 +241,7 @@ final class StaleKeys implements AutoCloseable {
             transaction.add(Write.command("PEXPIRETIME", key.bytes()));
             transaction.add(Write.command("DUMP", key.bytes()));
         }
-        transaction.add(NodeConnections.utf8("INFO", "replication"));
+        transaction.add(ServerConnections.utf8("INFO", "replication"));
         transaction.add(Write.command("EXEC"));
         return nodes.pipeline(master, transaction);
     }

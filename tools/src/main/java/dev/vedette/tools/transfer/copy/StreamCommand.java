@@ -51,8 +51,9 @@ final class StreamCommand {
     /** Returns the positions of the keys, with the destination first. Valid for the results of {@link #split}. */
     int[] keyPositions() {
         return switch (name) {
-            case "rename", "renamenx", "copy", "lmove", "blmove", "rpoplpush", "brpoplpush" -> new int[] {2, 1};
-            case "zrangestore", "geosearchstore" -> new int[] {1, 2};
+            case "rename", "renamenx", "copy", "lmove", "lmovem", "blmove", "rpoplpush", "brpoplpush" ->
+                new int[] {2, 1};
+            case "zrangestore", "geosearchstore", "ts.createrule", "ts.deleterule" -> new int[] {1, 2};
             case "sunionstore", "sinterstore", "sdiffstore", "pfmerge", "pfcount" ->
                 IntStream.range(1, arguments.length).toArray();
             case "bitop" -> IntStream.range(2, arguments.length).toArray();
@@ -80,7 +81,17 @@ final class StreamCommand {
     /** Returns the keys that the command may change. Any others are only read. */
     List<byte[]> writtenKeys() {
         return switch (name) {
-            case "rename", "renamenx", "lmove", "blmove", "rpoplpush", "brpoplpush", "eval", "evalsha" -> keys();
+            case "rename",
+                    "renamenx",
+                    "lmove",
+                    "lmovem",
+                    "blmove",
+                    "rpoplpush",
+                    "brpoplpush",
+                    "eval",
+                    "evalsha",
+                    "ts.createrule",
+                    "ts.deleterule" -> keys();
             default -> keys().stream().limit(1).toList();
         };
     }
@@ -101,10 +112,12 @@ final class StreamCommand {
         return name.equals("sort") && valueOf(2, Set.of("by", "get")) > 0;
     }
 
-    /** Returns whether the result depends on the server's C library, its random numbers or the reads that it has served. */
+    /** Returns whether the result depends on the server's C library, its clock, its random numbers or the reads that it has served. */
     boolean isIrreproducible() {
         return switch (name) {
             case "topk.add", "topk.incrby", "tdigest.add", "tdigest.merge" -> true;
+            case "ts.incrby", "ts.decrby" ->
+                !option(valueOf(3, Set.of("timestamp"))).matches("\\d+");
             // Redis truncates the characters that have four bytes in UTF-8.
             case "ft.sugadd", "ft.sugdel" -> option(2).chars().anyMatch(first -> first >= 0xF0);
             case "geosearchstore", "georadius", "georadiusbymember" ->
@@ -138,7 +151,7 @@ final class StreamCommand {
             case "mset", "msetnx" -> sets(1, arguments.length);
             case "msetex" -> sets(2, Math.clamp(2 + 2 * number(1), 0, arguments.length));
             case "smove" -> List.of(of("SREM", arguments[1], arguments[3]), of("SADD", arguments[2], arguments[3]));
-            case "json.mset" -> documents();
+            case "json.mset", "ts.madd" -> triplesByKey();
             case "xadd", "xtrim" -> arguments.length > 2 ? StreamEntryCommands.forClient(this) : List.of(this);
             default -> List.of(this);
         };
@@ -160,8 +173,8 @@ final class StreamCommand {
         return sets;
     }
 
-    /** Keeps the changes of one document together, because their paths may depend on each other. */
-    private List<StreamCommand> documents() {
+    /** Keeps the changes of one key together, because they may depend on each other. */
+    private List<StreamCommand> triplesByKey() {
         Map<String, List<byte[]>> byKey = new LinkedHashMap<>();
         for (int i = 1; i + 2 < arguments.length; i += 3) {
             byKey.computeIfAbsent(ByteText.of(arguments[i]), _ -> new ArrayList<>())

@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -16,7 +16,7 @@ final class Upstream {
 
     private static final long REPLY_MILLIS_MAX = 10_000;
 
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final MasterWatch watch;
     private @Nullable History goal;
 
@@ -25,16 +25,16 @@ final class Upstream {
         this.watch = watch;
     }
 
-    /** Returns the master at the top of the node's replication chain, which may be the node itself. */
-    MasterWatch.Master of(MasterWatch.Master node) throws ToolException {
-        Set<NodeAddress> visited = new HashSet<>();
-        MasterWatch.Master current = node;
+    /** Returns the master at the top of the server's replication chain, which may be the server itself. */
+    MasterWatch.Master of(MasterWatch.Master server) throws ToolException {
+        Set<ServerAddress> visited = new HashSet<>();
+        MasterWatch.Master current = server;
         while (!MasterWatch.isMaster(current.info())) {
-            NodeAddress next = NodeAddress.ofMaster(current.info());
+            ServerAddress next = ServerAddress.ofMaster(current.info());
             current = new MasterWatch.Master(Member.standalone(next), nodes.info(next));
             // Behind NAT or a tunnel, the address can lead to an unrelated server.
-            if (!visited.add(next) || !current.replicationId().equals(node.replicationId())) {
-                throw ToolException.failed("the server at " + next + " is not the master of " + node.address());
+            if (!visited.add(next) || !current.replicationId().equals(server.replicationId())) {
+                throw ToolException.failed("the server at " + next + " is not the master of " + server.address());
             }
         }
         return current;

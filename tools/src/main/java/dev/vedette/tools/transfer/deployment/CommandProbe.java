@@ -2,12 +2,12 @@ package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ErrorKind;
-import dev.vedette.tools.backup.Probe;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ErrorKind;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.Probe;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -19,15 +19,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a node would accept commands, without running them. */
+/** Finds out whether a server would accept commands, without running them. */
 public final class CommandProbe {
 
     private CommandProbe() {}
 
-    /** Returns the error with which the node would refuse the command, or null. */
-    public static @Nullable String refusal(NodeConnections nodes, NodeAddress node, String... command)
+    /** Returns the error with which the server would refuse the command, or null. */
+    public static @Nullable String refusal(ServerConnections nodes, ServerAddress node, String... command)
             throws ToolException {
-        return refusals(nodes, node, List.<byte[][]>of(NodeConnections.utf8(command)))
+        return refusals(nodes, node, List.<byte[][]>of(ServerConnections.utf8(command)))
                 .get(0);
     }
 
@@ -35,7 +35,7 @@ public final class CommandProbe {
      * Queues the commands in a transaction that is never executed. That applies the ACL, {@code rename-command} and the
      * conditions that block writes. Returns the errors by the command's index; none if the user may not run MULTI.
      */
-    public static Map<Integer, String> refusals(NodeConnections nodes, NodeAddress node, List<byte[][]> commands)
+    public static Map<Integer, String> refusals(ServerConnections nodes, ServerAddress node, List<byte[][]> commands)
             throws ToolException {
         Map<Integer, String> errors = new TreeMap<>();
         if (commands.isEmpty()) {
@@ -61,7 +61,7 @@ public final class CommandProbe {
     }
 
     /** Queues the commands in one round trip. Returns the replies before any temporary error or the end of the connection. */
-    private static List<Reply> queueAll(NodeConnections nodes, NodeAddress node, List<byte[][]> commands)
+    private static List<Reply> queueAll(ServerConnections nodes, ServerAddress node, List<byte[][]> commands)
             throws ToolException {
         List<Reply> replies = new ArrayList<>();
         // This connection never reconnects, so no command can run outside the transaction.
@@ -77,13 +77,13 @@ public final class CommandProbe {
                 }
             }
         } catch (IOException closed) {
-            // The probe finds the command that ends the connection, or fails if the node is down.
+            // The probe finds the command that ends the connection, or fails if the server is down.
         }
         return replies;
     }
 
-    /** Returns only the {@link #refusals} of commands that the ACL forbids or the node lacks. */
-    public static List<String> unavailable(NodeConnections nodes, NodeAddress node, List<byte[][]> commands)
+    /** Returns only the {@link #refusals} of commands that the ACL forbids or the server lacks. */
+    public static List<String> unavailable(ServerConnections nodes, ServerAddress node, List<byte[][]> commands)
             throws ToolException {
         return refusals(nodes, node, commands).values().stream()
                 .filter(CommandProbe::isUnavailable)
@@ -91,7 +91,7 @@ public final class CommandProbe {
     }
 
     /** Returns the error for selecting the database, or null. */
-    public static @Nullable String selectRefusal(NodeConnections nodes, NodeAddress node, int database)
+    public static @Nullable String selectRefusal(ServerConnections nodes, ServerAddress node, int database)
             throws ToolException {
         return nodes.queryIfAllowed(node, "SELECT", Integer.toString(database)) instanceof Reply.Error(String error)
                 ? error
@@ -99,24 +99,24 @@ public final class CommandProbe {
     }
 
     /** Ignores key patterns: a user with such patterns may still be allowed to read every key that exists. */
-    public static boolean permitsScan(NodeConnections nodes, Member master) throws ToolException {
+    public static boolean permitsScan(ServerConnections nodes, Member master) throws ToolException {
         String key = unusedKey(master);
         List<byte[][]> commands = List.of(
-                NodeConnections.utf8("SCAN", "0"),
-                NodeConnections.utf8("DUMP", key),
-                NodeConnections.utf8("PTTL", key));
+                ServerConnections.utf8("SCAN", "0"),
+                ServerConnections.utf8("DUMP", key),
+                ServerConnections.utf8("PTTL", key));
         return unavailable(nodes, master.address(), commands).stream().allMatch(ErrorKind::isKeyDenial);
     }
 
     /** See {@link Probe#permitsPsync}. */
-    public static boolean permitsPsync(NodeConnections nodes, NodeAddress node) throws ToolException {
+    public static boolean permitsPsync(ServerConnections nodes, ServerAddress node) throws ToolException {
         try (Probe probe = nodes.probe(node)) {
             return probe.permitsPsync();
         }
     }
 
     /** See {@link Probe#permitsReplication}. */
-    public static boolean permitsReplication(NodeConnections nodes, NodeAddress node) throws ToolException {
+    public static boolean permitsReplication(ServerConnections nodes, ServerAddress node) throws ToolException {
         // A disconnected replica refuses PSYNC for as long as its master is down. The Check step reports that at once.
         if (nodes.info(node).text("master_link_status").equals("down")) {
             return true;

@@ -1,15 +1,15 @@
 package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Layout;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Patience;
-import dev.vedette.tools.nodes.StableCluster;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.ConnectedReplicas;
+import dev.vedette.tools.servers.Layout;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.Patience;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.tools.servers.StableCluster;
 import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class MasterWatch {
 
     /** A master as it reports itself. */
     public record Master(Member member, InfoFields info) {
-        public NodeAddress address() {
+        public ServerAddress address() {
             return member.address();
         }
 
@@ -69,7 +69,7 @@ public final class MasterWatch {
         }
     }
 
-    /** An unresponsive node must not delay the search for its successor by the whole timeout. */
+    /** An unresponsive server must not delay the search for its successor by the whole timeout. */
     private static final long PROBE_MILLIS = 2000;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -78,16 +78,16 @@ public final class MasterWatch {
 
     private final Side side;
     private final String name;
-    private final NodeConnections probes;
+    private final ServerConnections probes;
 
-    /** Every node that has been seen in the deployment. */
-    private final Set<NodeAddress> known = new LinkedHashSet<>();
+    /** Every server that has been seen in the deployment. */
+    private final Set<ServerAddress> known = new LinkedHashSet<>();
 
     /** Outside cluster mode, the replication IDs that the master has had. They identify the members of its group. */
     private final Set<String> lineage = new HashSet<>();
 
-    /** Unreachable nodes, which are queried only now and then while the master replies. */
-    private final Map<NodeAddress, Patience> unreachableNodes = new HashMap<>();
+    /** Unreachable servers, which are queried only now and then while the master replies. */
+    private final Map<ServerAddress, Patience> unreachableNodes = new HashMap<>();
 
     private volatile View view = new View(List.of(), 0, 0, null, false);
     private volatile long refreshedNanos = System.nanoTime();
@@ -116,7 +116,7 @@ public final class MasterWatch {
             members = StableCluster.mastersOf(side.nodes(), side.seed());
         } else if (!isMaster(seed) && !(acceptsReplica && role.equals("slave"))) {
             throw ToolException.refused(side.seed() + " is not a master; it is "
-                    + (role.isEmpty() ? "a sentinel" : "a replica of " + NodeAddress.ofMaster(seed)));
+                    + (role.isEmpty() ? "a sentinel" : "a replica of " + ServerAddress.ofMaster(seed)));
         }
         List<Master> masters = new ArrayList<>();
         for (Member member : members) {
@@ -193,31 +193,31 @@ public final class MasterWatch {
         }
     }
 
-    /** Queries the last masters, then other nodes until each slot has exactly one owner. */
+    /** Queries the last masters, then other servers until each slot has exactly one owner. */
     private void queryCluster(long now) throws ToolException {
-        Deque<NodeAddress> candidates = new ArrayDeque<>();
+        Deque<ServerAddress> candidates = new ArrayDeque<>();
         view.masters().forEach(master -> candidates.add(master.address()));
         candidates.addAll(known);
-        Set<NodeAddress> queried = new HashSet<>();
+        Set<ServerAddress> queried = new HashSet<>();
         Map<String, Master> owners = new HashMap<>();
         List<String> failures = new ArrayList<>();
         while (!BackupManifest.partition(
                 owners.values().stream().map(Master::slots).toList())) {
-            NodeAddress node = candidates.poll();
-            if (node == null) {
+            ServerAddress server = candidates.poll();
+            if (server == null) {
                 throw ToolException.failed(
                         failures.isEmpty() ? "its nodes disagree about the owners of slots" : failures.getFirst());
             }
-            if (!queried.add(node)) {
+            if (!queried.add(server)) {
                 continue;
             }
             try {
-                Layout layout = probes.layout(node);
+                Layout layout = probes.layout(server);
                 layout.members().stream()
                         .map(Member::address)
                         .filter(address -> address.port() > 0 && known.add(address))
                         .forEach(candidates::add);
-                InfoFields info = probes.info(node);
+                InfoFields info = probes.info(server);
                 if (isMaster(info) && !layout.self().slots().isEmpty()) {
                     owners.putIfAbsent(layout.self().id(), new Master(layout.self(), info));
                 }
@@ -237,7 +237,7 @@ public final class MasterWatch {
     private void queryGroup(long now) throws ToolException {
         Master last = view.masters().getFirst();
         List<Master> claimants = new ArrayList<>();
-        Set<NodeAddress> attached = Set.of();
+        Set<ServerAddress> attached = Set.of();
         String failure = last.address() + (isMaster(last.info()) ? " has become a replica" : " has lost its master");
         lineage.add(last.replicationId());
         known.add(last.address());
@@ -248,7 +248,7 @@ public final class MasterWatch {
             if (isMaster(info)) {
                 claimants.add(new Master(last.member(), info));
             } else if (info.number("master_port", 0) > 0) {
-                known.add(NodeAddress.ofMaster(info));
+                known.add(ServerAddress.ofMaster(info));
                 if (!isMaster(last.info()) && isServing(info)) {
                     publish(List.of(new Master(last.member(), info)), now, null);
                     return;
@@ -259,9 +259,9 @@ public final class MasterWatch {
         }
         unreachableNodes.keySet().removeAll(attached);
         unreachableNodes.values().removeIf(pause -> claimants.isEmpty() || pause.isExhausted());
-        for (NodeAddress node : known) {
-            if (!node.equals(last.address()) && !attached.contains(node) && !unreachableNodes.containsKey(node)) {
-                addIfPromoted(node, claimants);
+        for (ServerAddress server : known) {
+            if (!server.equals(last.address()) && !attached.contains(server) && !unreachableNodes.containsKey(server)) {
+                addIfPromoted(server, claimants);
             }
         }
         if (claimants.isEmpty()) {
@@ -279,18 +279,18 @@ public final class MasterWatch {
                                 + " are both masters; demote or stop one of them");
     }
 
-    private void addIfPromoted(NodeAddress node, List<Master> claimants) {
+    private void addIfPromoted(ServerAddress server, List<Master> claimants) {
         InfoFields info;
         try {
-            info = probes.info(node);
+            info = probes.info(server);
         } catch (ToolException unreachable) {
-            unreachableNodes.put(node, new Patience(UNREACHABLE_PAUSE, System::nanoTime));
+            unreachableNodes.put(server, new Patience(UNREACHABLE_PAUSE, System::nanoTime));
             return;
         }
         if (isMaster(info)
                 && (lineage.contains(info.text("master_replid")) || lineage.contains(info.text("master_replid2")))
                 && claimants.stream().noneMatch(other -> isSameProcess(other.info(), info))) {
-            claimants.add(new Master(Member.standalone(node), info));
+            claimants.add(new Master(Member.standalone(server), info));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.deployment;
 
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Patience;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Patience;
+import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class Retries {
         } else if (patience.isExhausted()) {
             throw gaveUp(side, reason);
         } else if (patience.shouldReport()) {
-            out.println(NodeConnections.WAITING + reason);
+            out.println(ServerConnections.WAITING + reason);
         }
     }
 

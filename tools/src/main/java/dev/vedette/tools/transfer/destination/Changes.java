@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.FunctionLibraries;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.FunctionLibraries;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.DurableFiles;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

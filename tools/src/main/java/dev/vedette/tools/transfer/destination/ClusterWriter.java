@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.StoredValue;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.StoredValue;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -112,7 +112,7 @@ public final class ClusterWriter implements AutoCloseable {
             flush();
             database = -1; // unknown if the next step fails halfway
             links.selectOnConnect(number);
-            sendToAll(NodeConnections.utf8("SELECT", Integer.toString(number)));
+            sendToAll(ServerConnections.utf8("SELECT", Integer.toString(number)));
             database = number;
         }
     }
@@ -176,7 +176,7 @@ public final class ClusterWriter implements AutoCloseable {
             String cursor = "0";
             for (boolean done = shared.isEmpty(); !done; done = cursor.equals("0")) {
                 List<Write> scan =
-                        List.of(new Write(shared.first(), NodeConnections.utf8("SCAN", cursor, "COUNT", "1000")));
+                        List.of(new Write(shared.first(), ServerConnections.utf8("SCAN", cursor, "COUNT", "1000")));
                 List<Reply> replies = once(scan);
                 String failure = transientFailure(scan, replies, _ -> false);
                 if (failure != null) {
@@ -212,13 +212,13 @@ public final class ClusterWriter implements AutoCloseable {
         links.startOver();
     }
 
-    /** Ends the wait for an unresponsive node that is no longer a master. */
+    /** Ends the wait for an unresponsive server that is no longer a master. */
     public void supervise() {
         links.leaveReplacedMasters();
     }
 
     public ToolException refusal(Write write, String error) {
-        return NodeConnections.refusal(links.ownerOf(write.slot()), Write.describe(write.command()), error);
+        return ServerConnections.refusal(links.ownerOf(write.slot()), Write.describe(write.command()), error);
     }
 
     private MasterWatch.View connect() throws ToolException {

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import dev.vedette.wire.rdb.RdbVersion;

@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.RdbKeys;
-import dev.vedette.tools.backup.SearchIndexes;
-import dev.vedette.tools.backup.StoredValue;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.SearchIndexes;
+import dev.vedette.tools.datafile.RdbKeys;
+import dev.vedette.tools.datafile.StoredValue;
 import dev.vedette.tools.host.ServerEngine.UnusableData;
-import dev.vedette.tools.nodes.BackupManifest;
+import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.RdbFormat;
 import dev.vedette.wire.rdb.ServerVersion;

@@ -2,10 +2,10 @@ package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
@@ -19,19 +19,19 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Turns the target's import mode on, so that only the source expires keys, and off again on every node that had it. */
+/** Turns the target's import mode on, so that only the source expires keys, and off again on every server that had it. */
 public final class ImportMode {
 
     private static final String TURN_OFF = "turn import mode off";
 
     private final TransferTarget target;
-    private final Set<NodeAddress> enabled = ConcurrentHashMap.newKeySet();
+    private final Set<ServerAddress> enabled = ConcurrentHashMap.newKeySet();
 
     /** The statistics of CONFIG REWRITE before the mode was turned on. A later call, as in a failover, saves the mode. */
-    private final Map<NodeAddress, String> rewritesBefore = new ConcurrentHashMap<>();
+    private final Map<ServerAddress, String> rewritesBefore = new ConcurrentHashMap<>();
 
-    /** The nodes whose configuration files may still have the mode on. */
-    private final Set<NodeAddress> saved = ConcurrentHashMap.newKeySet();
+    /** The servers whose configuration files may still have the mode on. */
+    private final Set<ServerAddress> saved = ConcurrentHashMap.newKeySet();
 
     private volatile boolean wanted;
 
@@ -41,10 +41,10 @@ public final class ImportMode {
 
     /** Decides whether the transfer uses import mode. */
     public void check(Findings findings) throws ToolException {
-        NodeConnections nodes = target.side().nodes();
+        ServerConnections nodes = target.side().nodes();
         List<byte[][]> commands = List.of(
-                NodeConnections.utf8("CONFIG", "SET", "import-mode", "yes"),
-                NodeConnections.utf8("CLIENT", "IMPORT-SOURCE", "ON"));
+                ServerConnections.utf8("CONFIG", "SET", "import-mode", "yes"),
+                ServerConnections.utf8("CLIENT", "IMPORT-SOURCE", "ON"));
         for (Member master : target.masters()) {
             boolean exists = target.version().equals(ServerVersion.VEDETTE)
                     || !nodes.setting(master.address(), "import-mode").isEmpty();
@@ -84,7 +84,7 @@ public final class ImportMode {
     /** Prints the way out in advance, because SIGKILL allows no cleanup. */
     public void announce(PrintWriter out) {
         if (wanted) {
-            List<NodeAddress> masters =
+            List<ServerAddress> masters =
                     target.masters().stream().map(Member::address).toList();
             out.println("The target is in import mode until this command ends, or for longer if it is killed.");
             out.println(ClosingReport.line(TURN_OFF, command(masters)));
@@ -92,13 +92,13 @@ public final class ImportMode {
     }
 
     /** Prepares a new connection for writing. Its server may have restarted or been promoted. Thread-safe. */
-    void enter(NodeAddress node, BlockingConnection connection) throws IOException, ToolException {
+    void enter(ServerAddress node, BlockingConnection connection) throws IOException, ToolException {
         if (wanted) {
             enabled.add(node);
             rewritesBefore.putIfAbsent(node, rewrites(connection));
-            NodeConnections.checked(
+            ServerConnections.checked(
                     node, "CONFIG SET import-mode", connection.call("CONFIG", "SET", "import-mode", "yes"));
-            NodeConnections.checked(node, "CLIENT IMPORT-SOURCE", connection.call("CLIENT", "IMPORT-SOURCE", "ON"));
+            ServerConnections.checked(node, "CLIENT IMPORT-SOURCE", connection.call("CLIENT", "IMPORT-SOURCE", "ON"));
         }
     }
 
@@ -114,7 +114,7 @@ public final class ImportMode {
     /** Turns import mode off everywhere, including former masters, and reports the command for those that failed. */
     public void finish(ClosingReport report) {
         wanted = false;
-        for (NodeAddress node : List.copyOf(enabled)) {
+        for (ServerAddress node : List.copyOf(enabled)) {
             if (!turnOff(node)) {
                 report.command(TURN_OFF, command(List.of(node)));
             }
@@ -123,9 +123,9 @@ public final class ImportMode {
                 "keep import mode off after a restart", target.side().cli(node, "CONFIG", "REWRITE")));
     }
 
-    private boolean turnOff(NodeAddress node) {
+    private boolean turnOff(ServerAddress node) {
         try (BlockingConnection server = target.side().nodes().open(node)) {
-            NodeConnections.checked(node, "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
+            ServerConnections.checked(node, "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
             String rewrites = rewrites(server);
             if (!rewrites.equals(rewritesBefore.getOrDefault(node, rewrites))
                     && server.call("CONFIG", "REWRITE") instanceof Reply.Error(String error)
@@ -144,7 +144,7 @@ public final class ImportMode {
         return InfoFields.parse(String.valueOf(statistics.text())).text("cmdstat_config|rewrite");
     }
 
-    private String command(List<NodeAddress> nodes) {
+    private String command(List<ServerAddress> nodes) {
         return nodes.stream()
                 .map(node -> target.side().cli(node, "CONFIG", "SET", "import-mode", "no"))
                 .collect(Collectors.joining("; "));

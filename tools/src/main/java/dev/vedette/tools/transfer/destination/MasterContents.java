@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,16 +15,16 @@ import java.util.List;
  */
 public record MasterContents(Member master, InfoFields info, int libraries, boolean hasSearchIndexes) {
 
-    public static MasterContents of(NodeConnections nodes, Member master) throws ToolException {
-        NodeAddress node = master.address();
+    public static MasterContents of(ServerConnections nodes, Member master) throws ToolException {
+        ServerAddress server = master.address();
         return new MasterContents(
                 master,
-                nodes.info(node),
-                nodes.queryIfAllowed(node, "FUNCTION", "LIST").elements().size(),
-                !nodes.queryIfAllowed(node, "FT._LIST").elements().isEmpty());
+                nodes.info(server),
+                nodes.queryIfAllowed(server, "FUNCTION", "LIST").elements().size(),
+                !nodes.queryIfAllowed(server, "FT._LIST").elements().isEmpty());
     }
 
-    public static List<MasterContents> of(NodeConnections nodes, List<Member> masters) throws ToolException {
+    public static List<MasterContents> of(ServerConnections nodes, List<Member> masters) throws ToolException {
         List<MasterContents> contents = new ArrayList<>();
         for (Member master : masters) {
             contents.add(of(nodes, master));
@@ -32,12 +32,12 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
         return contents;
     }
 
-    public NodeAddress address() {
+    public ServerAddress address() {
         return master.address();
     }
 
     public long keys() {
-        return NodeConnections.keysByDatabase(info).values().stream()
+        return ServerConnections.keysByDatabase(info).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
@@ -48,7 +48,7 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
     }
 
     public static List<Integer> databases(InfoFields info) {
-        return NodeConnections.keysByDatabase(info).keySet().stream()
+        return ServerConnections.keysByDatabase(info).keySet().stream()
                 .map(name -> Integer.valueOf(name.substring("db".length())))
                 .toList();
     }

@@ -2,9 +2,9 @@ package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -25,7 +25,7 @@ import java.util.List;
  */
 final class TargetLinks implements AutoCloseable {
 
-    private static final byte[][] INFO = NodeConnections.utf8("INFO", "replication");
+    private static final byte[][] INFO = ServerConnections.utf8("INFO", "replication");
 
     private final TransferTarget target;
     private final MasterWatch watch;
@@ -132,7 +132,7 @@ final class TargetLinks implements AutoCloseable {
         return payloadBytesMax;
     }
 
-    NodeAddress ownerOf(int slot) {
+    ServerAddress ownerOf(int slot) {
         return bySlot[slot].address;
     }
 
@@ -159,7 +159,7 @@ final class TargetLinks implements AutoCloseable {
         return replies;
     }
 
-    /** Ends the wait for an unresponsive node that is no longer a master. */
+    /** Ends the wait for an unresponsive server that is no longer a master. */
     void leaveReplacedMasters() {
         for (Link link : links) {
             if (watch.view().masters().stream()
@@ -175,7 +175,7 @@ final class TargetLinks implements AutoCloseable {
     }
 
     private final class Link {
-        private final NodeAddress address;
+        private final ServerAddress address;
         private final BlockingConnection connection;
         private final List<byte[][]> commands = new ArrayList<>();
         private final Deque<Reply> replies = new ArrayDeque<>();
@@ -186,7 +186,7 @@ final class TargetLinks implements AutoCloseable {
         /** True if the connection ended with commands in flight. */
         private boolean abandoned;
 
-        Link(NodeAddress address) throws IOException {
+        Link(ServerAddress address) throws IOException {
             this.address = address;
             try {
                 connection = target.side().nodes().open(address);
@@ -221,7 +221,7 @@ final class TargetLinks implements AutoCloseable {
             if (reply instanceof Reply.Error(String error) && Retries.isTransient(error)) {
                 throw new IOException(address + ": " + error);
             }
-            return String.valueOf(NodeConnections.checked(address, String.join(" ", command), reply)
+            return String.valueOf(ServerConnections.checked(address, String.join(" ", command), reply)
                     .text());
         }
 

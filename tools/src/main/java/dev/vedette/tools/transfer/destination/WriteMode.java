@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.destination;
 
-import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CredentialOptions;
 
 /** Decides the fate of the data that the target already has. */
 public enum WriteMode {

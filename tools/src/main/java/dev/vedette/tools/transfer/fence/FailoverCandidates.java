@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.fence;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.ConnectedReplicas;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,60 +15,60 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the nodes that could replace a deployment's masters: replicas, chained replicas and former masters. */
+/** Finds the servers that could replace a deployment's masters: replicas, chained replicas and former masters. */
 final class FailoverCandidates {
 
     /** A hung replica must not hold up the cut-over for the whole timeout. */
     private static final long REPLY_MILLIS_MAX = 10_000;
 
-    private final NodeConnections nodes;
-    private final NodeConnections probes;
+    private final ServerConnections nodes;
+    private final ServerConnections probes;
 
-    /** The nodes that earlier searches have identified. They stay candidates while they are disconnected. */
-    private final Set<NodeAddress> known = new LinkedHashSet<>();
+    /** The servers that earlier searches have identified. They stay candidates while they are disconnected. */
+    private final Set<ServerAddress> known = new LinkedHashSet<>();
 
     /** The replication IDs and cluster node IDs that belong to the deployment. */
     private final Set<String> ids = new HashSet<>();
 
-    FailoverCandidates(NodeConnections nodes) {
+    FailoverCandidates(ServerConnections nodes) {
         this.nodes = nodes;
         this.probes = nodes.fork(REPLY_MILLIS_MAX);
     }
 
-    /** Returns the candidates that reply. Skips the nodes in {@code gaps}, and adds others with their errors. Throws if a master fails. */
-    List<NodeAddress> find(List<NodeAddress> masters, Map<NodeAddress, String> gaps) throws ToolException {
-        Deque<NodeAddress> queue = new ArrayDeque<>(known);
+    /** Returns the candidates that reply. Skips the servers in {@code gaps}, and adds others with their errors. Throws if a master fails. */
+    List<ServerAddress> find(List<ServerAddress> masters, Map<ServerAddress, String> gaps) throws ToolException {
+        Deque<ServerAddress> queue = new ArrayDeque<>(known);
         Set<String> runIds = new HashSet<>();
-        for (NodeAddress master : masters) {
+        for (ServerAddress master : masters) {
             InfoFields info = nodes.info(master);
             runIds.add(info.text("run_id"));
             ids.add(info.text("master_replid"));
             queue.addAll(peersOf(master, info));
         }
         known.addAll(masters);
-        List<NodeAddress> found = new ArrayList<>();
-        Set<NodeAddress> visited = new HashSet<>(masters);
+        List<ServerAddress> found = new ArrayList<>();
+        Set<ServerAddress> visited = new HashSet<>(masters);
         visited.addAll(gaps.keySet());
-        for (NodeAddress node = queue.poll(); node != null; node = queue.poll()) {
-            if (!visited.add(node)) {
+        for (ServerAddress server = queue.poll(); server != null; server = queue.poll()) {
+            if (!visited.add(server)) {
                 continue;
             }
             try {
-                InfoFields info = identify(node);
-                // One node can have several addresses.
+                InfoFields info = identify(server);
+                // One server can have several addresses.
                 if (runIds.add(info.text("run_id"))) {
-                    known.add(node);
-                    found.add(node);
+                    known.add(server);
+                    found.add(server);
                     queue.addAll(ConnectedReplicas.offsets(info).keySet());
                 }
             } catch (ToolException failure) {
-                gaps.put(node, String.valueOf(failure.getMessage()));
+                gaps.put(server, String.valueOf(failure.getMessage()));
             }
         }
         return found;
     }
 
-    private List<NodeAddress> peersOf(NodeAddress master, InfoFields info) throws ToolException {
+    private List<ServerAddress> peersOf(ServerAddress master, InfoFields info) throws ToolException {
         if (isClustered(info)) {
             List<Member> members = nodes.layout(master).members();
             members.forEach(member -> ids.add(member.id()));
@@ -77,20 +77,20 @@ final class FailoverCandidates {
                     .filter(address -> address.port() > 0)
                     .toList();
         }
-        List<NodeAddress> replicas =
+        List<ServerAddress> replicas =
                 new ArrayList<>(ConnectedReplicas.offsets(info).keySet());
         replicas.addAll(nodes.knownReplicas(Member.standalone(master)));
         return replicas;
     }
 
-    /** Returns the node's INFO. Behind NAT or a tunnel, an announced address can lead to an unrelated server. */
-    private InfoFields identify(NodeAddress node) throws ToolException {
-        InfoFields info = probes.info(node);
+    /** Returns the server's INFO. Behind NAT or a tunnel, an announced address can lead to an unrelated server. */
+    private InfoFields identify(ServerAddress server) throws ToolException {
+        InfoFields info = probes.info(server);
         boolean belongs = isClustered(info)
-                ? ids.contains(probes.layout(node).self().id())
-                : known.contains(node)
+                ? ids.contains(probes.layout(server).self().id())
+                : known.contains(server)
                         || ids.contains(info.text("master_replid"))
-                        || known.contains(NodeAddress.ofMaster(info));
+                        || known.contains(ServerAddress.ofMaster(info));
         if (!belongs) {
             throw ToolException.failed("the server at this address does not replicate from the same master");
         }

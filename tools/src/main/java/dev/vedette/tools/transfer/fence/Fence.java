@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.fence;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.ConnectedReplicas;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.ClosingReport;
@@ -33,11 +33,11 @@ public final class Fence {
     private final PrintWriter out;
     private final FailoverCandidates candidates;
 
-    /** The nodes that may be fenced. A node is added before the command is sent, because the reply can be lost. */
-    private final Map<NodeAddress, NodeFence> engaged = new LinkedHashMap<>();
+    /** The servers that may be fenced. A server is added before the command is sent, because the reply can be lost. */
+    private final Map<ServerAddress, ServerFence> engaged = new LinkedHashMap<>();
 
     /** The replicas that are not fenced, with the reasons. */
-    private final Map<NodeAddress, String> gaps = new LinkedHashMap<>();
+    private final Map<ServerAddress, String> gaps = new LinkedHashMap<>();
 
     private boolean lifted;
 
@@ -48,12 +48,13 @@ public final class Fence {
         this.candidates = new FailoverCandidates(source.nodes());
     }
 
-    /** Refuses a target whose masters an earlier transfer has fenced, with the command that reopens all its nodes. */
+    /** Refuses a target whose masters an earlier transfer has fenced, with the command that reopens all its servers. */
     public static void requireUnfenced(Side target, List<Member> masters) throws ToolException {
-        List<NodeAddress> addresses = masters.stream().map(Member::address).toList();
-        List<NodeFence> fences = existingFences(target, addresses);
+        List<ServerAddress> addresses = masters.stream().map(Member::address).toList();
+        List<ServerFence> fences = existingFences(target, addresses);
         if (!fences.isEmpty()) {
-            List<NodeAddress> replicas = new FailoverCandidates(target.nodes()).find(addresses, new LinkedHashMap<>());
+            List<ServerAddress> replicas =
+                    new FailoverCandidates(target.nodes()).find(addresses, new LinkedHashMap<>());
             fences.addAll(existingFences(target, replicas));
             throw ToolException.refused("an earlier transfer has fenced the target with " + WriteMinimum.REPLICAS
                     + ", so it refuses writes. Make sure that no client still writes to it.\n"
@@ -61,21 +62,21 @@ public final class Fence {
         }
     }
 
-    private static List<NodeFence> existingFences(Side side, List<NodeAddress> nodes) throws ToolException {
-        List<NodeFence> fences = new ArrayList<>();
-        for (NodeAddress node : nodes) {
+    private static List<ServerFence> existingFences(Side side, List<ServerAddress> nodes) throws ToolException {
+        List<ServerFence> fences = new ArrayList<>();
+        for (ServerAddress node : nodes) {
             WriteMinimum minimum = WriteMinimum.of(side.nodes(), node);
             if (minimum != null && minimum.isFence()) {
-                fences.add(NodeFence.plan(side, node));
+                fences.add(ServerFence.plan(side, node));
             }
         }
         return fences;
     }
 
     public void check(Findings findings) throws ToolException {
-        List<NodeFence> planned = planReplicas();
-        for (NodeAddress master : copy.writableMasters()) {
-            NodeFence fence = NodeFence.plan(source, master);
+        List<ServerFence> planned = planReplicas();
+        for (ServerAddress master : copy.writableMasters()) {
+            ServerFence fence = ServerFence.plan(source, master);
             planned.add(fence);
             if (fence.isPause() && findings.attempt(() -> requirePausable(master))) {
                 findings.warning(master + " refuses CONFIG, so the fence will be a CLIENT PAUSE."
@@ -92,8 +93,8 @@ public final class Fence {
         gaps.clear();
     }
 
-    private void requirePausable(NodeAddress master) throws ToolException {
-        // A node checks the permission before the timeout.
+    private void requirePausable(ServerAddress master) throws ToolException {
+        // A server checks the permission before the timeout.
         String error = String.valueOf(source.nodes()
                 .send(master, "CLIENT", "PAUSE", "invalid", "WRITE")
                 .text());
@@ -110,7 +111,7 @@ public final class Fence {
                         + ". Grant the permissions +config|get +config|set +config|rewrite, or stop the clients and copy without a fence");
     }
 
-    private boolean maybeMonitored(NodeAddress master) throws ToolException {
+    private boolean maybeMonitored(ServerAddress master) throws ToolException {
         InfoFields info = source.nodes().info(master);
         if (info.number("cluster_enabled", 0) == 1 || info.number("pubsub_channels", 0) == 0) {
             return false;
@@ -123,17 +124,17 @@ public final class Fence {
 
     /** Prints the undo command first, in case the process is killed. */
     public void engage() throws ToolException {
-        List<NodeFence> replicas = planReplicas();
-        List<NodeFence> masters = new ArrayList<>();
-        for (NodeAddress master : copy.writableMasters()) {
-            masters.add(NodeFence.plan(source, master));
+        List<ServerFence> replicas = planReplicas();
+        List<ServerFence> masters = new ArrayList<>();
+        for (ServerAddress master : copy.writableMasters()) {
+            masters.add(ServerFence.plan(source, master));
             if (masters.getLast().isPause()) {
                 requirePausable(master);
             }
         }
         printUndo(Stream.concat(replicas.stream(), masters.stream()).toList());
         replicas.forEach(this::engageReplica);
-        for (NodeFence master : masters) {
+        for (ServerFence master : masters) {
             engaged.put(master.node, master);
             master.engage();
         }
@@ -141,15 +142,15 @@ public final class Fence {
 
     /** Fences the replicas that have joined or restarted. Throws unless each master is fenced and its writes are copied. */
     public void confirm() throws ToolException {
-        List<NodeFence> late = planReplicas();
+        List<ServerFence> late = planReplicas();
         late.removeIf(fence -> fence.isInherited() && engaged.containsKey(fence.node));
         if (!late.isEmpty()) {
             printUndo(late);
             late.forEach(this::engageReplica);
         }
         copy.catchUp();
-        for (NodeAddress master : copy.writableMasters()) {
-            NodeFence fence = engaged.get(master);
+        for (ServerAddress master : copy.writableMasters()) {
+            ServerFence fence = engaged.get(master);
             if (fence == null || !fence.holds()) {
                 throw ToolException.failed(master
                         + " has restarted or been promoted, or its fence was undone, so the comparison is not valid");
@@ -157,12 +158,12 @@ public final class Fence {
         }
     }
 
-    /** Adds to {@link #gaps}. Those nodes are not tried again, because their timeouts would prolong the outage. */
-    private List<NodeFence> planReplicas() throws ToolException {
-        List<NodeFence> planned = new ArrayList<>();
-        for (NodeAddress replica : candidates.find(copy.writableMasters(), gaps)) {
+    /** Adds to {@link #gaps}. Those servers are not tried again, because their timeouts would prolong the outage. */
+    private List<ServerFence> planReplicas() throws ToolException {
+        List<ServerFence> planned = new ArrayList<>();
+        for (ServerAddress replica : candidates.find(copy.writableMasters(), gaps)) {
             try {
-                NodeFence fence = NodeFence.plan(source, replica);
+                ServerFence fence = ServerFence.plan(source, replica);
                 if (fence.isPause()) {
                     // A paused replica would stop replicating.
                     gaps.put(replica, "CONFIG is refused");
@@ -176,7 +177,7 @@ public final class Fence {
         return planned;
     }
 
-    private void engageReplica(NodeFence replica) {
+    private void engageReplica(ServerFence replica) {
         engaged.put(replica.node, replica);
         try {
             replica.engage();
@@ -188,7 +189,7 @@ public final class Fence {
     /** Undoes this run's fence, masters first. An earlier run's fence stays, because the clients may have moved since. */
     public void lift() {
         lifted = !engaged.isEmpty();
-        for (NodeFence fence : List.copyOf(engaged.values()).reversed()) {
+        for (ServerFence fence : List.copyOf(engaged.values()).reversed()) {
             try {
                 if (!fence.isInherited()) {
                     fence.lift();
@@ -210,10 +211,10 @@ public final class Fence {
         report.command(UNDO, undoCommand(engaged.values()));
         if (lifted) {
             report.source("has its data, but is still fenced on "
-                    + engaged.keySet().stream().map(NodeAddress::toString).collect(Collectors.joining(", ")) + ".");
+                    + engaged.keySet().stream().map(ServerAddress::toString).collect(Collectors.joining(", ")) + ".");
             return;
         }
-        String state = engaged.values().stream().anyMatch(NodeFence::isPause)
+        String state = engaged.values().stream().anyMatch(ServerFence::isPause)
                 ? "fenced by a pause. It serves reads and holds all writes, which run if you undo the fence."
                 : "fenced. It serves reads, and refuses writes with NOREPLICAS until you undo the fence.";
         report.source(state
@@ -223,7 +224,7 @@ public final class Fence {
     }
 
     /** Describes the events that would end the fence. */
-    private List<String> limits(Collection<NodeFence> fences) {
+    private List<String> limits(Collection<ServerFence> fences) {
         List<String> limits = new ArrayList<>();
         String unsaved = fences.stream()
                 .filter(fence -> fence.unsaved() != null)
@@ -237,12 +238,12 @@ public final class Fence {
         return limits;
     }
 
-    private void printUndo(List<NodeFence> fences) {
+    private void printUndo(List<ServerFence> fences) {
         out.println(ClosingReport.line(UNDO, undoCommand(fences)));
     }
 
-    /** A node that is down must not keep the others fenced. */
-    private static String undoCommand(Collection<NodeFence> fences) {
-        return fences.stream().map(NodeFence::undoCommand).collect(Collectors.joining("; "));
+    /** A server that is down must not keep the others fenced. */
+    private static String undoCommand(Collection<ServerFence> fences) {
+        return fences.stream().map(ServerFence::undoCommand).collect(Collectors.joining("; "));
     }
 }

@@ -1,14 +1,14 @@
 package dev.vedette.tools.transfer.fence;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's {@code min-replicas-to-write} and {@code min-replicas-max-lag}. A fence is a minimum that no master can meet. Its value
+ * A server's {@code min-replicas-to-write} and {@code min-replicas-max-lag}. A fence is a minimum that no master can meet. Its value
  * encodes the previous settings, so that a later run can still print the commands that restore them.
  */
 record WriteMinimum(long replicas, long maxLagSeconds) {
@@ -21,10 +21,10 @@ record WriteMinimum(long replicas, long maxLagSeconds) {
 
     private static final long DEFAULT_LAG_SECONDS = 10;
 
-    /** Returns null if the node does not reveal its settings. */
-    static @Nullable WriteMinimum of(NodeConnections nodes, NodeAddress node) throws ToolException {
-        long replicas = InfoFields.whole(nodes.setting(node, REPLICAS), -1);
-        long lag = InfoFields.whole(nodes.setting(node, MAX_LAG), -1);
+    /** Returns null if the server does not reveal its settings. */
+    static @Nullable WriteMinimum of(ServerConnections nodes, ServerAddress server) throws ToolException {
+        long replicas = InfoFields.whole(nodes.setting(server, REPLICAS), -1);
+        long lag = InfoFields.whole(nodes.setting(server, MAX_LAG), -1);
         return replicas < 0 || lag < 0 ? null : new WriteMinimum(replicas, lag);
     }
 

@@ -3,15 +3,15 @@ package dev.vedette.tools.transfer.keep;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
-import dev.vedette.tools.backup.DurableFiles;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.StableCluster;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.disk.DurableFiles;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.tools.servers.StableCluster;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.tools.transfer.destination.MasterContents;
@@ -41,7 +41,7 @@ public final class SafetyBackup {
     private static final String WAIVER = "pass --no-backup to continue without a backup of the target";
 
     private final TransferTarget target;
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final @Nullable Path requestedDirectory;
     private final boolean waived;
     private final PrintWriter out;
@@ -215,7 +215,7 @@ public final class SafetyBackup {
     }
 
     /** Returns false if the master does not allow replication. */
-    private boolean download(NodeAddress master, Path file) throws IOException, ToolException {
+    private boolean download(ServerAddress master, Path file) throws IOException, ToolException {
         try {
             nodes.download(master, file);
             return true;

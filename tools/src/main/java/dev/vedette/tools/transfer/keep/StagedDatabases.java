@@ -3,11 +3,11 @@ package dev.vedette.tools.transfer.keep;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.ConnectedReplicas;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.ConnectedReplicas;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.Demands;
@@ -40,7 +40,7 @@ public final class StagedDatabases {
     private static final long UNLIMITED_SPARE_BYTES = 64L << 20;
 
     private final TransferTarget target;
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final Set<String> libraries;
 
     /** The spare database for each of the source's. */
@@ -57,7 +57,7 @@ public final class StagedDatabases {
 
     /** Returns null unless staging is safe for the master and for all its replicas. */
     public static @Nullable StagedDatabases plan(TransferTarget target, Demands demands) throws ToolException {
-        NodeConnections nodes = target.side().nodes();
+        ServerConnections nodes = target.side().nodes();
         MasterContents master = MasterContents.of(nodes, target.masters().getFirst());
         if (demands.keys() == 0 || !isPlain(master) || !holdsBoth(master, demands)) {
             return null;
@@ -99,7 +99,8 @@ public final class StagedDatabases {
 
     private boolean isAccepted(MasterContents master) {
         try {
-            for (NodeAddress replica : ConnectedReplicas.offsets(master.info()).keySet()) {
+            for (ServerAddress replica :
+                    ConnectedReplicas.offsets(master.info()).keySet()) {
                 if (CommandProbe.selectRefusal(nodes, replica, HIGHEST_DEFAULT_DATABASE) != null) {
                     return false;
                 }
@@ -113,7 +114,7 @@ public final class StagedDatabases {
         }
     }
 
-    private boolean allowsTransactions(NodeAddress node) throws ToolException, IOException {
+    private boolean allowsTransactions(ServerAddress node) throws ToolException, IOException {
         try (BlockingConnection server = nodes.open(node)) {
             return !(server.call("MULTI") instanceof Reply.Error) && !(server.call("EXEC") instanceof Reply.Error);
         }
@@ -131,22 +132,22 @@ public final class StagedDatabases {
     private static List<byte[][]> flushes(Collection<Integer> databases) {
         List<byte[][]> commands = new ArrayList<>();
         for (int database : databases) {
-            commands.add(NodeConnections.utf8("SELECT", Integer.toString(database)));
-            commands.add(NodeConnections.utf8("FLUSHDB", "ASYNC"));
+            commands.add(ServerConnections.utf8("SELECT", Integer.toString(database)));
+            commands.add(ServerConnections.utf8("FLUSHDB", "ASYNC"));
         }
-        commands.add(NodeConnections.utf8("SELECT", "0"));
+        commands.add(ServerConnections.utf8("SELECT", "0"));
         return commands;
     }
 
     private List<byte[][]> swapCommands(MasterContents master) {
         List<byte[][]> commands = new ArrayList<>();
         spares.forEach((database, spare) ->
-                commands.add(NodeConnections.utf8("SWAPDB", database.toString(), spare.toString())));
+                commands.add(ServerConnections.utf8("SWAPDB", database.toString(), spare.toString())));
         Set<Integer> replaced = new TreeSet<>(master.databases());
         replaced.addAll(spares.values());
         replaced.removeAll(spares.keySet());
         commands.addAll(flushes(replaced));
-        commands.add(NodeConnections.utf8("FUNCTION", "FLUSH"));
+        commands.add(ServerConnections.utf8("FUNCTION", "FLUSH"));
         libraries.forEach(code -> commands.add(ByteText.bytes(List.of("FUNCTION", "LOAD", "REPLACE", code))));
         return commands;
     }
@@ -157,12 +158,12 @@ public final class StagedDatabases {
         try (BlockingConnection server = nodes.open(master.address())) {
             // Checked after connecting, so that this connection leads to the process whose keys were verified.
             continuity.require();
-            NodeConnections.checked(master.address(), "MULTI", server.call("MULTI"));
+            ServerConnections.checked(master.address(), "MULTI", server.call("MULTI"));
             run(master.address(), server, swapCommands(master));
             swapped = true;
-            for (Reply reply : NodeConnections.checked(master.address(), "the swap", server.call("EXEC"))
+            for (Reply reply : ServerConnections.checked(master.address(), "the swap", server.call("EXEC"))
                     .elements()) {
-                NodeConnections.checked(master.address(), "part of the swap", reply);
+                ServerConnections.checked(master.address(), "part of the swap", reply);
             }
         } catch (IOException failure) {
             throw ToolException.failed(master.address() + ": " + failure.getMessage());
@@ -193,10 +194,10 @@ public final class StagedDatabases {
     }
 
     /** Sends one command at a time: after a refused SELECT, a pipelined FLUSHDB would empty the wrong database. */
-    private static void run(NodeAddress node, BlockingConnection server, List<byte[][]> commands)
+    private static void run(ServerAddress node, BlockingConnection server, List<byte[][]> commands)
             throws ToolException, IOException {
         for (byte[][] command : commands) {
-            NodeConnections.checked(node, ByteText.of(command[0]), server.call(command));
+            ServerConnections.checked(node, ByteText.of(command[0]), server.call(command));
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.keep;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.RdbExcerpt;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.FunctionLibraries;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.RdbExcerpt;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.FunctionLibraries;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.destination.Changes;
 import dev.vedette.tools.transfer.destination.Changes.Kind;
 import java.io.IOException;
@@ -31,10 +31,10 @@ public record Undo(Changes changes) {
         for (String database : changes.names(Kind.DATABASE)) {
             // Database 0 comes first, and needs no permission for SELECT.
             if (!database.equals("0")) {
-                commands.add(NodeConnections.utf8("SELECT", database));
+                commands.add(ServerConnections.utf8("SELECT", database));
             }
             // A flush would also drop the indexes of other applications.
-            commands.add(hasSearchIndexes ? NodeConnections.utf8("SCAN", "0") : flush);
+            commands.add(hasSearchIndexes ? ServerConnections.utf8("SCAN", "0") : flush);
         }
         return commands;
     }

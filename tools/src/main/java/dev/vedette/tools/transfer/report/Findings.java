@@ -1,6 +1,6 @@
 package dev.vedette.tools.transfer.report;
 
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashSet;

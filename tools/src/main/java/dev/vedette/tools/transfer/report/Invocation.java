@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.report;
 
-import dev.vedette.tools.backup.ShellWords;
-import dev.vedette.tools.backup.Tool;
+import dev.vedette.tools.command.ShellWords;
+import dev.vedette.tools.command.Tool;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.vedette.tools.transfer.report;
 
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
 import java.util.List;
 
 /** The lines that report the success of a live transfer. Scripts match them whole, so their wording must not change. */

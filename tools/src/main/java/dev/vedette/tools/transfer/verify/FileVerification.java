@@ -1,13 +1,13 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.Differences;
-import dev.vedette.tools.backup.FileKeys;
-import dev.vedette.tools.backup.Scope;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.BackupManifest;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.Differences;
+import dev.vedette.tools.compare.FileKeys;
+import dev.vedette.tools.compare.Scope;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
@@ -28,7 +28,7 @@ public final class FileVerification {
     private static final Pattern REMOVING = Pattern.compile("del|unlink|pop|rem|trim|move|rename|expire|[gs]etex");
 
     private final TransferTarget target;
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final PrintWriter out;
     private final Continuity continuity;
     private final ReadAccess access;

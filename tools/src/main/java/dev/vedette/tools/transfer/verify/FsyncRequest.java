@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.client.BlockingConnection;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -20,16 +20,16 @@ final class FsyncRequest implements AutoCloseable {
 
     private final BlockingConnection connection;
     private final Member master;
-    private final Set<NodeAddress> replicas;
+    private final Set<ServerAddress> replicas;
     private final boolean written;
 
     /** Writes and deletes an unused key, because WAITAOF covers the AOF only up to its own connection's last write. */
-    FsyncRequest(NodeConnections nodes, Member master, Set<NodeAddress> replicas) throws ToolException {
+    FsyncRequest(ServerConnections nodes, Member master, Set<ServerAddress> replicas) throws ToolException {
         this.master = master;
         this.replicas = replicas;
         connection = nodes.open(master.address());
         String key = CommandProbe.unusedKey(master);
-        connection.send(List.of(NodeConnections.utf8("SET", key, "", "PX", "1"), NodeConnections.utf8("DEL", key)));
+        connection.send(List.of(ServerConnections.utf8("SET", key, "", "PX", "1"), ServerConnections.utf8("DEL", key)));
         written = !reply().isError();
         reply();
         send();
@@ -39,9 +39,9 @@ final class FsyncRequest implements AutoCloseable {
         return written;
     }
 
-    /** Returns the nodes that have confirmed the fsync, or null if WAITAOF is unavailable. If none has, it may be called again. */
+    /** Returns the servers that have confirmed the fsync, or null if WAITAOF is unavailable. If none has, it may be called again. */
     @Nullable
-    Set<NodeAddress> confirmed() throws ToolException {
+    Set<ServerAddress> confirmed() throws ToolException {
         List<Reply> counts = reply().elements();
         if (!written || counts.isEmpty()) {
             return null;
@@ -50,7 +50,7 @@ final class FsyncRequest implements AutoCloseable {
             send();
             return Set.of();
         }
-        Set<NodeAddress> nodes =
+        Set<ServerAddress> nodes =
                 new HashSet<>(counts.getLast().equals(new Reply.Int(replicas.size())) ? replicas : Set.of());
         nodes.add(master.address());
         return nodes;

@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.KeySource;
-import dev.vedette.tools.backup.KeyState;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.KeySource;
+import dev.vedette.tools.compare.KeyState;
 import dev.vedette.tools.transfer.destination.Exclusions;
 import java.util.List;
 import java.util.Map;

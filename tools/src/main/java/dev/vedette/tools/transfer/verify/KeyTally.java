@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.ServerKeys;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.ServerKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

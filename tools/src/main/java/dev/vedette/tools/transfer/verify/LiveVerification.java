@@ -1,16 +1,16 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.Comparison;
-import dev.vedette.tools.backup.Differences;
-import dev.vedette.tools.backup.FileKeys;
-import dev.vedette.tools.backup.Scope;
-import dev.vedette.tools.backup.ServerKeys;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.backup.Traffic;
-import dev.vedette.tools.nodes.Background;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.Comparison;
+import dev.vedette.tools.compare.Differences;
+import dev.vedette.tools.compare.FileKeys;
+import dev.vedette.tools.compare.Scope;
+import dev.vedette.tools.compare.ServerKeys;
+import dev.vedette.tools.compare.Traffic;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.Background;
+import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.copy.ReplicationFeed;
 import dev.vedette.tools.transfer.deployment.Side;

@@ -1,20 +1,20 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.Comparison;
-import dev.vedette.tools.backup.Differences;
-import dev.vedette.tools.backup.ErrorKind;
-import dev.vedette.tools.backup.FileKeys;
-import dev.vedette.tools.backup.KeySource;
-import dev.vedette.tools.backup.Probe;
-import dev.vedette.tools.backup.Scope;
-import dev.vedette.tools.backup.ServerKeys;
-import dev.vedette.tools.backup.Staging;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.backup.Traffic;
-import dev.vedette.tools.nodes.Member;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.ErrorKind;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.Comparison;
+import dev.vedette.tools.compare.Differences;
+import dev.vedette.tools.compare.FileKeys;
+import dev.vedette.tools.compare.KeySource;
+import dev.vedette.tools.compare.Scope;
+import dev.vedette.tools.compare.ServerKeys;
+import dev.vedette.tools.compare.Traffic;
+import dev.vedette.tools.connection.Probe;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.Member;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -45,7 +45,7 @@ final class ReadAccess {
     }
 
     private final TransferTarget target;
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final PrintWriter out;
     private Method method = Method.KEYS;
 
@@ -56,27 +56,28 @@ final class ReadAccess {
     }
 
     /**
-     * Describes the first read that the node forbids, or returns null. A redirection means that the read is allowed.
+     * Describes the first read that the server forbids, or returns null. A redirection means that the read is allowed.
      *
      * @param allKeys false to accept a user who is limited to some key patterns
      */
-    static @Nullable String refusal(NodeConnections nodes, NodeAddress node, boolean allKeys) throws ToolException {
+    static @Nullable String refusal(ServerConnections nodes, ServerAddress server, boolean allKeys)
+            throws ToolException {
         for (String command : READS) {
             String[] arguments = command.split(" ", -1);
             // The comparison works with a server that lacks the newer commands, unless that hides data.
             boolean essential = switch (arguments[0]) {
                 case "PEXPIRETIME" -> false;
-                case "FUNCTION" -> nodes.info(node).number("number_of_libraries", 0) > 0;
+                case "FUNCTION" -> nodes.info(server).number("number_of_libraries", 0) > 0;
                 default -> true;
             };
             Reply reply;
-            try (Probe probe = nodes.probe(node)) {
+            try (Probe probe = nodes.probe(server)) {
                 reply = probe.send(List.of(arguments));
             }
             if (reply instanceof Reply.Error(String error)
                     && ErrorKind.of(error) == ErrorKind.REFUSAL
                     && (ErrorKind.isAclDenial(error) ? allKeys || !ErrorKind.isKeyDenial(error) : essential)) {
-                return node + " refuses " + arguments[0] + " (" + error.strip() + ")";
+                return server + " refuses " + arguments[0] + " (" + error.strip() + ")";
             }
         }
         return null;
@@ -115,8 +116,8 @@ final class ReadAccess {
     }
 
     /** The ACL is checked before the invalid expiry time, which keeps this SET from writing. */
-    private static boolean mayWriteAnyKey(NodeConnections nodes, NodeAddress node) throws ToolException {
-        Reply reply = nodes.send(node, "SET", KEY, "", "PX", "0");
+    private static boolean mayWriteAnyKey(ServerConnections nodes, ServerAddress server) throws ToolException {
+        Reply reply = nodes.send(server, "SET", KEY, "", "PX", "0");
         return !ErrorKind.isStandardRefusal(String.valueOf(reply.text()));
     }
 

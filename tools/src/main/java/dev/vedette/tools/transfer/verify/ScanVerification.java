@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.Differences;
-import dev.vedette.tools.backup.ServerKeys;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Table;
+import dev.vedette.tools.command.Table;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.compare.Differences;
+import dev.vedette.tools.compare.ServerKeys;
 import dev.vedette.tools.transfer.copy.Key;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.copy.ScanFeed;

@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.verify;
 
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.WriteCount;
@@ -31,17 +31,17 @@ final class SourceActivity {
 
     private record Start(WriteCount changes, CommandCounts commands) {}
 
-    private final NodeConnections nodes;
+    private final ServerConnections nodes;
     private final LiveCopy copy;
-    private final Map<NodeAddress, Start> starts = new HashMap<>();
+    private final Map<ServerAddress, Start> starts = new HashMap<>();
 
-    SourceActivity(NodeConnections nodes, LiveCopy copy) throws ToolException {
+    SourceActivity(ServerConnections nodes, LiveCopy copy) throws ToolException {
         this.nodes = nodes;
         this.copy = copy;
-        for (MasterWatch.Master node : copy.countingNodes()) {
+        for (MasterWatch.Master server : copy.countingNodes()) {
             // In this order, the statistics cover every write that the count does.
-            CommandCounts commands = commandCounts(node.address());
-            starts.put(node.address(), new Start(WriteCount.of(nodes.info(node.address())), commands));
+            CommandCounts commands = commandCounts(server.address());
+            starts.put(server.address(), new Start(WriteCount.of(nodes.info(server.address())), commands));
         }
     }
 
@@ -52,33 +52,33 @@ final class SourceActivity {
     Writes writes() throws ToolException {
         List<MasterWatch.Master> now = copy.countingNodes();
         Writes most = now.size() == starts.size() ? Writes.NONE : Writes.POSSIBLE;
-        for (MasterWatch.Master node : now) {
-            Start start = starts.get(node.address());
-            most = max(most, start == null ? Writes.POSSIBLE : writes(node, start));
+        for (MasterWatch.Master server : now) {
+            Start start = starts.get(server.address());
+            most = max(most, start == null ? Writes.POSSIBLE : writes(server, start));
         }
         return most;
     }
 
-    private Writes writes(MasterWatch.Master node, Start start) throws ToolException {
-        WriteCount changes = WriteCount.of(node.info());
+    private Writes writes(MasterWatch.Master server, Start start) throws ToolException {
+        WriteCount changes = WriteCount.of(server.info());
         if (changes.equals(start.changes()) && changes.changes() >= 0) {
             return Writes.NONE;
         }
-        Map<String, Long> ran = commandCounts(node.address()).since(start.commands());
+        Map<String, Long> ran = commandCounts(server.address()).since(start.commands());
         // Statistics that lack this tool's own INFO are hidden, and those that have fallen were reset.
         if (!ran.containsKey("info") || ran.values().stream().anyMatch(calls -> calls < 0)) {
             return Writes.POSSIBLE;
         }
         Writes most = Writes.NONE;
         for (String command : ran.keySet()) {
-            most = max(most, classify(node.address(), command));
+            most = max(most, classify(server.address(), command));
         }
         // A write command can also fail or find nothing to change.
         return most == Writes.CERTAIN && !changes.exceeds(start.changes()) ? Writes.POSSIBLE : most;
     }
 
-    private Writes classify(NodeAddress node, String command) throws ToolException {
-        List<Reply> fields = nodes.send(node, "COMMAND", "INFO", command).elements().stream()
+    private Writes classify(ServerAddress server, String command) throws ToolException {
+        List<Reply> fields = nodes.send(server, "COMMAND", "INFO", command).elements().stream()
                 .flatMap(description -> description.elements().stream())
                 .toList();
         if (fields.size() < 3 || MOSTLY_READS.contains(command)) {
@@ -87,9 +87,9 @@ final class SourceActivity {
         return FileVerification.hasFlag(fields, "write") ? Writes.CERTAIN : Writes.NONE;
     }
 
-    private CommandCounts commandCounts(NodeAddress node) throws ToolException {
+    private CommandCounts commandCounts(ServerAddress server) throws ToolException {
         return CommandCounts.parse(
-                String.valueOf(nodes.send(node, "INFO", "commandstats").text()));
+                String.valueOf(nodes.send(server, "INFO", "commandstats").text()));
     }
 
     private static Writes max(Writes first, Writes second) {

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.client.BlockingConnection;
-import dev.vedette.tools.backup.ToolException;
-import dev.vedette.tools.nodes.Background;
-import dev.vedette.tools.nodes.NodeAddress;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.servers.Background;
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.copy.ChangedKeys;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class TargetTracking implements AutoCloseable {
     private final CommandCounts atStart;
     private final Background<Boolean> receiver;
 
-    TargetTracking(NodeConnections nodes, NodeAddress master, ChangedKeys changes) throws ToolException {
+    TargetTracking(ServerConnections nodes, ServerAddress master, ChangedKeys changes) throws ToolException {
         this.changes = changes;
         connection = nodes.open(master);
         try {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.nodes.NodeConnections;
+import dev.vedette.tools.servers.ServerConnections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -48,6 +48,7 @@ class StreamCommandTest {
     void splittingKeepsExpiriesAndDropsConditions() {
         assertEquals(List.of("SET a nx PXAT 9", "SET a 2 PXAT 9"), split("MSETEX 2 a nx a 2 NX PXAT 9"));
         assertEquals(List.of("json.mset a $ {} a $.x 2", "json.mset b $ 1"), split("JSON.MSET a $ {} b $ 1 a $.x 2"));
+        assertEquals(List.of("ts.madd a 1 1 a 2 3", "ts.madd b 1 2"), split("TS.MADD a 1 1 b 1 2 a 2 3"));
     }
 
     @ParameterizedTest
@@ -82,8 +83,15 @@ class StreamCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FT.SUGADD k a😀 1, true", "FT.SUGDEL k 😀, true", "FT.SUGADD k é日я 1 PAYLOAD 😀, false"})
-    void aSuggestionThatRedisAltersIsReadFromTheSource(String command, boolean expected) {
-        assertEquals(expected, new StreamCommand(NodeConnections.utf8(command.split(" "))).isIrreproducible());
+    @CsvSource({
+        "FT.SUGADD k a😀 1, true",
+        "FT.SUGDEL k 😀, true",
+        "FT.SUGADD k é日я 1 PAYLOAD 😀, false",
+        "TS.INCRBY k 1, true",
+        "TS.DECRBY k 1 TIMESTAMP *, true",
+        "TS.INCRBY k 1 TIMESTAMP 5, false"
+    })
+    void aResultThatOnlyTheSourceKnowsIsReadFromIt(String command, boolean expected) {
+        assertEquals(expected, new StreamCommand(ServerConnections.utf8(command.split(" "))).isIrreproducible());
     }
 }

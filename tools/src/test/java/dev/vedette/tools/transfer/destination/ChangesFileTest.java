@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ToolException;
+import dev.vedette.tools.command.ToolException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

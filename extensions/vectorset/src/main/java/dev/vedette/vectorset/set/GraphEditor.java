@@ -1,0 +1,158 @@
+package dev.vedette.vectorset.set;
+
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Connects elements to the graph, and repairs it when they leave. */
+final class GraphEditor {
+
+    /** Bounds the comparisons of a repair: each former neighbour considers this many of the others. */
+    private static final int REPAIR_CANDIDATES = 32;
+
+    private final VectorSet set;
+    private final Links links;
+
+    GraphEditor(VectorSet set) {
+        this.set = set;
+        this.links = set.links;
+    }
+
+    void connect(int element, Placement placement) {
+        for (int level = 0; level <= links.topLevel(element); level++) {
+            for (long hit : placement.neighbours(set, level)) {
+                int other = Hit.element(hit);
+                if (other != element
+                        && links.topLevel(other) >= level
+                        && !links.isFull(element, level)
+                        && !links.areLinked(element, other, level)
+                        && makeRoom(other, level, Hit.distance(hit), isSparse(element, level))) {
+                    links.link(element, other, level, Hit.distance(hit));
+                }
+            }
+        }
+        if (links.topLevel(element) > links.topLevel(set.entry)) {
+            set.entry = element;
+        }
+    }
+
+    /** Searches new neighbours for an element that has none. */
+    void connectIfIsolated(int element) {
+        if (links.count(element, 0) == 0 && set.count() > 1) {
+            connect(
+                    element,
+                    Placement.find(set, set.name(element), set.vectors.get(element), Placement.EFFORT_DEFAULT));
+        }
+    }
+
+    private boolean isSparse(int element, int level) {
+        return links.count(element, level) <= set.shape.capacity(level) / 4;
+    }
+
+    /**
+     * Frees a slot if necessary, by removing the longest link that has a detour. So a tight cluster never loses its way out. Returns false
+     * if no link should go.
+     *
+     * @param needed whether the new link may replace a shorter one
+     */
+    private boolean makeRoom(int element, int level, float distance, boolean needed) {
+        if (!links.isFull(element, level)) {
+            return true;
+        }
+        long[] byLength = measuredLinks(element, level);
+        Arrays.sort(byLength);
+        int[] neighbours = new int[byLength.length];
+        Arrays.setAll(neighbours, i -> Hit.element(byLength[i]));
+        Arrays.sort(neighbours);
+        for (int i = byLength.length - 1; i >= 0 && (needed || Hit.distance(byLength[i]) > distance); i--) {
+            int other = Hit.element(byLength[i]);
+            if (!isSparse(other, level) && isLinkedToAny(other, level, neighbours)) {
+                links.unlink(element, other, level);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isLinkedToAny(int element, int level, int[] sortedElements) {
+        for (long link : links.get(element, level)) {
+            if (Arrays.binarySearch(sortedElements, Hit.element(link)) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long[] measuredLinks(int element, int level) {
+        long[] all = links.get(element, level);
+        Vectors.Ruler ruler = null;
+        for (int i = 0; i < all.length; i++) {
+            if (Hit.distance(all[i]) == Hit.UNMEASURED) {
+                ruler = ruler == null ? set.vectors.from(set.vectors.get(element)) : ruler;
+                all[i] = Hit.of(ruler.to(Hit.element(all[i])), Hit.element(all[i]));
+                links.setSlot(element, level, i, all[i]);
+            }
+        }
+        return all;
+    }
+
+    /** Removes all links of an element, links its neighbours to each other instead, and returns those of level 0. */
+    int[] disconnect(int element) {
+        int[] neighbours = {};
+        for (int level = links.topLevel(element); level >= 0; level--) {
+            neighbours = LongStream.of(links.get(element, level))
+                    .mapToInt(Hit::element)
+                    .toArray();
+            for (int neighbour : neighbours) {
+                links.unlink(element, neighbour, level);
+            }
+            if (set.entry == element && neighbours.length > 0) {
+                set.entry = neighbours[0];
+            }
+            bridge(neighbours, level);
+        }
+        return neighbours;
+    }
+
+    /** Joins the elements by the shortest links that keep them connected. Those with few links get more. */
+    private void bridge(int[] elements, int level) {
+        int[] groups = IntStream.range(0, elements.length).toArray();
+        LongHeap pairs = new LongHeap();
+        for (int a = 0; a < elements.length; a++) {
+            Vectors.Ruler ruler = set.vectors.from(set.vectors.get(elements[a]));
+            for (int b = a + 1; b < Math.min(elements.length, a + REPAIR_CANDIDATES); b++) {
+                if (links.areLinked(elements[a], elements[b], level)) {
+                    groups[root(groups, a)] = root(groups, b);
+                } else {
+                    pairs.add(Hit.of(ruler.to(elements[b]), a * elements.length + b));
+                }
+            }
+        }
+        while (pairs.size() > 0) {
+            long pair = pairs.removeLeast();
+            int a = Hit.element(pair) / elements.length;
+            int b = Hit.element(pair) % elements.length;
+            boolean wanted = root(groups, a) != root(groups, b)
+                    || isBelowHalf(elements[a], level)
+                    || isBelowHalf(elements[b], level);
+            if (wanted && !links.isFull(elements[a], level) && !links.isFull(elements[b], level)) {
+                links.link(elements[a], elements[b], level, Hit.distance(pair));
+                groups[root(groups, a)] = root(groups, b);
+            }
+        }
+    }
+
+    private boolean isBelowHalf(int element, int level) {
+        return links.count(element, level) < set.shape.capacity(level) / 2;
+    }
+
+    /** Finds the representative of a member in a disjoint-set forest. */
+    private static int root(int[] parents, int member) {
+        int root = member;
+        while (parents[root] != root) {
+            root = parents[root];
+        }
+        parents[member] = root;
+        return root;
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of log lines. */
-@NullMarked
-package dev.vedette.launcher.log;
-
-import org.jspecify.annotations.NullMarked;

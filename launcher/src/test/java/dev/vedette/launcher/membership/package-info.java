@@ -1,5 +1,0 @@
-/** Tests of Hazelcast membership: invalid configuration files, TLS, and the reports of unreachable hosts. */
-@NullMarked
-package dev.vedette.launcher.membership;
-
-import org.jspecify.annotations.NullMarked;

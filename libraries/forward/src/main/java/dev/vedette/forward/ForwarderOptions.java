@@ -1,0 +1,32 @@
+package dev.vedette.forward;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.wire.tls.Encryption;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@link Forwarder}. The logins and TLS apply only to its own queries, never to forwarded clients.
+ *
+ * @param sentinels the first sentinels, which name the others
+ * @param encryption null for plain text
+ * @param bufferBytes limits the bytes that wait for slow sockets, in all connections together
+ * @param waitMillis how long a new connection waits for a master
+ */
+public record ForwarderOptions(
+        String masterName,
+        List<Endpoint> sentinels,
+        Supplier<Login> sentinelLogin,
+        Supplier<Login> serverLogin,
+        @Nullable Encryption encryption,
+        int maxClients,
+        long bufferBytes,
+        long waitMillis) {
+
+    public static final int DEFAULT_PORT = 6390;
+    public static final int DEFAULT_MAX_CLIENTS = 10_000;
+    public static final long DEFAULT_BUFFER_BYTES = Runtime.getRuntime().maxMemory() / 4;
+    public static final long DEFAULT_WAIT_MILLIS = 30_000;
+}

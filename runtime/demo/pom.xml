@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.vedette</groupId>
+    <artifactId>vedette</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>vedette-demo</artifactId>
+  <name>Vedette: demo</name>
+  <description>Runs a whole deployment on one host: vedette demo and VedetteFamily.</description>
+
+  <properties>
+    <indirectly.used>:slf4j-jdk14</indirectly.used>
+    <transitive.in.tests>:hazelcast</transitive.in.tests>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-server</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-training</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>

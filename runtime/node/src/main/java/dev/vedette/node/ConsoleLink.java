@@ -1,0 +1,51 @@
+package dev.vedette.node;
+
+import dev.vedette.acl.Acl;
+import dev.vedette.acl.ManagedUsers;
+import dev.vedette.client.Login;
+import dev.vedette.console.Logins;
+import dev.vedette.console.settings.HostNode;
+import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.syntax.ByteText;
+import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a node's console the current password and members. Thread-safe. */
+record ConsoleLink(NodeAccess access, SettingsKeeper keeper, GroupHosts hosts, boolean hasOwnLogin)
+        implements HostNode {
+
+    @Override
+    public @Nullable NodeLogin login() {
+        if (hasOwnLogin) {
+            return null;
+        }
+        Login member = access.activeMemberLogin();
+        String rules = defaultUser();
+        return member != null
+                        && Acl.DEFAULT.equals(keeper.settings().sentinelsUser())
+                        && rules != null
+                        && !UserRules.needsNoPassword(rules)
+                ? new Logins.Login(ManagedUsers.MEMBER, String.valueOf(member.password()))
+                : new Logins.Login("", access.requirepass());
+    }
+
+    @Override
+    public boolean acceptsPassword(String password) {
+        if (keeper.settings().users().values().stream()
+                .anyMatch(rules -> UserRules.admitsAdministrator(rules, password))) {
+            return true;
+        }
+        return defaultUser() == null
+                && !password.isEmpty()
+                && MessageDigest.isEqual(ByteText.bytes(password), ByteText.bytes(access.requirepass()));
+    }
+
+    private @Nullable String defaultUser() {
+        return keeper.settings().users().get(Acl.DEFAULT);
+    }
+
+    @Override
+    public boolean hasRemoved(String host) {
+        return hosts.hasRemoved(host);
+    }
+}

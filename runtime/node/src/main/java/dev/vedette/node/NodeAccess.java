@@ -1,0 +1,116 @@
+package dev.vedette.node;
+
+import dev.vedette.acl.Acl;
+import dev.vedette.acl.ManagedUsers;
+import dev.vedette.acl.PasswordHash;
+import dev.vedette.client.Login;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.Encryption;
+import dev.vedette.wire.tls.TlsException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The port, TLS and logins with which a node reaches its group. They derive from its server's configuration. Once the group manages the
+ * password, the nodes log in with one that derives from the cluster secret instead. Thread-safe.
+ */
+final class NodeAccess {
+
+    private final int serverPort;
+    private final @Nullable Encryption encryption;
+    private final List<String> memberPasswords;
+    private volatile Configured configured;
+    private volatile boolean usesMemberLogin;
+
+    private record Configured(Login login, String requirepass, String replicationUser) {}
+
+    /**
+     * Call before the server owns the configuration.
+     *
+     * @param memberPasswords one for each cluster secret, the current one first
+     */
+    NodeAccess(ServerConfig config, List<String> memberPasswords) throws TlsException {
+        boolean tls = config.getBool("tls-replication");
+        serverPort = config.getInt(tls ? "tls-port" : "port");
+        encryption = tls ? Encryption.of(config.tls()) : null;
+        this.memberPasswords = memberPasswords;
+        configured = read(config);
+        config.afterChange(() -> configured = read(config), "masteruser", "masterauth", "requirepass");
+    }
+
+    /** A replication user may lack the sentinels' permissions, so the default user's password comes first. */
+    private static Configured read(ServerConfig config) {
+        String user = config.getStringOrNull("masteruser");
+        String password = config.getStringOrNull("requirepass");
+        Login login = user != null && (password != null || user.equals(ManagedUsers.MEMBER))
+                ? new Login(null, password, false)
+                : new Login(user, config.getStringOrNull("masterauth"), false);
+        return new Configured(login, config.getString("requirepass"), Objects.requireNonNullElse(user, Acl.DEFAULT));
+    }
+
+    int serverPort() {
+        return serverPort;
+    }
+
+    @Nullable
+    Encryption encryption() {
+        return encryption;
+    }
+
+    /** Returns the login from the configuration. Its password is also the sentinel's, until the group has its own. */
+    Login configuredLogin() {
+        return configured.login();
+    }
+
+    String configuredUser() {
+        return Objects.requireNonNullElse(configured.login().user(), Acl.DEFAULT);
+    }
+
+    /** Returns whether the configuration makes the nodes log in to each other as this user. */
+    boolean dependsOn(String user) {
+        return user.equals(configuredUser()) || user.equals(configured.replicationUser());
+    }
+
+    String requirepass() {
+        return configured.requirepass();
+    }
+
+    List<String> memberPasswords() {
+        return memberPasswords;
+    }
+
+    /** Returns public names of the cluster secrets. */
+    List<String> secretIds() {
+        return memberPasswords.stream()
+                .map(password -> PasswordHash.of(ByteText.bytes(password)).substring(0, 8))
+                .toList();
+    }
+
+    /** Returns null without a cluster secret. */
+    @Nullable
+    Login memberLogin() {
+        return memberPasswords.isEmpty() ? null : new Login(ManagedUsers.MEMBER, memberPasswords.getFirst(), false);
+    }
+
+    /** Only a group whose nodes have all been upgraded may use it, because a node of an earlier version rejects it. */
+    void useMemberLogin() {
+        usesMemberLogin = true;
+    }
+
+    /** Returns the member login if it is in use, or else null. */
+    @Nullable
+    Login activeMemberLogin() {
+        return usesMemberLogin ? memberLogin() : null;
+    }
+
+    Login serverLogin() {
+        return Objects.requireNonNullElse(activeMemberLogin(), configured.login());
+    }
+
+    Login sentinelLogin() {
+        return Objects.requireNonNullElse(
+                activeMemberLogin(), new Login(null, configured.login().password(), false));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.vedette.node;
+
+import dev.vedette.file.ConfigurationFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a new instance of a host, such as a new pod, join with the directory of a removed node. The instance that was removed must stay
+ * out, although its supervisor restarts it. All methods block.
+ *
+ * @param instanceId null if a removed node never joins again
+ */
+record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
+
+    /** The settings belong to the group, and a .conf file may be the operator's. */
+    private static final Pattern STAYS =
+            Pattern.compile("removed-.*|lost\\+found|instance-id|group-settings\\.json|.*\\.(conf|lock)");
+
+    /** Records that this instance is a member. */
+    void recordInstance() throws IOException {
+        if (instanceId != null && !isRecorded(instanceId)) {
+            new ConfigurationFile(instanceFile()).write(instanceId.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Moves the files of an earlier, removed instance to a subdirectory, and returns that. Returns null if nothing was moved. */
+    @Nullable
+    Path setAside() throws IOException {
+        String sentinelId = files.sentinelId();
+        if (instanceId == null
+                || isRecorded(instanceId)
+                || !files.readSettings().removals().containsKey(sentinelId)) {
+            return null;
+        }
+        Path target = Files.createDirectories(files.sentinelFile().resolveSibling("removed-" + sentinelId));
+        try (Stream<Path> entries = Files.list(files.directory())) {
+            for (Path entry : entries.toList()) {
+                if (!STAYS.matcher(entry.getFileName().toString()).matches()) {
+                    Files.move(entry, target.resolve(entry.getFileName()));
+                }
+            }
+        }
+        // Last, so that the next start finishes an interrupted move.
+        Files.move(files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
+        NodeFiles.createPrivate(files.sentinelFile());
+        return target;
+    }
+
+    private boolean isRecorded(String id) throws IOException {
+        return Files.exists(instanceFile())
+                && Arrays.equals(Files.readAllBytes(instanceFile()), id.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Path instanceFile() {
+        return files.directory().resolve("instance-id");
+    }
+}

@@ -1,0 +1,62 @@
+package dev.vedette.node;
+
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.topology.WriteQuorum;
+import java.io.IOException;
+import java.util.Map;
+
+/** Adapts a server's configuration to its place in a node. */
+final class ServerDefaults {
+
+    private static final Map<String, String> DEFAULTS =
+            Map.of("appendonly", "yes", "appendfsync", "always", "replica-refuse-empty-master", "yes");
+
+    private ServerDefaults() {}
+
+    /** Throws if the nodes could not work together with this configuration. */
+    static void apply(ServerConfig config, Peers peers) throws IOException {
+        DEFAULTS.forEach(config::changeDefault);
+        // No failover is possible until a replica has synced, and an emptied master does not start.
+        config.changeDefault("repl-diskless-sync-delay", "0");
+        if (config.getInt("port") == 0 && config.getInt("tls-port") != 0) {
+            config.changeDefault("tls-replication", "yes");
+        }
+        // CONFIG REWRITE stores the derived values, so the file's may be outdated, or from another host.
+        config.assign("replica-announce-ip", peers.self());
+        config.assign("replica-announce-port", "0");
+        if (config.getString("masteruser").isEmpty()
+                && !config.getString("requirepass").isEmpty()) {
+            config.assign("masterauth", config.getString("requirepass"));
+        }
+        if (config.getBool("cluster-enabled")) {
+            throw new IOException("A node belongs to one replication group. For cluster-enabled, use vedette-server.");
+        } else if (config.getInt(config.getBool("tls-replication") ? "tls-port" : "port") == 0) {
+            throw new IOException(
+                    "The peers need a port to replicate from: set port, or tls-port with tls-replication.");
+        } else if (config.getString("masterauth").isEmpty()
+                && config.getBool("protected-mode")
+                && !peers.ownAddress().isLoopbackAddress()) {
+            throw new IOException(
+                    "Without a password, protected mode would refuse the other nodes. Set requirepass, or masterauth with ACL users, or protected-mode no.");
+        }
+    }
+
+    static void setWriteQuorum(ServerConfig config, boolean ofGroup) {
+        config.changeDefault("write-quorum", ofGroup ? "majority" : "off");
+    }
+
+    static boolean hasWriteQuorum(ServerConfig config) {
+        return WriteQuorum.parse(config.getString("write-quorum")).enabled();
+    }
+
+    /** Describes which acknowledged writes the group can lose. */
+    static String guarantee(ServerConfig config) {
+        if (!hasWriteQuorum(config)) {
+            return "The servers replicate asynchronously. A failover can lose acknowledged writes: those that the replica has not received,"
+                    + " and those that an isolated master accepts. Quorum mode prevents that, and needs three hosts with data.";
+        }
+        return config.getBool("appendonly") && config.getString("appendfsync").equals("always")
+                ? "Quorum mode is on, and each write is fsynced before it is acknowledged."
+                : "Quorum mode is on. Without appendonly yes and appendfsync always, a crash of all hosts can lose writes, and needs an operator.";
+    }
+}

@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.vedette</groupId>
+    <artifactId>vedette</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>vedette-server</artifactId>
+  <name>Vedette: server</name>
+  <description>Runs a server or a sentinel with the log lines, PID file and signals of Redis.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-assembly</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-process</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-membership</artifactId></dependency>
+  </dependencies>
+</project>

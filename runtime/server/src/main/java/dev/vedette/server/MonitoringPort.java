@@ -1,0 +1,69 @@
+package dev.vedette.server;
+
+import dev.vedette.metrics.InfoMetrics;
+import dev.vedette.metrics.MonitoringRoutes;
+import dev.vedette.store.config.FatalConfigException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.ext.web.Router;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP endpoint for metrics and health checks ({@code metrics-port}). A server's shares the store's event loop, so
+ * it is unresponsive exactly when the store is. The metrics text is built on a worker thread, and concurrent scrapes
+ * share one result.
+ */
+public final class MonitoringPort {
+
+    private final Vertx vertx;
+    private final Supplier<Future<String>> source;
+    private @Nullable Future<Buffer> pending;
+
+    private MonitoringPort(Vertx vertx, Supplier<Future<String>> source) {
+        this.vertx = vertx;
+        this.source = source;
+    }
+
+    /**
+     * Serves the INFO text of {@code source}. The future holds null if no port is configured, and fails if it cannot be
+     * opened.
+     *
+     * @param moreChecks further routes below {@code /health}; each returns the cause of a failure, or an empty string
+     */
+    public static Future<@Nullable HttpServer> open(
+            Vertx vertx,
+            String host,
+            int port,
+            Supplier<Future<String>> source,
+            Supplier<Future<String>> unready,
+            Map<String, Supplier<Future<String>>> moreChecks) {
+        if (port == 0) {
+            return Future.succeededFuture();
+        }
+        MonitoringPort endpoint = new MonitoringPort(vertx, source);
+        Router routes = MonitoringRoutes.of(vertx, endpoint::metrics, unready);
+        moreChecks.forEach((name, check) -> MonitoringRoutes.addCheck(vertx, routes, name, check));
+        return vertx.createHttpServer(new HttpServerOptions().setHost(host).setPort(port))
+                .requestHandler(routes)
+                .listen()
+                .recover(cause -> Future.failedFuture(FatalConfigException.logged(
+                        "Failed listening on metrics-port " + port + " of " + host + ": " + cause.getMessage())));
+    }
+
+    private Future<Buffer> metrics() {
+        Future<Buffer> text = pending;
+        if (text == null) {
+            text = source.get()
+                    .compose(info ->
+                            vertx.executeBlocking(() -> InfoMetrics.text(info, System.currentTimeMillis()), false));
+            pending = text;
+            text.onComplete(made -> pending = null);
+        }
+        return text;
+    }
+}

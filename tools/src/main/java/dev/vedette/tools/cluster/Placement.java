@@ -1,0 +1,119 @@
+package dev.vedette.tools.cluster;
+
+import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.topology.SlotSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Groups nodes into shards. Two nodes of a shard share a domain only if that domain has more nodes than there are shards, and
+ * the domain with the most masters has as few as this grouping allows. A node's failure domain is its availability zone, or else its host.
+ */
+final class Placement {
+
+    /** One planned shard. */
+    record Group(ServerAddress master, List<ServerAddress> replicas, SlotSet slots) {
+
+        /** Returns the shard whose master is the first of these nodes. */
+        static Group of(List<ServerAddress> nodes, SlotSet slots) {
+            return new Group(nodes.getFirst(), List.copyOf(nodes.subList(1, nodes.size())), slots);
+        }
+
+        List<ServerAddress> nodes() {
+            return Stream.concat(Stream.of(master), replicas.stream()).toList();
+        }
+    }
+
+    private final List<List<ServerAddress>> shards = new ArrayList<>();
+    private final Function<ServerAddress, String> domainOf;
+    /** The chosen master of each shard, by index. */
+    private final Map<Integer, ServerAddress> masters = new TreeMap<>();
+
+    private Placement(Function<ServerAddress, String> domainOf) {
+        this.domainOf = domainOf;
+    }
+
+    /**
+     * Plans as many shards as have {@code replicas} replicas each, of which there must be one. Nodes left over become
+     * further replicas.
+     */
+    static List<Group> of(
+            List<ServerAddress> nodes, int replicas, Function<ServerAddress, String> hostOf, ServerZones zones) {
+        Placement placement = new Placement(node -> zones.of(node).isEmpty() ? hostOf.apply(node) : zones.of(node));
+        int count = nodes.size() / (replicas + 1);
+        placement.deal(groupedBy(hostOf, nodes), count);
+        for (int shard = 0, limit = 1; shard < count; ) {
+            if (placement.chooseMaster(shard, limit, new HashSet<>())) {
+                shard++;
+            } else {
+                limit++;
+            }
+        }
+        List<Group> groups = new ArrayList<>();
+        placement.masters.forEach((shard, master) -> groups.add(new Group(
+                master,
+                placement.shards.get(shard).stream()
+                        .filter(node -> !node.equals(master))
+                        .toList(),
+                SlotSet.of(boundary(shard, count), boundary(shard + 1, count) - 1))));
+        return groups;
+    }
+
+    /** Rounds as redis-cli does, so that three shards get the familiar 0-5460, 5461-10922 and 10923-16383. */
+    static int boundary(int shard, int count) {
+        return (int) Math.round((double) shard * SlotSet.SLOTS / count);
+    }
+
+    /** Deals the nodes to the shards in turn, domain by domain, so that one domain's nodes go to different shards. */
+    private void deal(List<ServerAddress> nodes, int count) {
+        for (int i = 0; i < count; i++) {
+            shards.add(new ArrayList<>());
+        }
+        int next = 0;
+        for (ServerAddress node : groupedBy(domainOf, nodes)) {
+            shards.get(next++ % count).add(node);
+        }
+    }
+
+    /** Makes nodes with the same key adjacent, and otherwise keeps their order. */
+    private static List<ServerAddress> groupedBy(Function<ServerAddress, String> key, List<ServerAddress> nodes) {
+        Map<String, List<ServerAddress>> groups =
+                nodes.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+        return groups.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Finds a master whose domain has fewer than {@code limit}, changing other shards' masters if needed (an augmenting path). */
+    private boolean chooseMaster(int shard, int limit, Set<String> tried) {
+        List<ServerAddress> candidates = shards.get(shard).stream()
+                .sorted(Comparator.comparingInt(
+                        node -> ledFrom(domainOf.apply(node)).size()))
+                .toList();
+        for (ServerAddress node : candidates) {
+            String domain = domainOf.apply(node);
+            if (tried.add(domain)) {
+                List<Integer> rivals = ledFrom(domain);
+                if (rivals.size() < limit || rivals.stream().anyMatch(rival -> chooseMaster(rival, limit, tried))) {
+                    masters.put(shard, node);
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private List<Integer> ledFrom(String domain) {
+        return masters.entrySet().stream()
+                .filter(master -> domainOf.apply(master.getValue()).equals(domain))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,253 @@
+package dev.vedette.tools.connection;
+
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.client.ReplyLimits;
+import dev.vedette.client.SentinelLookup;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.tools.command.ErrorKind;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.host.ToolProcess;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.tls.BlockingTls;
+import dev.vedette.wire.tls.Encryption;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Opens an authenticated connection to the server that the options select, directly or through Sentinel. */
+public final class Connector implements AutoCloseable {
+
+    private static final int CONNECT_MILLIS = 10_000;
+    private static final ReplyLimits LIMITS = new ReplyLimits(ReplyLimits.DEFAULT.bulkBytes(), 4_000_000);
+    /** A sentinel replies at once, so an unresponsive one is skipped sooner than the timeout allows. */
+    private static final int SENTINEL_MILLIS_MAX = 10_000;
+
+    private final ConnectionOptions options;
+    private final @Nullable Encryption encryption;
+    private final Set<RawConnection> streams = ConcurrentHashMap.newKeySet();
+    private final Map<Endpoint, ReadBudget> budgets = new ConcurrentHashMap<>();
+
+    // Created on first use, because a backup needs neither.
+    private @Nullable Vertx vertx;
+    private @Nullable Client client;
+
+    /** Creates a connector for {@link #open(Endpoint)}. It leaves the process's log as it is. */
+    public Connector(CredentialOptions access) throws ToolException {
+        this(new ConnectionOptions(access), false);
+    }
+
+    public Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
+        options.validate();
+        if (ownsLog) {
+            logOnlyWarnings();
+        }
+        this.options = options;
+        this.encryption = options.access.encryption();
+    }
+
+    /** Installs a process log that drops the libraries' informational lines, and returns it. */
+    public static System.Logger logOnlyWarnings() {
+        return ToolProcess.get().installLog("backup", "warning");
+    }
+
+    public CredentialOptions access() {
+        return options.access;
+    }
+
+    /** Connects and authenticates. Thread-safe. */
+    public BlockingConnection open(Endpoint server) throws ToolException {
+        return open(server, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #open(Endpoint)}, with an upper bound on the configured timeout. */
+    public BlockingConnection open(Endpoint server, long timeoutMillisMax) throws ToolException {
+        Login login = options.access.serverLogin();
+        try {
+            return BlockingConnection.open(client(), server, login, Math.min(timeoutMillis(), timeoutMillisMax));
+        } catch (IOException failure) {
+            String message = "cannot connect to " + failure.getMessage();
+            throw failure.getCause() instanceof ExecutionException wrapper
+                            && wrapper.getCause() instanceof Login.RejectedException rejected
+                    ? loginFailure(message, rejected)
+                    : ToolException.failed(message);
+        }
+    }
+
+    /** Like {@link #open(Endpoint)}, for PSYNC and SYNC, whose transfer and stream are not replies. */
+    public RawConnection openForSync(Endpoint server) throws ToolException {
+        return openRaw(server, Long.MAX_VALUE);
+    }
+
+    RawConnection openRaw(Endpoint server, long timeoutMillisMax) throws ToolException {
+        Login login = options.access.serverLogin();
+        long timeoutMillis = Math.min(timeoutMillis(), timeoutMillisMax);
+        try {
+            RawConnection stream = connectRaw(server, Duration.ofMillis(Math.min(timeoutMillis, CONNECT_MILLIS)));
+            streams.removeIf(earlier -> !earlier.channel().isOpen());
+            streams.add(stream);
+            stream.setTimeout(Duration.ofMillis(timeoutMillis));
+            stream.limitReplies(LIMITS.lineBytes());
+            stream.login(login.user(), login.password());
+            return stream;
+        } catch (RawConnection.LoginException rejected) {
+            throw loginFailure("cannot connect to " + server + ": " + login.explain(rejected.getMessage()), rejected);
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot connect to " + server + ": " + failure.getMessage());
+        }
+    }
+
+    /** A server with too many clients also replies to AUTH with an error. */
+    private static ToolException loginFailure(String message, IOException rejection) {
+        return ErrorKind.mayPass(String.valueOf(rejection.getMessage()))
+                ? ToolException.failed(message)
+                : ToolException.permanent(message);
+    }
+
+    /** Returns the budget for reading this server. Its evictions are counted from its first observation. Thread-safe. */
+    public ReadBudget budget(Endpoint server) {
+        return budgets.computeIfAbsent(server, _ -> new ReadBudget(this, server));
+    }
+
+    /** Queries the servers that were read, and returns a sentence for each that has evicted keys meanwhile, or may have. */
+    public List<String> evictions() {
+        return budgets.values().stream()
+                .flatMap(budget -> budget.describeEvictions().stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Prints the {@link #evictions} as warnings. A command calls this after a failure too. */
+    public void reportEvictions(PrintWriter out) {
+        evictions().forEach(sentence -> out.println("Warning: " + sentence));
+    }
+
+    private RawConnection connectRaw(Endpoint server, Duration timeout) throws IOException {
+        RawConnection.Tls tls = encryption == null ? null : BlockingTls.of(encryption)::handshake;
+        try {
+            return switch (server) {
+                case Endpoint.Unix unix -> RawConnection.unix(unix.path(), timeout);
+                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, timeout);
+            };
+        } catch (SocketTimeoutException late) {
+            throw new IOException("timed out", late);
+        }
+    }
+
+    /** Waits between two polls. Throws {@link CancellationException} if the thread is interrupted, and keeps its flag. */
+    public void pause(long millis) {
+        CountDownLatch elapsed = new CountDownLatch(1);
+        vertx().timer(millis).onComplete(_ -> elapsed.countDown());
+        try {
+            elapsed.await();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted");
+        }
+    }
+
+    /** Returns the selected server, or the master that the sentinels report. */
+    public Endpoint locate() throws ToolException {
+        String name = options.masterName;
+        if (name == null) {
+            return options.endpoint();
+        }
+        Login login = options.access.serverLogin();
+        try (BlockingConnection master = querySentinels(
+                name, sentinel -> SentinelLookup.openMaster(client(), sentinel, name, login, timeoutMillis()))) {
+            return master.endpoint();
+        }
+    }
+
+    /** Returns a watch for a snapshot from this server. Thread-safe. */
+    public SaveWatch saveWatch(Endpoint server, PrintWriter out) {
+        return new SaveWatch(() -> openForSync(server), options.access.timeoutSeconds, out);
+    }
+
+    /** Returns the fields of each replica that a sentinel knows, or nothing if the master is not selected through sentinels. */
+    public List<Reply> monitoredReplicas() throws ToolException {
+        String name = options.masterName;
+        return name == null ? List.of() : querySentinels(name, sentinel -> replicas(sentinel, name));
+    }
+
+    @FunctionalInterface
+    private interface SentinelQuery<T> {
+        T run(BlockingConnection sentinel) throws IOException;
+    }
+
+    /** Returns the result from the first sentinel on which the query succeeds. */
+    private <T> T querySentinels(String name, SentinelQuery<T> query) throws ToolException {
+        Login sentinelLogin = options.sentinelLogin();
+        List<String> failures = new ArrayList<>();
+        for (String address : options.sentinels) {
+            Endpoint sentinel = ConnectionOptions.parse(address, ConnectionOptions.DEFAULT_SENTINEL_PORT);
+            try (BlockingConnection connection = BlockingConnection.open(
+                    client(), sentinel, sentinelLogin, Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX))) {
+                return query.run(connection);
+            } catch (IOException failure) {
+                failures.add(failure.getMessage());
+            }
+        }
+        throw ToolException.failed("cannot find the master '" + name + "': " + String.join("; ", failures));
+    }
+
+    private static List<Reply> replicas(BlockingConnection sentinel, String name) throws IOException {
+        try {
+            return sentinel.call("SENTINEL", "REPLICAS", name).elements();
+        } catch (IOException failure) {
+            throw new IOException(sentinel.address() + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    private long timeoutMillis() {
+        return TimeUnit.SECONDS.toMillis(options.access.timeoutSeconds);
+    }
+
+    private synchronized Vertx vertx() {
+        if (vertx == null) {
+            vertx = Vertx.vertx(ToolProcess.get().vertxOptions());
+        }
+        return vertx;
+    }
+
+    private synchronized Client client() {
+        if (client == null) {
+            client = new Client(
+                    vertx(),
+                    ClientOptions.connectingWithin(CONNECT_MILLIS)
+                            .withEncryption(() -> encryption)
+                            .withLimits(LIMITS));
+        }
+        return client;
+    }
+
+    /** Closes all connections. */
+    @Override
+    public synchronized void close() {
+        streams.forEach(RawConnection::close);
+        if (vertx != null) {
+            // An exiting JVM waits for event loops that are still polling.
+            vertx.close()
+                    .otherwiseEmpty()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+}

@@ -1,4 +1,0 @@
-package dev.vedette.tools.shards;
-
-/** Slots that move to {@code target}, or that are backed up if it is empty. */
-public record PlannedTransfer(String source, String target, int slots, long keys, String ranges) {}

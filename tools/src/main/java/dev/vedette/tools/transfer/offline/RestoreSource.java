@@ -1,0 +1,131 @@
+package dev.vedette.tools.transfer.offline;
+
+import static dev.vedette.tools.disk.DurableFiles.name;
+
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.datafile.AofReplay;
+import dev.vedette.tools.datafile.DataFiles;
+import dev.vedette.tools.datafile.FileReport;
+import dev.vedette.tools.datafile.RdbScan;
+import dev.vedette.tools.datafile.ServerSettings;
+import dev.vedette.tools.datafile.TailRepair;
+import dev.vedette.tools.datafile.Timeline;
+import dev.vedette.tools.datafile.Verification;
+import dev.vedette.tools.datafile.VerifiedRdb;
+import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.host.ServerDirectives;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that select the data to restore, and its verification. */
+public final class RestoreSource {
+
+    /** Provides the directory in which an AOF is replayed. It is not requested for an RDB file. */
+    @FunctionalInterface
+    public interface ReplaySpace {
+        Staging get() throws ToolException;
+    }
+
+    @Parameters(
+            paramLabel = "SOURCE",
+            description =
+                    "A backup, an RDB file, an AOF directory or manifest, or a single-file AOF. For a running deployment, also a cluster backup.")
+    private Path source = Path.of("");
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Restore an AOF up to and including this second: Unix seconds, or ISO 8601 such as"
+                    + " 2026-03-14T09:26:53Z. Needs aof-timestamp-enabled.")
+    private @Nullable String until;
+
+    @Option(
+            names = "--include-undated",
+            description = "With --until, also restore commands at the start of a file that have no timestamp.")
+    private boolean includeUndated;
+
+    @Mixin
+    final ServerSettings settings = new ServerSettings();
+
+    /** Selects all data at this path, with the default settings. */
+    public static RestoreSource of(Path path) {
+        RestoreSource whole = new RestoreSource();
+        whole.source = path;
+        return whole;
+    }
+
+    public Path path() {
+        return source;
+    }
+
+    /** Verifies one data set and returns it as an RDB file. */
+    public Path verifiedRdb(Path path, ReplaySpace space, PrintWriter out) throws IOException, ToolException {
+        ServerDirectives config = settings.read();
+        return toRdb(verify(files(path, config), timeline(), config, out), config, space)
+                .path();
+    }
+
+    Timeline timeline() throws ToolException {
+        return new Timeline(until == null ? Timeline.END : Timeline.parse(until));
+    }
+
+    static VerifiedRdb toRdb(List<FileReport> reports, ServerDirectives config, ReplaySpace space)
+            throws IOException, ToolException {
+        VerifiedRdb rdb = reports.getFirst().rdb();
+        return rdb == null
+                        || reports.stream()
+                                .anyMatch(report -> report.commands() > 0
+                                        || (report.rdb() != null
+                                                && !report.part().isBase()))
+                ? RdbScan.read(AofReplay.toRdb(reports, config, space.get().file("replay")))
+                : rdb;
+    }
+
+    static DataFiles files(Path source, ServerDirectives config) throws ToolException {
+        try {
+            List<Path> found = DataFiles.find(source, config);
+            if (found.size() > 1) {
+                throw ToolException.refused(source + " holds several data sets; specify one of " + found);
+            }
+            Path path = found.getFirst();
+            if (DataFiles.isNamedAsPart(path) && name(path).endsWith(".incr.aof")) {
+                throw ToolException.refused(
+                        path + " is only one part of an AOF; specify the directory with its manifest");
+            }
+            return DataFiles.of(path);
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read " + source, failure);
+        }
+    }
+
+    List<FileReport> verify(DataFiles files, Timeline timeline, ServerDirectives config, PrintWriter out)
+            throws IOException, ToolException {
+        List<FileReport> reports = Verification.of(files, config, timeline);
+        for (FileReport report : reports) {
+            FileReport.Damage damage = report.refusal();
+            if (damage != null) {
+                boolean repairable =
+                        damage.kind() == FileReport.Kind.COMMANDS && TailRepair.obstacle(files, report, damage) == null;
+                throw ToolException.damaged(report.summary() + ". Nothing was changed."
+                        + (repairable ? " To cut the damaged tail, run: " + settings.repairCommand(files, false) : ""));
+            }
+        }
+        if (until != null) {
+            timeline.requireTargetReached(includeUndated);
+        }
+        if (reports.isEmpty()
+                || (!files.hasManifest()
+                        && reports.getFirst().rdb() == null
+                        && reports.getFirst().commands() == 0)) {
+            throw ToolException.refused(files.path() + " contains no data");
+        }
+        reports.forEach(report -> out.println(report.summary()));
+        return reports;
+    }
+}
