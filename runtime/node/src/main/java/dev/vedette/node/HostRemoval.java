@@ -20,7 +20,7 @@ record HostRemoval(Vertx vertx, NodeOptions options, PeerExchange exchange, Grou
 
     private static final long POLL_MILLIS = 200;
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** A sentinel learns of a new replica from the master's INFO, which it requests every ten seconds. */
+    /** A sentinel learns of a new replica, and that a replica has caught up, from INFO. It requests that every ten seconds. */
     private static final long DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(12);
 
     /** Completes when this node has forgotten the host. Idempotent. */
@@ -63,7 +63,7 @@ record HostRemoval(Vertx vertx, NodeOptions options, PeerExchange exchange, Grou
         });
     }
 
-    /** Waits for a limited time until the sentinel lists the server of each running node. */
+    /** Waits for a limited time until the sentinel reports the server of each running node as in sync. */
     private Future<RemovalRules> rules(Set<String> hosts, GroupChanges.Survey survey, long startNanos) {
         String name = options.masterName();
         List<List<String>> commands = List.of(
@@ -83,15 +83,9 @@ record HostRemoval(Vertx vertx, NodeOptions options, PeerExchange exchange, Grou
                         servers.put(host, state(replica.fields(), inSync));
                     }
                     servers.put(PeerExchange.address(replies.getFirst()).host(), RemovalRules.Server.MASTER);
-                    List<String> unlisted = survey.reports().stream()
+                    survey.reports().stream()
                             .filter(report -> report.isNode() && !report.witness())
-                            .map(PeerReport::host)
-                            .filter(host -> !servers.containsKey(host))
-                            .toList();
-                    if (!unlisted.isEmpty() && System.nanoTime() - startNanos < DISCOVERY_NANOS) {
-                        return vertx.timer(POLL_MILLIS).compose(_ -> rules(hosts, survey, startNanos));
-                    }
-                    unlisted.forEach(host -> servers.put(host, RemovalRules.Server.BEHIND));
+                            .forEach(report -> servers.putIfAbsent(report.host(), RemovalRules.Server.BEHIND));
                     List<RemovalRules.Member> members = hosts.stream()
                             .map(host -> new RemovalRules.Member(
                                     host,
@@ -102,7 +96,10 @@ record HostRemoval(Vertx vertx, NodeOptions options, PeerExchange exchange, Grou
                                                     .contains(host),
                                     servers.getOrDefault(host, RemovalRules.Server.NONE)))
                             .toList();
-                    return Future.succeededFuture(new RemovalRules(members, minInSync));
+                    RemovalRules rules = new RemovalRules(members, minInSync);
+                    return rules.hasRunningServerBehind() && System.nanoTime() - startNanos < DISCOVERY_NANOS
+                            ? vertx.timer(POLL_MILLIS).compose(_ -> rules(hosts, survey, startNanos))
+                            : Future.succeededFuture(rules);
                 });
     }
 

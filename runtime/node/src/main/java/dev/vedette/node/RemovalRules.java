@@ -29,6 +29,11 @@ record RemovalRules(List<Member> members, int minInSync) {
 
     record Member(String host, boolean running, boolean votes, Server server) {}
 
+    /** Returns whether the verdict could rest on an outdated report: such a server may have caught up since. */
+    boolean hasRunningServerBehind() {
+        return members.stream().anyMatch(member -> member.running() && member.server() == Server.BEHIND);
+    }
+
     /** Returns the reason against the removal, with a remedy, or null. */
     @Nullable
     String refusal(Member leaving) {

@@ -1,5 +1,6 @@
 package dev.vedette.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -34,6 +35,20 @@ class RemovalRulesTest {
             M C C C      | 2 | no replica can be promoted
             """)
     void refusesOnlyUnsafeRemovals(String hosts, int minInSync, @Nullable String reason) {
+        List<RemovalRules.Member> members = members(hosts);
+        String refusal = new RemovalRules(members, minInSync).refusal(members.getFirst());
+        assertTrue(
+                reason == null ? refusal == null : refusal != null && refusal.contains(reason),
+                String.valueOf(refusal));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"M P B N, true", "B M P P, true", "B! M P P, false", "M P C N, false"})
+    void waitsOnlyForServersThatCanCatchUp(String hosts, boolean waits) {
+        assertEquals(waits, new RemovalRules(members(hosts), 0).hasRunningServerBehind());
+    }
+
+    private static List<RemovalRules.Member> members(String hosts) {
         List<RemovalRules.Member> members = new ArrayList<>();
         for (String host : hosts.split(" +", -1)) {
             RemovalRules.Server server = Stream.of(RemovalRules.Server.values())
@@ -43,9 +58,6 @@ class RemovalRulesTest {
             members.add(
                     new RemovalRules.Member("h" + members.size(), !host.contains("!"), !host.contains("?"), server));
         }
-        String refusal = new RemovalRules(members, minInSync).refusal(members.getFirst());
-        assertTrue(
-                reason == null ? refusal == null : refusal != null && refusal.contains(reason),
-                String.valueOf(refusal));
+        return members;
     }
 }
