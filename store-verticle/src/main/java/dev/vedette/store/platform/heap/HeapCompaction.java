@@ -50,8 +50,8 @@ public final class HeapCompaction {
         run();
     }
 
-    /** Runs a cycle, and blocks until it is done. */
-    static Result run() {
+    /** Runs a cycle, and blocks until it is done. Cycles run one at a time, or each would cancel the other's mixed collections. */
+    static synchronized Result run() {
         System.gc();
         // Objects held by cleaners and weak references need a second round, which matters only in a small heap.
         int rounds = usedBytes() < SMALL_HEAP_BYTES ? 2 : 1;

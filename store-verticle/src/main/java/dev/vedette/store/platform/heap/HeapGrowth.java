@@ -21,8 +21,8 @@ public final class HeapGrowth {
      */
     public static final HeapGrowth LARGE_ARRAYS = ofProcess(HeapCompaction::fillYoungGeneration);
 
-    /** Buffers that have outlived a young collection are freed only after marking. That blocks, so no event loop may use this. */
-    public static final HeapGrowth PROMOTED = ofProcess(System::gc);
+    /** Buffers that have outlived a young collection are freed only by a whole compaction. That blocks, so no event loop may use this. */
+    public static final HeapGrowth PROMOTED = ofProcess(HeapCompaction::run);
 
     private final long toleratedBytes;
     private final LongSupplier usedBytes;
