@@ -24,6 +24,7 @@ import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.backup.BackupCommand;
 import dev.vedette.tools.check.CheckCommand;
 import dev.vedette.tools.convert.ConvertCommand;
+import dev.vedette.tools.transfer.ImportCommand;
 import dev.vedette.tools.transfer.RestoreCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -306,6 +307,17 @@ class ModuleTypesIT {
                     content,
                     contentAt(servers.start(Maker.VEDETTE, DEBUG, "dir " + directory.resolve("data"))
                             .port()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--scan=false", "--scan"})
+    void anImportCopiesTheValues(String method) throws IOException {
+        createAll(client, "");
+        changeAll(client, "", 2);
+        try (Node target = InProcess.server(Maker.VEDETTE, directory, DEBUG, NO_SAVE)) {
+            Tools.expect(0, "", new ImportCommand(), target.address(), "--from", server.address(), method);
+            assertEquals(contentOfAll(client, ""), contentAt(target.port()));
         }
     }
 

@@ -14,6 +14,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.backup.BackupCommand;
+import dev.vedette.tools.transfer.ImportCommand;
 import dev.vedette.tools.transfer.RestoreCommand;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -104,6 +105,21 @@ class TimeSeriesIT {
             }
             redis.master().kill();
             try (TestClient client = new TestClient(redis.awaitFailover().port())) {
+                assertRuleContinues(client, "t");
+                assertEquals("[t]", run(client, "TS.QUERYINDEX kind=raw"));
+            }
+        }
+    }
+
+    @Test
+    void aRuleContinuesAfterAnImport() throws IOException {
+        try (Servers servers = InProcess.servers(directory)) {
+            Node source = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+            Node target = servers.start(Maker.VEDETTE);
+            try (TestClient writer = source.connect();
+                    TestClient client = target.connect()) {
+                createRule(writer, "t");
+                Tools.expect(0, "", new ImportCommand(), target.address(), "--from", source.address());
                 assertRuleContinues(client, "t");
                 assertEquals("[t]", run(client, "TS.QUERYINDEX kind=raw"));
             }
