@@ -23,7 +23,7 @@ LOGS = ROOT / "target/redis-suite"
 LAST_RELEASE = "2b06c35"
 PARALLEL_FILES = 3
 PARTS = {
-    "types": [f"unit/type/{name}" for name in "hash hash-field-expire incr increx list list-3 set stream stream-cgroups".split()]
+    "types": [f"unit/type/{name}" for name in "array hash hash-field-expire incr increx list list-3 set stream stream-cgroups".split()]
     + [f"unit/{name}" for name in "type/string type/zset bitfield bitops dump expire geo hyperloglog keyspace scan sort".split()],
     "replication": [f"integration/replication{suffix}" for suffix in ("", "-psync", "-2", "-3", "-4", "-buffer", "-iothreads")]
     + [f"integration/{name}" for name in "block-repl failover psync2 psync2-reg psync2-pingoff psync2-master-restart".split()],
