@@ -21,7 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +37,7 @@ class LongSearchIT {
     Path directory;
 
     private static byte[][] words(String command) {
-        return Stream.of(command.split(" ")).map(ByteText::bytes).toArray(byte[][]::new);
+        return ByteText.bytes(List.of(command.split(" ")));
     }
 
     private static void fill(TestClient client) throws IOException {
