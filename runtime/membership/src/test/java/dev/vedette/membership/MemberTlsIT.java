@@ -75,9 +75,9 @@ class MemberTlsIT {
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES);
         members.add(member);
-        List<BallotCast> heard = new CopyOnWriteArrayList<>();
-        MemberBus.of(member.vertx()).subscribe(BallotCast.ADDRESS, BallotCast.class, heard::add);
-        return heard;
+        List<BallotCast> received = new CopyOnWriteArrayList<>();
+        MemberBus.of(member.vertx()).subscribe(BallotCast.ADDRESS, BallotCast.class, received::add);
+        return received;
     }
 
     private void say(int member, BallotCast ballot) {

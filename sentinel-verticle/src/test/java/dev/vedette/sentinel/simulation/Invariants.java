@@ -149,22 +149,22 @@ final class Invariants {
             return;
         }
         // After a planned failover, the new master gets a redundant promotion command, which may end the failover.
-        boolean told = (was.failover().handover() == Failover.Handover.ASKED
+        boolean planned = (was.failover().handover() == Failover.Handover.ASKED
                         || was.failover().handover() == Failover.Handover.PAUSED)
                 && replica.equals(was.failover().promoted())
                 && master.currentAddress().equals(replica);
-        Failover failover = told ? was.failover() : master.failover();
+        Failover failover = planned ? was.failover() : master.failover();
         Election election = new Election(name, failover.epoch());
         require(
                 failover.state() == Failover.State.WAIT_PROMOTION
                         && (sentinel.id.equals(leaders.get(election)) || decreed.contains(election)),
                 sentinel,
                 "it promoted without being the leader of epoch " + election.epoch());
-        promotions += told ? 0 : 1;
+        promotions += planned ? 0 : 1;
         // If the first promotion command was lost, it is repeated even if the node's disk error has become known since.
         boolean chosenBefore = was.failover().state() == Failover.State.WAIT_PROMOTION
                 && replica.equals(was.failover().promoted());
-        if (!told && !chosenBefore) {
+        if (!planned && !chosenBefore) {
             helps(sentinel, master, replica);
         }
     }
