@@ -39,8 +39,8 @@ final class Aggregation {
             case "used" -> out.integer(count(cursor, null));
             case "match" -> out.integer(count(cursor, call.args().bytes(5)));
             case "sum" -> sum(cursor, out);
-            case "min" -> extreme(cursor, BigDecimal::min, out);
-            case "max" -> extreme(cursor, BigDecimal::max, out);
+            case "min" -> reply(reduce(cursor, Math::min, BigDecimal::min), out);
+            case "max" -> reply(reduce(cursor, Math::max, BigDecimal::max), out);
             case "and" -> bitwise(cursor, (a, b) -> a & b, out);
             case "or" -> bitwise(cursor, (a, b) -> a | b, out);
             default -> bitwise(cursor, (a, b) -> a ^ b, out);
@@ -59,26 +59,18 @@ final class Aggregation {
         return count;
     }
 
-    /** Skips the elements that are not numbers. Returns null at the end. */
-    private static @Nullable BigDecimal nextNumber(Cursor cursor) {
-        while (cursor.next()) {
-            BigDecimal number = cursor.length() > Numbers.TEXT_BYTES_MAX ? null : Numbers.parse(cursor.bytes());
-            if (number != null) {
-                return number;
-            }
-        }
-        return null;
+    /** Returns null if the element is not a number. */
+    private static @Nullable BigDecimal anyNumber(Cursor element) {
+        return element.length() > Numbers.TEXT_BYTES_MAX ? null : Numbers.parse(element.bytes());
     }
 
     private static void sum(Cursor cursor, ReplyWriter out) {
-        BigDecimal sum = null;
         BitSet infiniteSigns = new BitSet();
-        for (BigDecimal number = nextNumber(cursor); number != null; number = nextNumber(cursor)) {
-            if (Numbers.isInfinite(number)) {
-                infiniteSigns.set(number.signum() + 1);
-            }
-            sum = sum == null ? number : sum.add(number, Numbers.PRECISION);
-        }
+        BigDecimal sum = reduce(cursor, Long::sum, (a, b) -> {
+            markIfInfinite(a, infiniteSigns);
+            markIfInfinite(b, infiniteSigns);
+            return a.add(b, Numbers.PRECISION);
+        });
         if (infiniteSigns.cardinality() > 1) {
             out.bulk("nan");
         } else {
@@ -86,12 +78,38 @@ final class Aggregation {
         }
     }
 
-    private static void extreme(Cursor cursor, BinaryOperator<BigDecimal> choice, ReplyWriter out) {
-        BigDecimal result = null;
-        for (BigDecimal number = nextNumber(cursor); number != null; number = nextNumber(cursor)) {
-            result = result == null ? number : choice.apply(result, number);
+    private static void markIfInfinite(BigDecimal number, BitSet signs) {
+        if (Numbers.isInfinite(number)) {
+            signs.set(number.signum() + 1);
         }
-        reply(result, out);
+    }
+
+    /** Combines the numbers in order, and each run of short ones without {@link BigDecimal}. Returns null if there is no number. */
+    private static @Nullable BigDecimal reduce(
+            Cursor cursor, LongBinaryOperator ofShort, BinaryOperator<BigDecimal> ofAny) {
+        BigDecimal result = null;
+        ShortDecimal run = new ShortDecimal();
+        ShortDecimal element = new ShortDecimal();
+        boolean inRun = false;
+        while (cursor.next()) {
+            boolean isShort = element.parse(cursor.blob(), cursor.offset(), cursor.length());
+            if (inRun && isShort && run.combine(element, ofShort)) {
+                continue;
+            }
+            result = combine(result, inRun ? run.toBigDecimal() : null, ofAny);
+            inRun = isShort;
+            if (isShort) {
+                run.set(element);
+            } else {
+                result = combine(result, anyNumber(cursor), ofAny);
+            }
+        }
+        return combine(result, inRun ? run.toBigDecimal() : null, ofAny);
+    }
+
+    private static @Nullable BigDecimal combine(
+            @Nullable BigDecimal a, @Nullable BigDecimal b, BinaryOperator<BigDecimal> operator) {
+        return a == null ? b : b == null ? a : operator.apply(a, b);
     }
 
     private static void reply(@Nullable BigDecimal number, ReplyWriter out) {
@@ -106,11 +124,20 @@ final class Aggregation {
     private static void bitwise(Cursor cursor, LongBinaryOperator operator, ReplyWriter out) {
         boolean found = false;
         long result = 0;
-        for (BigDecimal number = nextNumber(cursor); number != null; number = nextNumber(cursor)) {
-            if (number.compareTo(LONG_MIN) >= 0 && number.compareTo(LONG_MAX) <= 0) {
-                result = found ? operator.applyAsLong(result, number.longValue()) : number.longValue();
-                found = true;
+        ShortDecimal element = new ShortDecimal();
+        while (cursor.next()) {
+            long integer;
+            if (element.parse(cursor.blob(), cursor.offset(), cursor.length())) {
+                integer = element.integerPart();
+            } else {
+                BigDecimal number = anyNumber(cursor);
+                if (number == null || number.compareTo(LONG_MIN) < 0 || number.compareTo(LONG_MAX) > 0) {
+                    continue;
+                }
+                integer = number.longValue();
             }
+            result = found ? operator.applyAsLong(result, integer) : integer;
+            found = true;
         }
         if (found) {
             out.integer(result);

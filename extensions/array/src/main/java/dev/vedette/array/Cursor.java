@@ -8,50 +8,66 @@ import java.util.List;
 final class Cursor {
 
     private final List<Leaf> leaves;
-    private final long end;
+    private final long low;
+    private final long high;
     private final int step;
-    private int leaf;
+    private final int lastNumber;
+    private int number;
+    private Leaf leaf;
     private int rank;
+    private int remainingInLeaf;
 
     Cursor(ArrayValue array, long start, long end) {
-        this.leaves = array.leaves;
-        this.end = end;
+        leaves = array.leaves;
         step = Long.compareUnsigned(start, end) <= 0 ? 1 : -1;
-        leaf = array.leafOf(start);
-        rank = step > 0 ? leaves.get(leaf).rank(start) - 1 : leaves.get(leaf).rank(start + 1);
+        low = step > 0 ? start : end;
+        high = step > 0 ? end : start;
+        number = array.leafOf(start);
+        lastNumber = end == start ? number : array.leafOf(end);
+        leaf = leaves.get(number);
+        enterLeaf();
     }
 
-    /** Moves to the next element. Must not be called again after it has returned false. */
+    private void enterLeaf() {
+        int from = leaf.rank(low);
+        int to = leaf.rank(high + 1);
+        remainingInLeaf = to - from;
+        rank = step > 0 ? from - 1 : to;
+    }
+
+    /** Moves to the next element. Returns false at the end. */
     boolean next() {
-        rank += step;
-        if (rank < 0 || rank == leaves.get(leaf).size()) {
-            leaf += step;
-            if (leaf < 0 || leaf == leaves.size()) {
+        while (remainingInLeaf == 0) {
+            if (number == lastNumber) {
                 return false;
             }
-            rank = step > 0 ? 0 : leaves.get(leaf).size() - 1;
+            number += step;
+            leaf = leaves.get(number);
+            enterLeaf();
         }
-        return Long.compareUnsigned(index(), end) * step <= 0;
+        remainingInLeaf--;
+        rank += step;
+        return true;
     }
 
     long index() {
-        return leaves.get(leaf).index(rank);
+        return leaf.index(rank);
     }
 
     Blob blob() {
-        return leaves.get(leaf).values.blob(rank);
+        return leaf.values.blob(rank);
     }
 
     int offset() {
-        return leaves.get(leaf).values.offset(rank);
+        return leaf.values.offset(rank);
     }
 
     int length() {
-        return leaves.get(leaf).values.length(rank);
+        return leaf.values.length(rank);
     }
 
     byte[] bytes() {
-        return leaves.get(leaf).values.get(rank);
+        return leaf.values.get(rank);
     }
 
     void reply(ReplyWriter out) {

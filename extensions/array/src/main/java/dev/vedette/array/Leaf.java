@@ -73,6 +73,12 @@ final class Leaf {
     void insert(int rank, long index, byte[] value) {
         if (size() == 0 || (indexes == null && (index == first + size() || index == first - 1))) {
             first = rank == 0 ? index : first;
+        } else if (indexes != null && !wouldBeConsecutive(index)) {
+            int at = rank * Long.BYTES;
+            indexes = indexes.resized(indexes.length() + Long.BYTES);
+            indexes.write(at + Long.BYTES, indexes, at, (size() - rank) * Long.BYTES);
+            indexes.setLong(at, index);
+            first = index(0);
         } else {
             long[] all = indexes(1);
             System.arraycopy(all, rank, all, rank + 1, size() - rank);
@@ -80,6 +86,11 @@ final class Leaf {
             setIndexes(all, all.length);
         }
         values.insert(rank, value);
+    }
+
+    /** Returns whether a new index fills the only gap. */
+    private boolean wouldBeConsecutive(long index) {
+        return index(size() - 1) - first == size() && Long.compareUnsigned(index - first, size()) < 0;
     }
 
     /** Removes the ranks from {@code from} to before {@code to}. */

@@ -97,6 +97,13 @@ class ArrayModelTest {
     }
 
     @Test
+    void fillingTheGapsOfASparseArrayFreesItsIndexes() {
+        IntStream.range(0, 100).forEach(i -> server.run("ARSET dense " + i + " x"));
+        IntStream.range(0, 100).forEach(i -> server.run("ARSET k " + i * 37 % 100 + " x"));
+        assertEquals(server.value("dense").memoryBytes(), server.value("k").memoryBytes());
+    }
+
+    @Test
     void writesLeaveAPinnedValueUnchanged() throws IOException {
         IntStream.range(0, 2000).forEach(i -> server.run("ARINSERT k " + value()));
         server.assertPinnedValueStays(
@@ -110,6 +117,8 @@ class ArrayModelTest {
                         "ARRING k 1500 z",
                         "ARDELRANGE k 10 800",
                         "ARMSET k 70000 a 20 b"));
+        server.run("ARMSET sparse 0 a 100 b 200 c");
+        server.assertPinnedValueStays("sparse", List.of("ARSET sparse 50 x", "ARSET sparse 300 y"));
     }
 
     @Test
