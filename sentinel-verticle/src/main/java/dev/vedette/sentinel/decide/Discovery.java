@@ -6,6 +6,7 @@ import dev.vedette.sentinel.decide.Effect.Level;
 import dev.vedette.sentinel.decide.Info.Role;
 import dev.vedette.sentinel.decide.Replica.Reconf;
 import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /** Processes INFO replies: discovers replicas and detects role changes, restarts and failover progress. */
 final class Discovery {
@@ -84,6 +85,10 @@ final class Discovery {
         master = master.with(replica);
         if (roleChanged) {
             reportRole(t, master, t.name(master, replica), info.role() == Role.REPLICA, info.role());
+        }
+        if (rebooted(known.node(), info)) {
+            master = FailoverSteps.replicaRestarted(t, master, replica);
+            replica = Objects.requireNonNull(master.replicas().get(replica.address()));
         }
         if (t.state.tilt()) {
             return master;

@@ -121,10 +121,9 @@ final class FailoverSteps {
         }
         Replica chosen = promoted(master);
         if (chosen == null || chosen.node().health().down() || mandateOver(t, master)) {
-            t.warn("-failover-abort-slave-timeout", master);
-            return abort(t, master, 0, t.at.random(Rules.MAX_DESYNC_MS));
+            return replicaTimedOut(t, master);
         }
-        if (!chosen.node().link().connected()) {
+        if (!mayOrder(master, chosen)) {
             return master;
         }
         if (master.failover().forced() && !HandoverSteps.isImpossible(t, master, chosen)) {
@@ -133,6 +132,13 @@ final class FailoverSteps {
                     : HandoverSteps.start(t, master, chosen);
         }
         return master.failover().coordinated() ? HandoverSteps.abort(t, master) : promote(t, master, chosen);
+    }
+
+    /** A new connection may lead to a restarted server, which only its INFO reveals. In quorum mode, the map checks the server's data. */
+    private static boolean mayOrder(Master master, Replica chosen) {
+        return master.quorum() == null
+                ? chosen.node().isInfoCurrent()
+                : chosen.node().link().connected();
     }
 
     /** Sends the promotion command to the replica itself. */
@@ -173,8 +179,7 @@ final class FailoverSteps {
         if (chosen == null
                 || chosen.node().health().down()
                 || t.at.since(failover.stateSinceMs()) > promotionMs(master)) {
-            t.warn("-failover-abort-slave-timeout", master);
-            return abort(t, master, 0, t.at.random(Rules.MAX_DESYNC_MS));
+            return replicaTimedOut(t, master);
         }
         if (failover.handover() == Failover.Handover.ASKED) {
             return HandoverSteps.await(t, master);
@@ -187,7 +192,7 @@ final class FailoverSteps {
         }
         boolean stillReplica =
                 chosen.node().infoMs() > failover.orderedMs() && t.at.since(failover.orderedMs()) >= REPEAT_ORDER_MS;
-        if (stillReplica && chosen.node().link().connected() && !mandateOver(t, master) && t.state.unsaved() == null) {
+        if (stillReplica && mayOrder(master, chosen) && !mandateOver(t, master) && t.state.unsaved() == null) {
             return order(t, master, chosen);
         }
         return master;
@@ -333,6 +338,19 @@ final class FailoverSteps {
             }
             case NONE, WAIT_PROMOTION, RECONF_SLAVES, UPDATE_CONFIG -> master;
         };
+    }
+
+    /** Aborts the failover if this replica is about to be promoted, because it may have lost the data for which it was selected. */
+    static Master replicaRestarted(StepContext t, Master master, Replica replica) {
+        boolean awaitsPromotion = replica.reconf() == Reconf.PROMOTED
+                && replica.node().role() == Info.Role.REPLICA
+                && master.failover().state().compareTo(State.RECONF_SLAVES) < 0;
+        return awaitsPromotion && master.quorum() == null ? replicaTimedOut(t, master) : master;
+    }
+
+    private static Master replicaTimedOut(StepContext t, Master master) {
+        t.warn("-failover-abort-slave-timeout", master);
+        return abort(t, master, 0, t.at.random(Rules.MAX_DESYNC_MS));
     }
 
     /** Aborts the failover in any phase, because a configuration with a higher epoch confirms the old master. */

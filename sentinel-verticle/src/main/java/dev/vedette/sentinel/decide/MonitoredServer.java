@@ -60,6 +60,14 @@ public record MonitoredServer(
         return runId != null && runId.equals(other.runId);
     }
 
+    /**
+     * Returns true if the last INFO reply arrived on the current connection. A restart and another sentinel's SLAVEOF transaction close the
+     * connection, so a reply from an earlier connection may be stale.
+     */
+    boolean isInfoCurrent() {
+        return link.connected() && infoMs != NEVER && infoMs > link.commandSinceMs();
+    }
+
     public DatasetSummary contents() {
         return info == null ? DatasetSummary.UNKNOWN : info.contents();
     }

@@ -25,21 +25,11 @@ final class Reconciliation {
     static Master everyone(StepContext t, Master before) {
         Master master = before;
         for (Replica replica : before.replicas()) {
-            if (isInfoCurrent(replica.node())) {
+            if (replica.node().isInfoCurrent()) {
                 master = replica(t, master, replica);
             }
         }
         return master;
-    }
-
-    /**
-     * Returns true if the last INFO reply arrived on the current connection. Another sentinel's SLAVEOF transaction
-     * closes the connection, so a reply from an earlier connection may be stale.
-     */
-    private static boolean isInfoCurrent(MonitoredServer server) {
-        return server.link().connected()
-                && server.infoMs() != NEVER
-                && server.infoMs() > server.link().commandSinceMs();
     }
 
     static Master replica(StepContext t, Master master, Replica replica) {

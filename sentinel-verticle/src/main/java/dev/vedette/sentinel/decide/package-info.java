@@ -65,7 +65,7 @@
  *       <td>-failover-abort-no-handover</td></tr>
  *   <tr><td>SEND_SLAVEOF_NOONE</td><td>the replica is connected</td><td>WAIT_PROMOTION</td>
  *       <td>+failover-state-wait-promotion</td></tr>
- *   <tr><td>SEND_SLAVEOF_NOONE, WAIT_PROMOTION</td><td>the replica is down, or mandate or failover-timeout expired</td>
+ *   <tr><td>SEND_SLAVEOF_NOONE, WAIT_PROMOTION</td><td>the replica is down or has restarted, or mandate or failover-timeout expired</td>
  *       <td>NONE</td><td>-failover-abort-slave-timeout</td></tr>
  *   <tr><td>WAIT_PROMOTION</td><td>the replica reports role:master</td><td>RECONF_SLAVES</td>
  *       <td>+promoted-slave +failover-state-reconf-slaves +switch-master</td></tr>

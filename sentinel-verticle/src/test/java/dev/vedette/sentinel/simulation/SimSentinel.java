@@ -1,5 +1,7 @@
 package dev.vedette.sentinel.simulation;
 
+import dev.vedette.sentinel.decide.Master;
+import java.util.Objects;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Decision;
@@ -35,6 +37,9 @@ final class SimSentinel {
     private static final class Connection {
         final int host;
         boolean open;
+        /** Whether the other side has closed it. This sentinel may not know that yet. */
+        boolean reset;
+
         long lastSentMs;
         long lastReceivedMs;
 
@@ -321,7 +326,7 @@ final class SimSentinel {
                         this,
                         false,
                         m -> new Event.SwitchAnnounced(m, e.master(), e.epoch(), e.sentinel(), e.address()));
-            case Effect.SlaveOf e -> atNode(e.link(), node -> node.slaveOf(e.master(), this));
+            case Effect.SlaveOf e -> slaveOf(e);
             case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
             case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
             case Effect.CatchUp e -> {} // the simulated nodes reject it, as Redis does
@@ -332,7 +337,7 @@ final class SimSentinel {
                     reply(e.link(), m -> new Event.WritesPaused(m, e.link(), offset));
                 });
             case Effect.Unpause e -> atNode(e.link(), node -> node.pauseWrites(0));
-            case Effect.AbortHandover e -> atNode(e.link(), SimNode::abortHandover);
+            case Effect.AbortHandover e -> abortHandover(e);
             case Effect.Handover e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->
@@ -419,7 +424,11 @@ final class SimSentinel {
 
     private void closed(Key key, int otherHost) {
         Connection connection = connections.get(key);
-        if (connection == null || !world.reachBothWays(host, otherHost)) {
+        if (connection == null) {
+            return;
+        }
+        connection.reset = true;
+        if (!world.reachBothWays(host, otherHost)) {
             return;
         }
         world.in(world.delay(), () -> {
@@ -499,6 +508,29 @@ final class SimSentinel {
         if (node != null) {
             request(link, () -> command.accept(node));
         }
+    }
+
+    /** A command cannot change a node's role after the node has closed its connection. */
+    private void slaveOf(Effect.SlaveOf e) {
+        Connection connection = open(e.link(), Channel.COMMAND);
+        atNode(e.link(), node -> {
+            if (!connection.reset || Objects.equals(e.master(), node.master)) {
+                node.slaveOf(e.master(), this);
+            }
+        });
+    }
+
+    /** The selected replica becomes a master by the abort, and not by the SLAVEOF NO ONE that follows it. */
+    private void abortHandover(Effect.AbortHandover e) {
+        Master master = state.masters().get(e.link().master());
+        boolean promotes = master != null && e.link().address().equals(master.failover().promoted());
+        atNode(e.link(), node -> {
+            boolean wasReplica = node.master != null;
+            node.abortHandover();
+            if (promotes && wasReplica && node.master == null) {
+                world.writes.promoted(node, redisRules.keptByPromotionOf(node));
+            }
+        });
     }
 
     private void handOver(Effect.Handover e) {

@@ -62,7 +62,12 @@ class SimulationTest {
     @CsvSource({
         "6126, a planned failover outlasts a failed save",
         "6177, slow disks delay the hellos about two configurations of one epoch",
-        "8993, a master and its deposed predecessor return together"
+        "8993, a master and its deposed predecessor return together",
+        "574020103, the selected replica restarts empty before the promotion command",
+        "574013463, the selected replica restarts empty before the promotion command is repeated",
+        "574021369, the target of a handover restarts empty",
+        "574018981, a former master is promoted by the abort of its handover",
+        "574016606, a delayed SLAVEOF arrives on a connection that the new master has closed"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);
