@@ -5,8 +5,8 @@ import static dev.vedette.sentinel.decide.Moment.NEVER;
 import dev.vedette.sentinel.decide.Effect.Level;
 import dev.vedette.sentinel.decide.Info.Role;
 import dev.vedette.sentinel.decide.Replica.Reconf;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Processes INFO replies: discovers replicas and detects role changes, restarts and failover progress. */
 final class Discovery {

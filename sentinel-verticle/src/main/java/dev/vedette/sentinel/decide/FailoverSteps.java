@@ -131,7 +131,12 @@ final class FailoverSteps {
                     ? PausedPromotion.await(t, master, chosen)
                     : HandoverSteps.start(t, master, chosen);
         }
-        return master.failover().coordinated() ? HandoverSteps.abort(t, master) : promote(t, master, chosen);
+        if (master.failover().coordinated()) {
+            return HandoverSteps.abort(t, master);
+        }
+        // An INFO reply may have arrived since the selection.
+        boolean ruledOut = master.quorum() == null && FailoverViability.reasonAgainst(t, master, chosen) != null;
+        return ruledOut ? replicaTimedOut(t, master) : promote(t, master, chosen);
     }
 
     /** A new connection may lead to a restarted server, which only its INFO reveals. In quorum mode, the map checks the server's data. */

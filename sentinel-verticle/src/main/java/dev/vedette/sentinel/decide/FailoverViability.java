@@ -74,7 +74,22 @@ final class FailoverViability {
         if (view == null && disconnected) {
             return "is disconnected from the master"; // It must not win over a current replica that cannot save.
         }
+        if (view == null && lagsBehindOneThatCannotSave(master, server)) {
+            return "has not received all writes yet";
+        }
         return failedBefore(t, master, server) ? "may have the same problem (the last failover did not fix it)" : null;
+    }
+
+    private static boolean lagsBehindOneThatCannotSave(Master master, MonitoredServer server) {
+        for (Replica other : master.replicas()) {
+            DatasetSummary its = other.node().contents();
+            if (other.node().persistence().failing()
+                    && its.replid().equals(server.contents().replid())
+                    && its.offset() > server.contents().offset()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns true if a recent failover had the same cause, and no snapshot since then shows that it is fixed. */

@@ -75,7 +75,9 @@ final class ReplicaHistory {
         if (isBlank(master, replica)) {
             return nothingToLose || nothingToProtect ? null : "is empty and has not completed a sync";
         }
-        return isForeign(master, replica) ? "has an unrelated replication history" : null;
+        return isForeign(master, replica) || isRivalOfSuccessor(master, replica)
+                ? "has an unrelated replication history"
+                : null;
     }
 
     /** Returns true if no other server of the group can return with data, which a sync with this replica would discard. */
@@ -134,12 +136,29 @@ final class ReplicaHistory {
         return reportsLink(replica) || !hasNoOffset(replica);
     }
 
+    /**
+     * Returns true for a master with another history, while the group's master has stepped down with its data and follows a third server.
+     * {@link LastSync} does not help here: a deposed master may have restarted empty before it was replaced.
+     */
+    private static boolean isRivalOfSuccessor(Master master, Replica replica) {
+        Info former = master.node().info();
+        return former != null
+                && former.role() == Role.REPLICA
+                && former.contents().keys() > 0
+                && replica.node().role() == Role.MASTER
+                && !replica.address().equals(former.master())
+                && !sharesHistory(master, replica);
+    }
+
     private static boolean isRelated(Master master, Replica replica) {
+        return sharesHistory(master, replica)
+                || replica.node().contents().hasId(replica.lastSync().replid());
+    }
+
+    private static boolean sharesHistory(Master master, Replica replica) {
         DatasetSummary its = replica.node().contents();
         DatasetSummary masters = master.node().contents();
-        return its.hasId(masters.replid())
-                || its.hasId(masters.replid2())
-                || its.hasId(replica.lastSync().replid());
+        return its.hasId(masters.replid()) || its.hasId(masters.replid2());
     }
 
     /** Returns true if the link was up while the replica followed this master, whose current ID may be unknown. */

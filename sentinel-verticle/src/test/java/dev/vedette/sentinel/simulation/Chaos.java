@@ -216,8 +216,9 @@ public final class Chaos {
 
     /** Restores a master that runs as a replica, if every sentinel has logged that its replacement would lose data. */
     private void followAdvice(String group) {
-        if (world.nodes.stream().noneMatch(node -> node.group.equals(group) && node.master == null)
-                && world.sentinels.stream().allMatch(sentinel -> sentinel.redisRules.asksForOperator(group))) {
+        if (world.sentinels.stream()
+                .allMatch(sentinel -> sentinel.redisRules.namedMaster(group).master != null
+                        && sentinel.redisRules.asksForOperator(group))) {
             SimSentinel first = world.sentinels.getFirst();
             SimNode master = first.redisRules.namedMaster(group);
             first.redisRules.keptByPromotionOf(master); // The operator's command follows no selection.

@@ -52,6 +52,7 @@ final class RedisRules {
             } else if (effect instanceof Effect.Report report
                     && report.type().equals("+failover-state-wait-promotion")) {
                 checkPlanned(master(report.text().split(" ")[5]));
+                notePromotionOfAMaster(master(report.text().split(" ")[5]));
             }
         }
     }
@@ -122,12 +123,6 @@ final class RedisRules {
             return;
         }
         require(redisAccepts(master, chosen), "it selected a replica that Redis would refuse");
-        if (chosen.role() == Info.Role.MASTER
-                && master.node().role() == Info.Role.MASTER
-                && master.down().down()) {
-            // Redis also selects a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role.
-            sentinel.world.writes.promoted(node(Objects.requireNonNull(promoted)), new BitSet());
-        }
         if (!selections.add(master.name() + " " + master.failover().epoch())) {
             return; // Redis would have promoted the first selection at once.
         }
@@ -155,6 +150,19 @@ final class RedisRules {
             require(
                     chosen.masterLinkUp() || other.offset() <= chosen.offset(),
                     "Redis would select " + replica.address() + ", which has more writes");
+        }
+    }
+
+    /** Redis also promotes a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role. */
+    private void notePromotionOfAMaster(Master master) {
+        Address promoted = master.failover().promoted();
+        boolean masterIsDown = master.down().down()
+                || (master.failover().forced() && master.node().health().down());
+        if (promoted != null
+                && node(promoted).master == null
+                && master.node().role() == Info.Role.MASTER
+                && masterIsDown) {
+            sentinel.world.writes.promoted(node(promoted), new BitSet());
         }
     }
 

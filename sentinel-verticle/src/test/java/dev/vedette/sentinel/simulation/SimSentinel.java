@@ -1,7 +1,5 @@
 package dev.vedette.sentinel.simulation;
 
-import dev.vedette.sentinel.decide.Master;
-import java.util.Objects;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Decision;
@@ -10,6 +8,7 @@ import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.LinkId.Channel;
+import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
@@ -22,6 +21,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -424,13 +424,10 @@ final class SimSentinel {
 
     private void closed(Key key, int otherHost) {
         Connection connection = connections.get(key);
-        if (connection == null) {
+        if (connection == null || !world.reachBothWays(host, otherHost)) {
             return;
         }
         connection.reset = true;
-        if (!world.reachBothWays(host, otherHost)) {
-            return;
-        }
         world.in(world.delay(), () -> {
             if (connections.get(key) == connection) {
                 connections.remove(key);
@@ -514,7 +511,7 @@ final class SimSentinel {
     private void slaveOf(Effect.SlaveOf e) {
         Connection connection = open(e.link(), Channel.COMMAND);
         atNode(e.link(), node -> {
-            if (!connection.reset || Objects.equals(e.master(), node.master)) {
+            if (!Objects.requireNonNull(connection).reset || Objects.equals(e.master(), node.master)) {
                 node.slaveOf(e.master(), this);
             }
         });
@@ -523,7 +520,8 @@ final class SimSentinel {
     /** The selected replica becomes a master by the abort, and not by the SLAVEOF NO ONE that follows it. */
     private void abortHandover(Effect.AbortHandover e) {
         Master master = state.masters().get(e.link().master());
-        boolean promotes = master != null && e.link().address().equals(master.failover().promoted());
+        boolean promotes =
+                master != null && e.link().address().equals(master.failover().promoted());
         atNode(e.link(), node -> {
             boolean wasReplica = node.master != null;
             node.abortHandover();

@@ -67,7 +67,13 @@ class SimulationTest {
         "574013463, the selected replica restarts empty before the promotion command is repeated",
         "574021369, the target of a handover restarts empty",
         "574018981, a former master is promoted by the abort of its handover",
-        "574016606, a delayed SLAVEOF arrives on a connection that the new master has closed"
+        "574016606, a delayed SLAVEOF arrives on a connection that the new master has closed",
+        "574055015, the selected replica reports a failed save before the promotion command",
+        "574024896, the successor of a handover crashes while an emptied former master is still a master",
+        "574048240, a forced failover selects a server that an aborted one has promoted",
+        "574056145, a forced failover selects such a server before its INFO shows that",
+        "574087624, only a replica that was paused has not failed to save",
+        "574090474, both servers of a handover crash without a disk"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);

@@ -36,10 +36,12 @@ final class WriteLedger {
                                         .allMatch(sentinel -> sentinel.redisRules.namesOnly(master)));
     }
 
-    /** Excuses the writes that the new master lacks, except those that Redis's rules would have kept. */
+    /** Excuses the writes that the new master lacks, except those that still exist and that Redis's rules would have kept. */
     void promoted(SimNode newMaster, BitSet keptByRedis) {
-        BitSet kept = (BitSet) newMaster.writes.clone();
-        kept.or(keptByRedis);
+        BitSet kept = new BitSet();
+        newMaster.world.nodes.stream().filter(node -> node.up || !node.diskless).forEach(node -> kept.or(node.writes));
+        kept.and(keptByRedis);
+        kept.or(newMaster.writes);
         owedBy(newMaster).and(kept);
         countAtLastPromotion = count;
     }
