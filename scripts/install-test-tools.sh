@@ -27,7 +27,6 @@ if [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
   done
   ! lacks environments || missing="$missing gcc libc6-dev locales libc-l10n"
   ! lacks jdk17 || missing="$missing openjdk-17-jdk-headless"
-  [ "${1:-}" != celery ] || ! lacks celery || missing="$missing python3-celery python3-redis"
   [ "${1:-}" != tclsh ] || ! lacks tclsh || missing="$missing tcl"
   if [ -n "$missing" ]; then
     echo "Installing with apt-get, system-wide:$missing"
@@ -73,6 +72,10 @@ from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
 from_conda helm kubernetes-helm helm
 [ "${1:-}" != gradle ] || from_conda gradle gradle=9 gradle
+# Debian 12's Celery 5.2 can stop taking jobs after an outage, on Redis too.
+if [ "${1:-}" = celery ] && lacks celery && conda_install celery=5.6 redis-py; then
+  ln -sf "$prefix/bin/python" "$VEDETTE_TOOLS/bin/celery-python"
+fi
 for linter in flake8 mypy shellcheck actionlint; do
   from_conda $linter $linter $linter
 done

@@ -59,8 +59,8 @@ probe() {
       remedy="$1. $tools"
       "$1" --version ;;
     celery)
-      remedy="Celery. Install Debian's python3-celery and python3-redis."
-      /usr/bin/python3 -c 'import celery, redis' ;;
+      remedy="Celery 5.6. Install micromamba, and run scripts/install-test-tools.sh celery."
+      celery-python -c 'import celery, redis' ;;
     gradle)
       remedy="Gradle 9.1 or later. Install it, or put micromamba on PATH."
       on_path gradle ;;

@@ -9,12 +9,12 @@ for jdk in /usr/lib/jvm/*-17-* "$VEDETTE_TOOLS/openjdk-17/lib/jvm"; do
 done
 export VEDETTE_TOOLS PATH JAVA17_HOME
 
-# Installs NAME or NAME=VERSION from conda-forge, unless that has been done, and sets $prefix to its directory.
+# Installs NAME or NAME=VERSION and any further packages from conda-forge, unless that has been done, and sets $prefix to its directory.
 conda_install() {
   prefix=$VEDETTE_TOOLS/$(echo "$1" | tr '=' -)
   [ ! -e "$prefix/installed" ] || return 0
   command -v micromamba > /dev/null || return 1
   echo "Installing $1 from conda-forge in $prefix" >&2
   rm -rf "$prefix"
-  micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "$1" >&2 && touch "$prefix/installed"
+  micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "$@" >&2 && touch "$prefix/installed"
 }

@@ -37,10 +37,10 @@ record ScriptQueue(String name, RunningProgram process, Path stopFile) implement
         return start("BullMQ", "node", NpmProject.install("bullmq", "jobs.js"), target, directory);
     }
 
-    /** Needs Debian's python3-celery and python3-redis. */
+    /** Needs the interpreter that {@code scripts/install-test-tools.sh celery} installs. */
     static JobQueue celery(Target target, Path directory) throws IOException {
         return start(
-                "Celery", "/usr/bin/python3", Checkout.file("system-tests/src/test/celery/jobs.py"), target, directory);
+                "Celery", "celery-python", Checkout.file("system-tests/src/test/celery/jobs.py"), target, directory);
     }
 
     private static JobQueue start(String library, String interpreter, Path script, Target target, Path directory)
