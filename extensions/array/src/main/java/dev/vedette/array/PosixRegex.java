@@ -2,7 +2,9 @@ package dev.vedette.array;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.RegexSize;
+import dev.vedette.syntax.Substring;
 import java.util.function.Predicate;
 
 /** Runs a POSIX extended regular expression on RE2/J, which matches in linear time. Texts have one byte per char. */
@@ -24,6 +26,9 @@ final class PosixRegex {
         } else if (expression.length() > LENGTH_MAX) {
             throw new IllegalArgumentException("regular expression is too long, maximum is " + LENGTH_MAX + " bytes");
         }
+        if (expression.chars().noneMatch(each -> "\\.[]{}()*+?^$".indexOf(each) >= 0)) {
+            return anyWord(expression, ignoresCase);
+        }
         String translated = translate(expression);
         try {
             Pattern pattern = RegexSize.of(translated).expanded() > EXPANDED_SIZE_MAX
@@ -36,6 +41,20 @@ final class PosixRegex {
         } catch (PatternSyntaxException invalid) {
             throw new IllegalArgumentException(INVALID + invalid.getDescription(), invalid);
         }
+    }
+
+    /** Searches for alternatives without any other operator, for which RE2/J is many times slower. */
+    private static Predicate<String> anyWord(String expression, boolean ignoresCase) {
+        String[] words = (ignoresCase ? ByteText.lower(expression) : expression).split("\\|", -1);
+        return text -> {
+            String folded = ignoresCase ? ByteText.lower(text) : text;
+            for (String word : words) {
+                if (Substring.contains(folded, word)) {
+                    return true;
+                }
+            }
+            return false;
+        };
     }
 
     private static String translate(String expression) {

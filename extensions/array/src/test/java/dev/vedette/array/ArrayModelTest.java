@@ -129,6 +129,17 @@ class ArrayModelTest {
         assertEquals(List.of("1"), server.texts("ARGREP k 1 1 RE a{,2}b"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"fatal|Err", "err", "ERR|", "|", "r r", "x|y"})
+    void alternativeWordsMatchAsTheyDoInParentheses(String words) {
+        server.send("ARSET", "k", "0", "", "an Error", "FATAL", "fatal", "err r");
+        for (String option : List.of("AND", "NOCASE")) {
+            assertEquals(
+                    server.send("ARGREP", "k", "-", "+", "RE", "(" + words + ")", option),
+                    server.send("ARGREP", "k", "-", "+", "RE", words, option));
+        }
+    }
+
     @Test
     void aDamagedPayloadIsRefusedOrUsable() throws IOException {
         server.run("ARINSERT k a 12 1.5 a-longer-string 7 8");
