@@ -45,6 +45,7 @@ final class BucketRows implements Rows {
 
     private long gapTo = -1;
     private @Nullable GapEstimate gapEstimate;
+    private @Nullable Sample firstNumber;
 
     BucketRows(Rows samples, SeriesValue series, RangeQuery query, Aggregation aggregation, boolean swapsEnds) {
         this.samples = samples;
@@ -83,11 +84,14 @@ final class BucketRows implements Rows {
             long start = buckets.start(samples.time());
             long last = buckets.last(start);
             boolean any = accumulate(start, last);
+            boolean reported = any || aggregation.reportsEmpty();
+            if (reported) {
+                report(start, null);
+            }
             if (query.reverse() ? start > 0 : last < Long.MAX_VALUE) {
                 planGap(query.reverse() ? start - 1 : last + 1);
             }
-            if (any || aggregation.reportsEmpty()) {
-                report(start, null);
+            if (reported) {
                 return true;
             }
         }
@@ -169,17 +173,25 @@ final class BucketRows implements Rows {
             to = buckets.start(samples.time()) - 1;
         }
         if (weighted && from <= to) {
-            GapEstimate estimate = GapEstimate.around(series, windowStart(buckets.start(at)));
-            if (!estimate.isEnclosed()) {
+            if (!estimateAt(windowStart(buckets.start(at))).isEnclosed()) {
                 return;
             }
-            gapEstimate = estimate;
+            if (firstNumber == null) {
+                firstNumber = Objects.requireNonNull(series.nearestNumber(0, false));
+            }
             to = Math.min(to, series.samples().lastTime());
-            from = Math.max(
-                    from, Objects.requireNonNull(series.nearestNumber(0, false)).time());
+            from = Math.max(from, firstNumber.time());
         }
         gapFrom = from;
         gapTo = to;
+    }
+
+    private GapEstimate estimateAt(long at) {
+        if (gapEstimate == null) {
+            gapEstimate = new GapEstimate(series, at, query.reverse());
+        }
+        gapEstimate.moveTo(at);
+        return gapEstimate;
     }
 
     private void nextOfGap() {
@@ -201,7 +213,7 @@ final class BucketRows implements Rows {
             if (used[i]) {
                 values[i] = accumulators[i].result();
             } else if (aggregators[i] == Aggregator.TWA) {
-                GapEstimate estimate = known == null ? GapEstimate.around(series, windowStart(start)) : known;
+                GapEstimate estimate = known == null ? estimateAt(windowStart(start)) : known;
                 values[i] = estimate.mean(windowStart(start), windowEnd(start));
             } else if (swapsEnds && aggregators[i] != opposite(aggregators[i])) {
                 // An empty bucket repeats the last value of an older one, which is still to come.

@@ -111,7 +111,12 @@ public final class SeriesValue extends Value {
 
     /** Returns the first retained sample from a timestamp on, in either direction, that is not NaN. */
     public @Nullable Sample nearestNumber(long time, boolean backwards) {
-        for (Rows rows = backwards ? between(0, time, true) : between(time, Long.MAX_VALUE, false); rows.next(); ) {
+        return nextNumber(backwards ? between(0, time, true) : between(time, Long.MAX_VALUE, false));
+    }
+
+    /** Returns the next sample that is not NaN, or null. */
+    public static @Nullable Sample nextNumber(Rows rows) {
+        while (rows.next()) {
             if (!Double.isNaN(rows.value())) {
                 return new Sample(rows.time(), rows.value());
             }
