@@ -79,7 +79,7 @@ public final class Reload {
         pauses.begin(Pauses.Purpose.RELOAD, Long.MAX_VALUE, false);
         loader.file(
                 instance.config.getPath("dbfilename"),
-                dataset.replication.isReplica() ? Purpose.RELOAD_AS_REPLICA : Purpose.RELOAD_AS_MASTER,
+                dataset.replication.isReplica() || dataset.changes.isOpen() ? Purpose.RELOAD_IN_STREAM : Purpose.RELOAD,
                 outcome -> {
                     boolean done =
                             outcome instanceof Outcome.Loaded(LoadedDump dump) && install(dump, history, flush, merge);

@@ -40,10 +40,10 @@ public final class DumpLoader {
         START_AS_REPLICA(false),
         /** The base of an AOF: expired keys stay, because later commands may refer to them. */
         APPEND_ONLY_BASE(false),
-        /** DEBUG RELOAD on a master. */
-        RELOAD_AS_MASTER(true),
-        /** DEBUG RELOAD on a replica. */
-        RELOAD_AS_REPLICA(false),
+        /** DEBUG RELOAD on a master that records no writes. */
+        RELOAD(true),
+        /** DEBUG RELOAD with replication or an AOF: expired keys stay, because their deletion must be in the stream. */
+        RELOAD_IN_STREAM(false),
         /** A full sync. Commands are refused during the load. */
         FULL_SYNC(false),
         /** A full sync within the same replication history. The old dataset is served during the load. */
