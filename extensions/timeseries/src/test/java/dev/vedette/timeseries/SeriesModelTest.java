@@ -3,12 +3,16 @@ package dev.vedette.timeseries;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.KeyPositions;
+import dev.vedette.store.state.change.KeyOffsets;
 import dev.vedette.wire.resp.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -119,6 +123,62 @@ class SeriesModelTest {
                 assertEquals(forwards.get(i).getValue(), backwards.get(i).getValue(), 1e-9, range + duration);
             }
         }
+    }
+
+    @Test
+    void anEmptyWeightedBucketIsInterpolatedBetweenTheNearestNumbers() {
+        for (int time = 0; time < 3000; time += random.nextInt(1, 40)) {
+            add(time, random.nextInt(3) == 0 ? Double.NaN : random.nextInt(100));
+        }
+        model.values().removeIf(value -> value.isNaN());
+        int checked = 0;
+        for (int run = 0; run < 200; run++) {
+            int duration = random.nextInt(1, 30);
+            int from = random.nextInt(3000) / duration * duration;
+            String query = (run % 2 == 0 ? "TS.RANGE k " : "TS.REVRANGE k ") + from + " + AGGREGATION twa " + duration;
+            for (var row : server.rows(query + " EMPTY")) {
+                var before = model.lowerEntry(row.getKey());
+                var after = model.ceilingEntry(row.getKey());
+                if (before != null && after != null && after.getKey() >= row.getKey() + duration) {
+                    double share =
+                            (row.getKey() + duration / 2.0 - before.getKey()) / (after.getKey() - before.getKey());
+                    double expected = before.getValue() + share * (after.getValue() - before.getValue());
+                    assertEquals(expected, row.getValue(), 1e-9, query);
+                    checked++;
+                }
+            }
+        }
+        assertTrue(checked > 1000, "checked " + checked);
+    }
+
+    @Test
+    @Timeout(30)
+    void weightedBucketsInALongRunOfNanTakeLinearTime() {
+        int last = 200_000;
+        for (int time = 0; time <= last; time++) {
+            server.run("TS.ADD k " + time + (time % last == 0 ? " 1" : " nan"));
+        }
+        assertEquals(
+                last / 2 + 1,
+                server.rows("TS.RANGE k - + AGGREGATION twa 2 EMPTY").size());
+    }
+
+    @Test
+    void aClosedBucketRaisesOnlyTheReadBoundsOfTheRulesKeys() {
+        KeyOffsets offsets = server.server.store.dataset.keyOffsets;
+        server.run("TS.CREATE k");
+        server.run("TS.CREATE d");
+        server.run("TS.CREATERULE k d AGGREGATION sum 10");
+        server.run("TS.ADD k 1 1");
+        offsets.reset();
+        long before = offsets.ofAll();
+        long start = offsets.beforeCommand();
+        server.run("TS.ADD k 11 1");
+        List<KeyPositions.Key> first = List.of(new KeyPositions.Key(1, List.of()));
+        offsets.attribute(start, Args.of("TS.ADD", "k"), first);
+        offsets.beforeCommand();
+        assertTrue(offsets.of(Args.of("TS.GET", "d"), first) > before);
+        assertEquals(before, offsets.of(Args.of("GET", "other"), first));
     }
 
     @Test

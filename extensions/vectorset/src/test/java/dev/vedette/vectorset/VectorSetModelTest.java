@@ -2,6 +2,7 @@ package dev.vedette.vectorset;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -142,6 +143,22 @@ class VectorSetModelTest {
         server.run("DEL k");
         server.run("VADD k VALUES 1 1 e0 SETATTR {\"n\":0}");
         assertEquals(List.of(Reply.Bulk.of("e0")), searcher.awaitNext().elements());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"VSIM k ELE e0", "VADD k VALUES 2 1 1 e0"})
+    void aLongPipelineOfShortSearchesLetsOtherClientsRun(String command) {
+        IntStream.range(0, 100).forEach(i -> server.run("VADD k VALUES 2 1 " + i + " e" + i));
+        MemoryClient client = server.server.client();
+        server.server.dispatcher.runner().beginRun();
+        Reply expected = client.command(command.split(" "));
+        assertNotNull(expected);
+        int replied = 0;
+        while (client.command(command.split(" ")) != null) {
+            assertTrue(++replied < 10_000, "the pipeline never left the event loop");
+        }
+        server.server.dispatcher.runner().endRun();
+        assertEquals(expected, client.awaitNext());
     }
 
     @ParameterizedTest

@@ -218,6 +218,11 @@ public final class Call extends Request {
     }
 
     @Override
+    public long writeTimeMillis() {
+        return session.connection().writeTimeMillis(nowMillis());
+    }
+
+    @Override
     public long wallMillis() {
         return dataset.keyspace.wallMillis();
     }
@@ -660,6 +665,11 @@ public final class Call extends Request {
             throw new IllegalStateException("the reply of '" + commandName() + "' cannot be deferred here");
         }
         return defer(DeferredCall.Work.READ);
+    }
+
+    @Override
+    public boolean pipelineIsLong() {
+        return dispatcher.runner().isRunLong();
     }
 
     @Override

@@ -34,6 +34,8 @@ public final class CommandRunner {
     /** A command that takes longer than this may have allocated a lot, so it triggers a memory check. */
     private static final long LONG_NANOS = 100_000;
 
+    private static final long LONG_RUN_NANOS = 1_000_000;
+
     private final Instance instance;
     private final Dataset dataset;
     private final ClientState clients;
@@ -55,6 +57,7 @@ public final class CommandRunner {
 
     private boolean inRun;
     private long lastEndNanos;
+    private long runNanos;
 
     CommandRunner(
             Instance instance,
@@ -93,6 +96,7 @@ public final class CommandRunner {
      */
     public void beginRun() {
         inRun = true;
+        runNanos = 0;
         lastEndNanos = 0;
     }
 
@@ -100,6 +104,11 @@ public final class CommandRunner {
     public void endRun() {
         inRun = false;
         lastEndNanos = 0;
+    }
+
+    /** Returns whether the earlier commands of this run have taken long. */
+    boolean isRunLong() {
+        return inRun && runNanos > LONG_RUN_NANOS;
     }
 
     /** Returns the start time for the next command. Within a run, this is the previous command's end time. */
@@ -220,6 +229,7 @@ public final class CommandRunner {
         }
         long end = System.nanoTime();
         long nanos = end - start;
+        runNanos += nanos;
         if (nanos > LONG_NANOS) {
             memory.headroom.measureBeforeNextCommand();
             HeapGrowth.LARGE_ARRAYS.collectIfDue();

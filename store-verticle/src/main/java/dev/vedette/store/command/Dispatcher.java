@@ -126,6 +126,11 @@ public final class Dispatcher {
         return admission.routing;
     }
 
+    /** Returns whether MIGRATE is sending this key. */
+    boolean isTransferring(int database, byte[] key) {
+        return clients.migrations.contains(database, key);
+    }
+
     public Scripts scripts() {
         return scripts;
     }

@@ -24,4 +24,7 @@ public interface Routing {
      */
     @Nullable
     String scriptRefusal(Session caller, Command command, Args args, boolean crossSlot);
+
+    /** Returns whether CLUSTER SETSLOT has marked the slot as migrating or importing here. */
+    boolean movesKeyByKey(int slot);
 }

@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 /** Gives the running command access to keys that its arguments do not name. */
 record UnnamedKeys(Call call, Dataset dataset) implements OtherKeys {
 
-    /** In quorum mode, the reply must then wait for the changes of every key. */
-    private Database database() {
-        dataset.keyOffsets.usedUnnamedKey();
+    /** In quorum mode, the reply must then wait for the changes of this key too. */
+    private Database databaseOf(byte[] key) {
+        dataset.keyOffsets.usedUnnamedKey(key);
         return call.db();
     }
 
     @Override
     public <V extends Value> @Nullable V read(byte[] key, Class<V> type) {
-        return ofType(database().lookup(key, 0, key.length), type);
+        return ofType(databaseOf(key).lookup(key, 0, key.length), type);
     }
 
     @Override
     public <V extends Value> @Nullable V write(byte[] key, Class<V> type) {
-        return ofType(database().lookupForWrite(key, 0, key.length), type);
+        return ofType(databaseOf(key).lookupForWrite(key, 0, key.length), type);
     }
 
     private <V extends Value> @Nullable V ofType(@Nullable Object entry, Class<V> type) {
@@ -36,10 +36,20 @@ record UnnamedKeys(Call call, Dataset dataset) implements OtherKeys {
     }
 
     @Override
+    public boolean mayHaveMoved(byte[] key) {
+        Routing routing = call.dispatcher().routing();
+        return routing != null
+                && !call.fromMaster()
+                && routing.movesKeyByKey(HashSlot.of(key))
+                && (databaseOf(key).peek(key, 0, key.length) == null
+                        || call.dispatcher().isTransferring(call.db().number(), key));
+    }
+
+    @Override
     public boolean putIfAbsent(byte[] key, Value value) {
-        boolean absent = database().peek(key, 0, key.length) == null;
+        boolean absent = databaseOf(key).peek(key, 0, key.length) == null;
         if (absent) {
-            database().put(key, 0, key.length, value, -1);
+            databaseOf(key).put(key, 0, key.length, value, -1);
         }
         return absent;
     }
@@ -47,7 +57,7 @@ record UnnamedKeys(Call call, Dataset dataset) implements OtherKeys {
     @Override
     public void modified(byte[] key, @Nullable String event) {
         call.addChanges(1);
-        dataset.keyChanges.touched(database(), key);
+        dataset.keyChanges.touched(databaseOf(key), key);
         if (event != null) {
             call.notifyOnly(key, NotifyClass.MODULE, event);
         }
@@ -55,7 +65,8 @@ record UnnamedKeys(Call call, Dataset dataset) implements OtherKeys {
 
     @Override
     public List<byte[]> withTerm(String term) {
-        Database database = database();
+        dataset.keyOffsets.searchedKeys();
+        Database database = call.db();
         List<byte[]> keys = database.terms().keys(term);
         if (call.inClusterMode()) {
             keys.removeIf(key -> database.isHidden(HashSlot.of(key)));

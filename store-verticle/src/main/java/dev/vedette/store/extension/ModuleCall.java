@@ -108,6 +108,9 @@ public interface ModuleCall {
     /** Returns whether {@link #defer} is allowed: false inside EXEC or a script, and for commands from the master. */
     boolean mayBlock();
 
+    /** Returns whether the client's pipeline has already delayed other clients by about a millisecond. */
+    boolean pipelineIsLong();
+
     /** Blocks the client until the result is completed. The handler must not write a reply. */
     DeferredReply defer();
 
@@ -165,6 +168,12 @@ public interface ModuleCall {
 
     /** Returns the time against which keys expire, in Unix milliseconds. */
     long nowMillis();
+
+    /**
+     * Returns the current time for a value that the command stores, in Unix milliseconds. A replay of the AOF gets the same time, or -1 if
+     * another program logged the command without it. The handler must propagate a client's command with the time as an argument.
+     */
+    long writeTimeMillis();
 
     OtherKeys otherKeys();
 

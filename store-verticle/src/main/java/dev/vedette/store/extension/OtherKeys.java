@@ -17,6 +17,12 @@ public interface OtherKeys {
     /** Like {@link #read}, but the caller may modify the value. */
     <V extends Value> @Nullable V write(byte[] key, Class<V> type);
 
+    /**
+     * Returns whether a key may be on another shard, or on its way there, because its hash slot is moving key by key. A client's write that
+     * needs the key must then fail with TRYAGAIN.
+     */
+    boolean mayHaveMoved(byte[] key);
+
     /** Stores a value without a TTL. Returns false if the key exists. */
     boolean putIfAbsent(byte[] key, Value value);
 

@@ -2,6 +2,7 @@ package dev.vedette.store.load;
 
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.feed.ClockAnnotation;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
 import dev.vedette.store.state.change.ByteQueue;
@@ -20,6 +21,7 @@ final class FileFeed extends CommandFeed {
     private Runnable resumed = () -> {};
     private long position;
     private boolean errorExpected;
+    private long loggedMillis = -1;
     private boolean skipped;
     private boolean malformed;
     private @Nullable String rejection;
@@ -90,14 +92,28 @@ final class FileFeed extends CommandFeed {
     @Override
     protected void ran(byte[] bytes, int from, int to) {
         position += to - from;
-        errorExpected = bytes[from] == '#'
-                && Arrays.equals(bytes, from, to, FailedCommand.EXPECTED, 0, FailedCommand.EXPECTED.length);
+        if (bytes[from] == '#') {
+            errorExpected |= Arrays.equals(bytes, from, to, FailedCommand.EXPECTED, 0, FailedCommand.EXPECTED.length);
+            loggedMillis = Math.max(loggedMillis, ClockAnnotation.parse(bytes, from, to));
+        } else {
+            forgetAnnotations();
+        }
     }
 
     @Override
     protected void ranLong(ByteQueue bytes, long count) {
         position += count;
+        forgetAnnotations();
+    }
+
+    private void forgetAnnotations() {
         errorExpected = false;
+        loggedMillis = -1;
+    }
+
+    @Override
+    public long writeTimeMillis(long nowMillis) {
+        return loggedMillis;
     }
 
     @Override

@@ -93,6 +93,11 @@ final class Router implements Routing {
         return caller.slot() == slot ? null : "ERR Script attempted to access keys that do not hash to the same slot";
     }
 
+    @Override
+    public boolean movesKeyByKey(int hashSlot) {
+        return state.layout().mark(hashSlot) != null;
+    }
+
     /** Returns the error that ends the wait of a client that is blocked on keys of the slot, or null. */
     @Nullable
     String blockedRefusal(Session session, Command command, int waitedSlot) {

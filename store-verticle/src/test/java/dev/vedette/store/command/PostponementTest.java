@@ -155,5 +155,10 @@ class PostponementTest {
         public @Nullable String scriptRefusal(Session caller, Command command, Args args, boolean crossSlot) {
             return null;
         }
+
+        @Override
+        public boolean movesKeyByKey(int slot) {
+            return false;
+        }
     }
 }

@@ -109,6 +109,54 @@ class NewerRedisDataIT {
     }
 
     @Test
+    void aReplicaReplaysTheTimesOfIncrementsThatArrivedWithoutOne() throws IOException {
+        Node replica = servers.start(Maker.VEDETTE, "appendonly yes", "appendfsync always");
+        String increment = "TS.INCRBY c 1";
+        try (FalseMaster redis = master(USER, "")) {
+            send(replica, "REPLICAOF", "127.0.0.1", Integer.toString(redis.port()));
+            Eventually.equal("the sync", "ada", () -> send(replica, "HGET", "user:1", "name"));
+            Eventually.equal(
+                    "the AOF is complete",
+                    "0 0",
+                    () -> replica.info("persistence", "aof_rewrite_in_progress") + " "
+                            + replica.info("persistence", "aof_rewrite_scheduled"));
+        }
+        String stream = commands(increment, "MULTI", "SET a 1", increment, "TS.ADD d * 1", "EXEC");
+        try (FalseMaster redis = new FalseMaster("PSYNC", "+CONTINUE\r\n" + stream, false)) {
+            send(replica, "REPLICAOF", "127.0.0.1", Integer.toString(redis.port()));
+            Eventually.equal("the stream is applied", "1", () -> send(replica, "GET", "a"));
+            send(replica, "REPLICAOF", "NO", "ONE");
+        }
+        assertIncrementSurvivesACrash(replica, "3");
+    }
+
+    @Test
+    void anAofWithoutTheTimeOfAnIncrementReplaysAlike() throws IOException {
+        Path aof = write("data/appendonly.aof", commands("TS.ADD c 70 5", "TS.INCRBY c 1", "TS.DECRBY d 1"));
+        Node server = servers.start(Maker.VEDETTE, "dir " + aof.getParent(), "appendonly yes", "appendfsync always");
+        assertEquals(List.of("71", "6"), TestClient.list(server.port(), "TS.GET", "c"));
+        assertIncrementSurvivesACrash(server, "7");
+    }
+
+    private static void assertIncrementSurvivesACrash(Node server, String total) throws IOException {
+        send(server, "TS.INCRBY", "c", "1");
+        assertEquals(total, TestClient.list(server.port(), "TS.GET", "c").getLast());
+        String samples = samples(server);
+        server.signal("KILL");
+        server.awaitExit();
+        server.start();
+        server.awaitServing();
+        assertEquals(samples, samples(server));
+    }
+
+    private static String samples(Node server) throws IOException {
+        try (TestClient client = server.connect()) {
+            return client.call("TS.RANGE", "c", "-", "+").elements() + " "
+                    + client.call("TS.RANGE", "d", "-", "+").elements();
+        }
+    }
+
+    @Test
     void aReplicaFollowsTheIndexesAndKeepsItsDataIfOneIsUnsupported() throws IOException {
         Node replica = servers.start(Maker.VEDETTE, "replica-refuse-empty-master no");
         try (FalseMaster good = master(INDEXED, commands(CHANGES) + commands("GRAPH.DELETE g"));

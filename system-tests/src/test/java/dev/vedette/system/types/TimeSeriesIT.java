@@ -9,6 +9,7 @@ import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.inprocess.Tools;
 import dev.vedette.system.resharding.ClusterTool;
 import dev.vedette.testkit.Deployment;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compaction rules and label queries, which involve several keys. All servers run in this JVM. */
 class TimeSeriesIT {
@@ -91,6 +94,60 @@ class TimeSeriesIT {
                 } while (!removal.isDone());
                 removal.get();
                 assertRuleContinues(first, "{a}");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{b}sum, {b}", "{b}, {b}sum"})
+    void noBucketIsLostWhileTheKeysOfARuleAreOnTwoShards(String movedFirst, String movedLast) throws IOException {
+        try (Deployment deployment = InProcess.deployment(directory)) {
+            List<Node> nodes = deployment.startClusterNodes(2);
+            new ClusterTool().expect(0, "Created", "create", "--replicas", 0, nodes);
+            try (TestClient source = nodes.getFirst().connect();
+                    TestClient target = nodes.getLast().connect()) {
+                createRule(source, "{b}");
+                String setSlot = "CLUSTER SETSLOT " + run(source, "CLUSTER KEYSLOT {b}");
+                String migrate = "MIGRATE 127.0.0.1 " + nodes.getLast().port() + " %s 0 10000";
+                run(target, setSlot + " IMPORTING " + run(source, "CLUSTER MYID"));
+                run(source, setSlot + " MIGRATING " + run(target, "CLUSTER MYID"));
+                run(source, migrate.formatted(movedFirst));
+
+                TestClient holder = movedFirst.equals("{b}") ? target : source;
+                for (String write :
+                        List.of("TS.ADD {b} 20 9", "TS.INCRBY {b} 9", "TS.ADD {b} 2 9", "TS.DEL {b} 11 11")) {
+                    run(holder, "ASKING");
+                    assertTrue(
+                            String.valueOf(holder.call(write.split(" ")).text()).startsWith("TRYAGAIN"), write);
+                }
+                run(holder, "ASKING");
+                run(holder, "TS.ADD {b} 13 0");
+
+                run(source, migrate.formatted(movedLast));
+                run(target, setSlot + " NODE " + run(target, "CLUSTER MYID"));
+                assertRuleContinues(target, "{b}");
+            }
+        }
+    }
+
+    @Test
+    void aSeriesThatExpiredBeforeAReloadIsDeletedInTheAof() throws IOException {
+        try (Node server = InProcess.server(
+                Maker.VEDETTE, directory, "appendonly yes", "appendfsync always", "enable-debug-command yes")) {
+            try (TestClient client = server.connect()) {
+                run(client, "DEBUG SET-ACTIVE-EXPIRE 0");
+                long expiry = Long.parseLong(run(client, "TS.ADD t * 1")) + 500;
+                run(client, "PEXPIREAT t " + expiry);
+                Eventually.match("the series has expired", System::currentTimeMillis, now -> now > expiry + 1);
+                run(client, "DEBUG RELOAD");
+                run(client, "TS.ADD t 1 2");
+            }
+            server.signal("KILL");
+            server.awaitExit();
+            server.start();
+            server.awaitServing();
+            try (TestClient client = server.connect()) {
+                assertEquals("[[1, 2]]", run(client, "TS.RANGE t - +"));
             }
         }
     }

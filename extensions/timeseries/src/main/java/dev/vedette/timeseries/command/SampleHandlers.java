@@ -5,6 +5,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Doubles;
+import dev.vedette.timeseries.aggregate.Buckets;
 import dev.vedette.timeseries.series.Compaction;
 import dev.vedette.timeseries.series.DuplicatePolicy;
 import dev.vedette.timeseries.series.SeriesValue;
@@ -25,7 +26,7 @@ final class SampleHandlers {
     static void add(ModuleCall call) {
         Args args = call.args();
         double value = SampleText.parse(args, 3);
-        long time = timestamp(call, 2);
+        long time = timestamp(call, 1);
         Options options = new Options(args, 4);
         Object entry = call.lookupForWrite(1);
         DuplicatePolicy override = entry == null ? null : SeriesArguments.policy(options, "on_duplicate");
@@ -63,7 +64,7 @@ final class SampleHandlers {
         for (int arg = 1; arg < args.count(); arg += 3) {
             try {
                 double value = SampleText.parse(args, arg + 2);
-                long time = timestamp(call, arg + 1);
+                long time = timestamp(call, arg);
                 SeriesValue series = series(call, call.lookupForWrite(arg));
                 DuplicatePolicy policy = policy(call, series);
                 if (store(call, series, time, value, policy)) {
@@ -93,7 +94,7 @@ final class SampleHandlers {
         double amount = options.number(2, "invalid increase/decrease value");
         int at = options.find("timestamp");
         long time = at < 0 || options.text(at + 1).equals("*")
-                ? call.nowMillis()
+                ? now(call, 1)
                 : options.timestamp(at + 1, "invalid timestamp");
         SeriesValue series = existing == null ? create(call, options) : existing;
         if (time < series.samples().lastTime()) {
@@ -114,7 +115,8 @@ final class SampleHandlers {
         long from = RangeArguments.from(options, 2);
         long to = RangeArguments.to(options, 3);
         SeriesValue series = SeriesKeys.write(call, 1);
-        Compaction compaction = new Compaction(SeriesKeys.links(call));
+        // Emptying the open bucket reopens an earlier one, so every removal may change the destinations.
+        Compaction compaction = compaction(call, series, Long.MAX_VALUE);
         if (!compaction.canRemoveFrom(series, from)) {
             throw Refusal.of(
                     "When a series has compactions, deleting samples or compaction buckets beyond the series retention period is not possible");
@@ -128,7 +130,7 @@ final class SampleHandlers {
 
     /** Adds a sample and replies with a timestamp. Returns false if IGNORE has dropped the sample. */
     private static boolean store(ModuleCall call, SeriesValue series, long time, double value, DuplicatePolicy policy) {
-        boolean stored = switch (new Compaction(SeriesKeys.links(call)).add(series, time, value, policy)) {
+        boolean stored = switch (compaction(call, series, time).add(series, time, value, policy)) {
             case APPENDED, INSERTED -> true;
             case IGNORED -> false;
             case TOO_OLD -> throw Refusal.of("Timestamp is older than retention");
@@ -138,6 +140,14 @@ final class SampleHandlers {
         };
         call.out().integer(stored ? time : series.samples().lastTime());
         return stored;
+    }
+
+    private static Compaction compaction(ModuleCall call, SeriesValue series, long changedTime) {
+        Compaction compaction = new Compaction(SeriesKeys.links(call));
+        if (compaction.needsMovedDestination(series, changedTime)) {
+            throw new Refusal("TRYAGAIN The keys of a compaction rule are moving to another shard");
+        }
+        return compaction;
     }
 
     private static SeriesValue create(ModuleCall call, Options options) {
@@ -159,9 +169,21 @@ final class SampleHandlers {
         return own == null ? SeriesArguments.defaultPolicy(call) : own;
     }
 
-    private static long timestamp(ModuleCall call, int arg) {
+    /** If an AOF lacks the time, every replay must still choose the same one, and no later than that of the commands which follow. */
+    private static long now(ModuleCall call, int keyArg) {
+        long time = call.writeTimeMillis();
+        if (time >= 0) {
+            return time;
+        }
+        return call.valueOf(call.peek(keyArg)) instanceof SeriesValue series
+                ? Buckets.saturatedSum(series.samples().lastTime(), 1)
+                : 0;
+    }
+
+    private static long timestamp(ModuleCall call, int keyArg) {
+        int arg = keyArg + 1;
         long time = call.args().is(arg, "*")
-                ? call.nowMillis()
+                ? now(call, keyArg)
                 : new Options(call.args(), arg).integer(arg, "invalid timestamp");
         if (time < 0) {
             throw Refusal.of("invalid timestamp, must be a nonnegative integer");

@@ -27,6 +27,19 @@ public record Compaction(RuleLinks links) {
         return outcome;
     }
 
+    /** Returns whether a change at this timestamp would write to a destination that may be on another shard at the moment. */
+    public boolean needsMovedDestination(SeriesValue series, long time) {
+        for (Rule rule : series.rules) {
+            if (!series.samples().isEmpty()
+                    && rule.buckets.start(time)
+                            != rule.buckets.start(series.samples().lastTime())
+                    && links.keys().mayHaveMoved(ByteText.bytes(rule.destination))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns false if a removal from this timestamp on would have to recompute a bucket that is no longer retained. */
     public boolean canRemoveFrom(SeriesValue series, long from) {
         return links.activeRules(series).stream().allMatch(rule -> rule.buckets.start(from) >= series.retainedFrom());

@@ -64,7 +64,8 @@ public final class Handlers {
         if (call.progress() instanceof Outcome(long serial, Object result) && serial == set.serial()) {
             return type.cast(result);
         }
-        if (!isLong || !call.mayBlock() || call.booleanDirective("vset-force-single-threaded-execution")) {
+        boolean delaysOthers = isLong || (set.count() > 0 && call.pipelineIsLong());
+        if (!delaysOthers || !call.mayBlock() || call.booleanDirective("vset-force-single-threaded-execution")) {
             return search.get();
         }
         call.repeatAfter(set, () -> new Outcome(set.serial(), search.get()));

@@ -6,6 +6,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.feed.ClockAnnotation;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
 import dev.vedette.store.replication.role.ReplicationOutbox;
@@ -118,6 +119,12 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     @Override
     protected void ranLong(ByteQueue bytes, long count) {
         dataset.changes.append(bytes);
+    }
+
+    @Override
+    public long writeTimeMillis(long nowMillis) {
+        dataset.changes.annotate(ClockAnnotation.of(nowMillis));
+        return nowMillis;
     }
 
     @Override

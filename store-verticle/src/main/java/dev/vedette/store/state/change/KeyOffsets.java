@@ -32,8 +32,11 @@ public final class KeyOffsets {
     private int removals;
     private long removalsOffset = -1;
 
-    /** Whether the running command has used a key that its arguments do not name. */
-    private boolean unnamedKey;
+    /** The cells of the keys that the running command has used, although its arguments do not name them. */
+    private final BitSet unnamedCells = new BitSet();
+
+    /** Whether the running command has searched among all keys. */
+    private boolean searchedKeys;
 
     public KeyOffsets(ChangeStream changes) {
         this.changes = changes;
@@ -50,24 +53,40 @@ public final class KeyOffsets {
 
     /** Returns the value to pass to {@link #attribute} after the next command, or -1 if earlier changes would join that command's. */
     public long beforeCommand() {
-        unnamedKey = false;
+        searchedKeys = false;
+        unnamedCells.clear();
         return changes.unitSize() > 0 ? -1 : changes.dataOffset();
     }
 
     /** Makes the running command's changes count for every key, and its reads depend on every key. */
-    public void usedUnnamedKey() {
-        unnamedKey = true;
+    public void searchedKeys() {
+        searchedKeys = true;
+    }
+
+    /** Adds a key to those that the running command's arguments name. */
+    public void usedUnnamedKey(byte[] key) {
+        if (cells.length > 0) {
+            unnamedCells.set(cell(key, 0, key.length));
+        }
     }
 
     /** Records that the command's part of the stream has changed only these keys. */
     public void attribute(long before, Args args, List<KeyPositions.Key> keys) {
-        if (before < 0 || unnamedKey || cells.length == 0) {
+        if (before < 0 || searchedKeys || cells.length == 0) {
             return;
         }
         catchUp(before);
         known = changes.dataOffset();
         for (int i = 0; i < keys.size(); i++) {
             cells[cell(args, keys.get(i).arg())] = known;
+            anyKey = known;
+        }
+        changedAtKnown(unnamedCells);
+    }
+
+    private void changedAtKnown(BitSet changed) {
+        for (int cell = changed.nextSetBit(0); cell >= 0; cell = changed.nextSetBit(cell + 1)) {
+            cells[cell] = known;
             anyKey = known;
         }
     }
@@ -94,10 +113,7 @@ public final class KeyOffsets {
         if (onlyRemovals && changes.dataOffset() > before) {
             catchUp(before);
             known = changes.dataOffset();
-            anyKey = known;
-            for (int cell = removedCells.nextSetBit(0); cell >= 0; cell = removedCells.nextSetBit(cell + 1)) {
-                cells[cell] = known;
-            }
+            changedAtKnown(removedCells);
         }
     }
 
@@ -118,9 +134,12 @@ public final class KeyOffsets {
     /** Returns an offset at or after the last change of these keys. */
     public long of(Args args, List<KeyPositions.Key> keys) {
         catchUp(changes.dataOffset());
-        long offset = unnamedKey ? anyKey : everyKey;
+        long offset = searchedKeys ? anyKey : everyKey;
         for (int i = 0; i < keys.size() && cells.length > 0; i++) {
             offset = Math.max(offset, cells[cell(args, keys.get(i).arg())]);
+        }
+        for (int cell = unnamedCells.nextSetBit(0); cell >= 0; cell = unnamedCells.nextSetBit(cell + 1)) {
+            offset = Math.max(offset, cells[cell]);
         }
         return offset;
     }

@@ -86,6 +86,11 @@ public interface SessionTransport {
     /** Called after each command of a transaction from the master or the AOF, to check its reply for an error. */
     default void checkReply(Args args) {}
 
+    /** Returns the time that the running command stores as the current one, or -1 if it replays a command whose time was not logged. */
+    default long writeTimeMillis(long nowMillis) {
+        return nowMillis;
+    }
+
     /** Called after the reply to a write that the AOF has yet to confirm. The write ends at that stream sequence number. */
     default void replyAwaitsDisk(long sequence) {}
 

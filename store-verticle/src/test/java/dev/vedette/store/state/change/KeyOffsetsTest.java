@@ -53,20 +53,38 @@ class KeyOffsetsTest {
     }
 
     @Test
-    void aCommandThatUsesAnUnnamedKeyConcernsEveryKey() {
+    void aCommandThatSearchesKeysConcernsEveryKey() {
         long named = write("a");
         offsets.beforeCommand();
-        offsets.usedUnnamedKey();
+        offsets.searchedKeys();
         assertEquals(named, boundOf("b"), "a read");
 
         long before = offsets.beforeCommand();
-        offsets.usedUnnamedKey();
+        offsets.searchedKeys();
         Args args = Args.of("TS.ADD", "a", "1", "1");
         changes.add(0, args);
         changes.endUnit(false);
         offsets.attribute(before, args, FIRST);
         offsets.beforeCommand();
         assertEquals(changes.offset(), boundOf("b"), "a write");
+    }
+
+    @Test
+    void anUnnamedKeyCountsLikeANamedOne() {
+        byte[] unnamed = {'u'};
+        long before = offsets.beforeCommand();
+        offsets.usedUnnamedKey(unnamed);
+        Args args = Args.of("TS.ADD", "a", "1", "1");
+        changes.add(0, args);
+        changes.endUnit(false);
+        offsets.attribute(before, args, FIRST);
+        long end = changes.offset();
+        write("later");
+        assertEquals(List.of(end, end, 100L), List.of(boundOf("a"), boundOf("u"), boundOf("b")));
+
+        offsets.beforeCommand();
+        offsets.usedUnnamedKey(unnamed);
+        assertEquals(end, boundOf("b"), "a read");
     }
 
     @Test
