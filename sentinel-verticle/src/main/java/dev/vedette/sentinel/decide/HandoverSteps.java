@@ -148,6 +148,9 @@ final class HandoverSteps {
             }
             t.act(new Effect.Handover(
                     master.linkTo(server.address()), info.replicas().get(listed), catchUpMs(master), !info.vedette()));
+        } else if (chosen.node().isHandingOver()) {
+            // If that is aborted, the server reports role:master without having this master's writes.
+            return refused(t, master, chosen.address() + " is still in a FAILOVER of its own");
         }
         Master asked = master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
                 .with(master.failover().handingOver(Handover.ASKED).ordered(t.now()));

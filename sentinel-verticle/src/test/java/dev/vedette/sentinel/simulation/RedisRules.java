@@ -156,12 +156,12 @@ final class RedisRules {
     /** Redis also promotes a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role. */
     private void notePromotionOfAMaster(Master master) {
         Address promoted = master.failover().promoted();
-        boolean masterIsDown = master.down().down()
-                || (master.failover().forced() && master.node().health().down());
-        if (promoted != null
-                && node(promoted).master == null
-                && master.node().role() == Info.Role.MASTER
-                && masterIsDown) {
+        SimNode old = node(master.node().address());
+        boolean seenDown = master.node().role() == Info.Role.MASTER
+                && (master.down().down()
+                        || (master.failover().forced() && master.node().health().down()));
+        boolean gone = old.master == null && !(old.up && sentinel.world.reachBothWays(sentinel.host, old.host));
+        if (promoted != null && node(promoted).master == null && (seenDown || gone)) {
             sentinel.world.writes.promoted(node(promoted), new BitSet());
         }
     }

@@ -73,7 +73,10 @@ class SimulationTest {
         "574048240, a forced failover selects a server that an aborted one has promoted",
         "574056145, a forced failover selects such a server before its INFO shows that",
         "574087624, only a replica that was paused has not failed to save",
-        "574090474, both servers of a handover crash without a disk"
+        "574090474, both servers of a handover crash without a disk",
+        "574097845, a former master restarts empty behind a partition",
+        "574101501, a forced failover follows a crash before the master is seen as down",
+        "574127145, the selected replica aborts its own stuck handover"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);
