@@ -59,7 +59,7 @@ probe() {
       remedy="$1. $tools"
       "$1" --version ;;
     celery)
-      remedy="Celery 5.6. Install micromamba, and run scripts/install-test-tools.sh celery."
+      remedy="Celery 5.4. Install micromamba, and run scripts/install-test-tools.sh celery."
       celery-python -c 'import celery, redis' ;;
     gradle)
       remedy="Gradle 9.1 or later. Install it, or put micromamba on PATH."

@@ -30,14 +30,12 @@ def produce() -> None:
     worker = subprocess.Popen([sys.executable, *sys.argv], env={**os.environ, "JOBS_WORKER": "yes"})
     try:
         number = 0
-        connection = app.connection_for_write()
         while worker.poll() is None and not os.path.exists(STOP_FILE):
             try:
-                job.apply_async((number,), connection=connection)
+                job.delay(number)
                 report(f"added {number}")
             except job.OperationalError:
-                # Celery retries for only 0.4 s. A pooled producer would then keep a closed channel, and raise AttributeError.
-                connection = app.connection_for_write()
+                pass  # Celery retries for only 0.4 s, and then leaves the decision to the caller.
             number += 1
             time.sleep(0.05)
         report("stopped")
