@@ -1,8 +1,11 @@
 package dev.vedette.sentinel.act;
 
+import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Decision;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.FailedSaveFilter;
+import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.State;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,6 +53,9 @@ public final class EffectQueue {
 
     /** Queues a decision's effects. They run immediately unless an earlier save is pending. */
     public void perform(Decision decision) {
+        if (saving) {
+            tasks.removeIf(task -> task.effect instanceof Effect.SlaveOf order && isOutdated(order, decision.state()));
+        }
         List<Effect> effects = decision.effects();
         if (effects.isEmpty()) {
             return;
@@ -68,6 +74,17 @@ public final class EffectQueue {
         if (saving) {
             performProbes(batch);
         }
+    }
+
+    /** While a command waits for the disk, another sentinel may promote the server that it would demote, or a rival of the one it would promote. */
+    private static boolean isOutdated(Effect.SlaveOf order, State state) {
+        Master master = state.masters().get(order.link().master());
+        if (master == null) {
+            return true;
+        }
+        Address intended = order.master() == null ? order.link().address() : order.master();
+        return !intended.equals(master.currentAddress())
+                && !intended.equals(master.failover().promoted());
     }
 
     /** Takes the batch's probes out of the queue. An INFO after a command stays there, because it checks that command's result. */

@@ -76,7 +76,8 @@ class SimulationTest {
         "574090474, both servers of a handover crash without a disk",
         "574097845, a former master restarts empty behind a partition",
         "574101501, a forced failover follows a crash before the master is seen as down",
-        "574127145, the selected replica aborts its own stuck handover"
+        "574127145, the selected replica aborts its own stuck handover",
+        "725035456, a stalled disk delays SLAVEOF until its server has become the master"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);
