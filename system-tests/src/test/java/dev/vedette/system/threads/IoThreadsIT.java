@@ -11,6 +11,7 @@ import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,11 +131,16 @@ class IoThreadsIT {
                 admin.text("APPEND", "pinned", value);
             }
             TestClient reading = connect();
-            TestClient leaving = connect();
+            Socket small = new Socket(node.host(), node.port());
+            small.setReceiveBufferSize(64 << 10); // The kernel could otherwise grow it to the size of the value.
+            TestClient leaving = new TestClient(small);
+            clients.add(leaving);
+            leaving.text("PING");
             for (TestClient slow : List.of(reading, leaving)) {
                 String id = slow.text("CLIENT", "ID");
                 slow.send("GET", "pinned");
-                Eventually.match("the reply waits", () -> unsentBytes(id), unsent -> unsent > 0);
+                // An I/O thread may not have reported yet that it has sent the previous reply.
+                Eventually.match("the reply waits", () -> unsentBytes(id), unsent -> unsent > MEGABYTE.length());
             }
             admin.text("SETRANGE", "pinned", Integer.toString(value.length() * (pieces - 1)), "changed");
             admin.text("DEL", "pinned");
