@@ -72,7 +72,8 @@ final class Discovery {
     private static Master ofReplica(StepContext t, Master before, Replica known, Info info) {
         Master master = before;
         MonitoredServer server = known.node();
-        if (rebooted(server, info)) {
+        boolean rebooted = rebooted(server, info);
+        if (rebooted) {
             t.note("+reboot", master, known);
         }
         server = server.informed(info, t.now());
@@ -86,7 +87,7 @@ final class Discovery {
         if (roleChanged) {
             reportRole(t, master, t.name(master, replica), info.role() == Role.REPLICA, info.role());
         }
-        if (rebooted(known.node(), info)) {
+        if (rebooted) {
             master = FailoverSteps.replicaRestarted(t, master, replica);
             replica = Objects.requireNonNull(master.replicas().get(replica.address()));
         }
