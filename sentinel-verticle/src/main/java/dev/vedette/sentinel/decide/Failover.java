@@ -130,7 +130,7 @@ public record Failover(
         });
     }
 
-    Failover promoting(Address chosen) {
+    Failover promoting(@Nullable Address chosen) {
         return with(d -> d.promoted = chosen);
     }
 

@@ -204,7 +204,18 @@ final class HandoverSteps {
         }
         String fallback = master.quorum() == null ? "SLAVEOF NO ONE" : "a promotion without it";
         t.log("The master refused FAILOVER, falling back to " + fallback + ": " + reason);
-        return master.with(master.failover().handingOver(Handover.REFUSED).to(State.SEND_SLAVEOF_NOONE, t.now()));
+        Failover direct = master.failover().handingOver(Handover.REFUSED);
+        if (master.quorum() == null && !isBestWithoutHandover(t, master.with(direct))) {
+            Master selecting = FailoverSteps.startSelection(t, master.with(direct));
+            return selecting.with(selecting.failover().promoting(null));
+        }
+        return master.with(direct.to(State.SEND_SLAVEOF_NOONE, t.now()));
+    }
+
+    /** A handover prefers a linked replica, because it gets the writes that it lacks. A direct promotion does not supply them. */
+    private static boolean isBestWithoutHandover(StepContext t, Master master) {
+        Replica best = Selection.best(t, master.with(master.failover().promoting(null)));
+        return best == null || best.address().equals(master.failover().promoted());
     }
 
     static Master abort(StepContext t, Master master) {

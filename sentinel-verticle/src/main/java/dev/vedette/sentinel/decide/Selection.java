@@ -109,6 +109,7 @@ final class Selection {
     private static boolean isBetter(Master master, Replica a, Replica b) {
         boolean planned = master.failover().forced()
                 && FailoverSteps.isAvailable(master)
+                && master.failover().handover() != Failover.Handover.REFUSED
                 && master.failover().promoted() == null;
         if (planned && ReplicaHistory.isLinked(a) != ReplicaHistory.isLinked(b)) {
             return ReplicaHistory.isLinked(a); // The master can hand over only to a connected replica.

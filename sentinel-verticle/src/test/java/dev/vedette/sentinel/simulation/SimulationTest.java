@@ -77,7 +77,9 @@ class SimulationTest {
         "574097845, a former master restarts empty behind a partition",
         "574101501, a forced failover follows a crash before the master is seen as down",
         "574127145, the selected replica aborts its own stuck handover",
-        "725035456, a stalled disk delays SLAVEOF until its server has become the master"
+        "725035456, a stalled disk delays SLAVEOF until its server has become the master",
+        "541475574, a master refuses FAILOVER after a linked replica was preferred to one with more writes",
+        "541468301, the successor of an unannounced handover restarts empty and takes writes"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);

@@ -47,9 +47,21 @@ final class WriteLedger {
     }
 
     void restarted(SimNode master) {
-        if (master.world.sentinels.stream().anyMatch(sentinel -> sentinel.redisRules.mayName(master))) {
+        // After a handover that the sentinels have not adopted yet, they name a replica of the master.
+        boolean leads = isNamed(master)
+                || master.world.nodes.stream()
+                        .anyMatch(node -> master.address.equals(node.master) && isNamedByAll(node));
+        if (leads) {
             owedBy(master).and(master.writes);
         }
+    }
+
+    private static boolean isNamed(SimNode node) {
+        return node.world.sentinels.stream().anyMatch(sentinel -> sentinel.redisRules.mayName(node));
+    }
+
+    private static boolean isNamedByAll(SimNode node) {
+        return node.world.sentinels.stream().allMatch(sentinel -> sentinel.redisRules.mayName(node));
     }
 
     void checkKeptBy(SimNode master) {
