@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,18 +65,25 @@ record Side(List<Node> masters, Node entry) {
 
     /** Waits until every master has loaded its data and serves its slots. */
     void awaitServing() {
-        for (Node master : masters) {
-            master.awaitServing();
-            if ("1".equals(TestClient.info(master.port(), "cluster").get("cluster_enabled"))) {
-                Eventually.match(
-                        master + " serves its slots",
-                        () -> TestClient.text(master.port(), "CLUSTER", "INFO"),
-                        info -> info.contains("cluster_state:ok"));
-            }
+        masters.forEach(Node::awaitServing);
+        if ("1".equals(TestClient.info(port(), "cluster").get("cluster_enabled"))) {
+            // A master with an older epoch may still learn of another's outage.
+            Eventually.match(
+                    "the masters serve their slots in one epoch",
+                    this::clusterStates,
+                    states -> states.size() == 2 && states.contains("cluster_state:ok"));
         }
         if (hasReplicaAsEntry()) {
             entry.awaitSynced(masters.getFirst());
         }
+    }
+
+    private Set<String> clusterStates() {
+        return masters.stream()
+                .flatMap(master ->
+                        TestClient.text(master.port(), "CLUSTER", "INFO").lines())
+                .filter(line -> line.startsWith("cluster_state:") || line.startsWith("cluster_current_epoch:"))
+                .collect(Collectors.toSet());
     }
 
     boolean hasReplicaAsEntry() {
