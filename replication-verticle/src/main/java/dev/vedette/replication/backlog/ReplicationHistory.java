@@ -184,12 +184,12 @@ public final class ReplicationHistory {
         return sharedOffset;
     }
 
-    /** Records the last offset that this node's AOF has fsynced; -1 if the AOF is off. */
+    /** Records the last offset that this node's AOF has fsynced; -1 if the AOF is off or never fsynced. */
     public void savedUpTo(long upTo) {
         savedOffset = upTo;
     }
 
-    /** Returns the last offset that this node's AOF has fsynced, or -1 if the AOF is off. */
+    /** Returns the last offset that this node's AOF has fsynced, or -1 if the AOF is off or never fsynced. */
     public long savedOffset() {
         return savedOffset;
     }

@@ -496,7 +496,7 @@ final class MasterLink implements FullSync.Link {
         }
     }
 
-    /** Sends REPLCONF ACK with the applied offset and, if the AOF is on, the fsynced offset. */
+    /** Sends REPLCONF ACK with the applied offset and, if there is one, the fsynced offset. */
     void acknowledge() {
         if (state == LinkState.CONNECTED && !bareSync) {
             String offset = Long.toString(node.history().acknowledgeableOffset());

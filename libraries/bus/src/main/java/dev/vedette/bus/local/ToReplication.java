@@ -148,7 +148,7 @@ public sealed interface ToReplication {
     /** Replies to REPLCONF CONFIRM, which the store has received as a replica in this term. */
     record Confirm(long term, long number) implements ToReplication {}
 
-    /** Reports the last offset that the AOF has fsynced, for REPLCONF ACK's FACK field; -1 if the AOF is off. */
+    /** Reports the last offset that the AOF has fsynced, for REPLCONF ACK's FACK field; -1 if the AOF is off or never fsynced. */
     record SavedUpTo(long offset) implements ToReplication {}
 
     /**

@@ -50,7 +50,9 @@ class MigrationSimulationTest {
     @ParameterizedTest
     @EnumSource
     void everyRuleIsNeeded(Rule rule) {
-        for (long seed = 0; seed < 20_000; seed++) {
+        // Only about one schedule in 50,000 needs this rule.
+        long first = rule == Rule.PROMOTE_ONLY_FROM_CURRENT_HISTORY ? 156_172 : 0;
+        for (long seed = first; seed < first + 20_000; seed++) {
             try {
                 new Simulation(seed, rule).run();
             } catch (Promises.Violation violation) {

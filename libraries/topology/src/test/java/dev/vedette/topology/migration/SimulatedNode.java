@@ -34,7 +34,7 @@ final class SimulatedNode {
 
     private final Simulation world;
     private final Map<String, SimulatedMigration.Export> exports = new LinkedHashMap<>();
-    /** The offsets that the connected replicas have acknowledged. */
+    /** The offsets that the connected replicas have reported as fsynced. */
     private final Map<SimulatedNode, Long> replicas = new LinkedHashMap<>();
 
     private final List<HeldReply> held = new ArrayList<>();
@@ -198,7 +198,7 @@ final class SimulatedNode {
         linked = true;
         wiped = false;
         if (world.passes(this, master)) {
-            master.replicas.put(this, data.offset);
+            master.replicas.put(this, aofOffset);
             master.handle(new QuorumEvent.Acked(state.self().copy(), epoch, data.offset));
         }
     }

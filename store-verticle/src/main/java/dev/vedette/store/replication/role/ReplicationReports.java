@@ -160,7 +160,7 @@ public final class ReplicationReports {
 
     /** Called when the AOF has fsynced more of the stream, or has been turned off. */
     public void saved() {
-        long upTo = dataset.appendOnly.progress.syncedOffset();
+        long upTo = dataset.appendOnly.progress.reportedOffset();
         if (!dataset.replication.isReplica()) {
             toldSaved = Long.MIN_VALUE;
         } else if (upTo != toldSaved) {

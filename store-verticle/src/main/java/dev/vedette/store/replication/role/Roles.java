@@ -168,7 +168,7 @@ public final class Roles {
         if (dataset.changes.hasLocalWrites()) {
             abandonHistory(); // this data is not a copy of the master's
         }
-        outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.syncedOffset()));
+        outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.reportedOffset()));
         outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true, mayLoseWrites));
     }
 

@@ -27,7 +27,7 @@ final class ImportDurability {
 
     /** Returns whether the replicas can take more data. */
     boolean hasCapacity() {
-        long lag = dataset.changes.offset() - replicatedOffset();
+        long lag = dataset.changes.offset() - replicatedOffset(false);
         if (lag > REPLICA_LAG_BYTES_MAX / 2) {
             dataset.ackRequests.ask();
         }
@@ -35,7 +35,7 @@ final class ImportDurability {
     }
 
     /**
-     * Returns whether everything imported before the first call is on all connected replicas and on disk. The source is
+     * Returns whether everything imported before the first call is on the disks of this server and of its connected replicas. The source is
      * about to delete keys that it may have saved long ago, so a target that relies on RDB files saves one now.
      *
      * @throws IOException if the data cannot be stored
@@ -48,12 +48,12 @@ final class ImportDurability {
         boolean syncing = dataset.replication.replicas().values().stream()
                 .anyMatch(replica -> replica.status() != ReplicaStatus.ONLINE);
         boolean onDisk = dataset.appendOnly.isEnabled() ? isFsynced() : isSaved();
-        return onDisk && !syncing && replicatedOffset() >= bulkOffset;
+        return onDisk && !syncing && replicatedOffset(true) >= bulkOffset;
     }
 
     private boolean isFsynced() throws IOException {
         requireWritableAof();
-        return host.instance().config.getString("appendfsync").equals("no")
+        return hasFsyncPolicy("no")
                 ? dataset.appendOnly.progress.isOn()
                 : dataset.appendOnly.progress.syncedOffset() >= bulkOffset;
     }
@@ -75,7 +75,7 @@ final class ImportDurability {
 
     /**
      * Returns the offset that all online replicas have acknowledged, or -1 while the AOF lacks a change that it would need
-     * before a client's write is acknowledged.
+     * before a client's write is acknowledged. If that is an fsync, the replicas need one too.
      *
      * @param sequence the change stream's sequence number after the last imported change
      * @throws IOException if the AOF cannot be written
@@ -84,7 +84,13 @@ final class ImportDurability {
         requireWritableAof();
         ReplyGate.Position position =
                 new ReplyGate.Position(dataset.gate.epoch(), dataset.changes.offset(), sequence, sequence);
-        return dataset.appendOnly.check(position) == ReplyGate.Verdict.PASS ? replicatedOffset() : -1;
+        return dataset.appendOnly.check(position) == ReplyGate.Verdict.PASS
+                ? replicatedOffset(hasFsyncPolicy("always"))
+                : -1;
+    }
+
+    private boolean hasFsyncPolicy(String policy) {
+        return host.instance().config.getString("appendfsync").equals(policy);
     }
 
     private void requireWritableAof() throws IOException {
@@ -93,11 +99,15 @@ final class ImportDurability {
         }
     }
 
-    private long replicatedOffset() {
+    /** @param fsynced whether to count only what a replica has fsynced, if it reports that */
+    private long replicatedOffset(boolean fsynced) {
         long offset = dataset.changes.offset();
         for (ReplicaProgress replica : dataset.replication.replicas().values()) {
             if (replica.status() == ReplicaStatus.ONLINE) {
                 offset = Math.min(offset, replica.ackOffset());
+                if (fsynced && replica.savedOffset() >= 0) {
+                    offset = Math.min(offset, replica.savedOffset());
+                }
             }
         }
         return offset;

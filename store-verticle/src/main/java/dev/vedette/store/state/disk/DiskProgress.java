@@ -88,6 +88,11 @@ public final class DiskProgress {
         return on ? synced.offset() : -1;
     }
 
+    /** Returns the fsynced offset that a replica reports, or -1 if its master must not wait for one. */
+    public long reportedOffset() {
+        return policy == Policy.NO ? -1 : syncedOffset();
+    }
+
     public void setPolicy(Policy newPolicy) {
         policy = newPolicy;
         notifyListeners();

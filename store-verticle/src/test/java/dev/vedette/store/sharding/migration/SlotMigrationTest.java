@@ -358,12 +358,46 @@ class SlotMigrationTest {
                 offset, Objects.requireNonNull(shards.map.shardOf(id(target))).minOffset());
     }
 
+    @Test
+    void theSourceKeepsServingUntilTheTargetsReplicasHaveFsyncedTheCopy() {
+        write("SET k 1");
+        shards.beginUntil("SETTLE", "catching-up");
+        acknowledge(Long.MAX_VALUE, 0);
+        shards.delivers = request -> true;
+        for (int i = 0; i < 1000; i++) {
+            shards.turn();
+        }
+        assertEquals("catching-up", shards.task(source).get("state"));
+        acknowledge(Long.MAX_VALUE, target.store.dataset.changes.offset());
+        shards.complete();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"always, holding", "everysec, success"})
+    void theLastChangesNeedAnFsyncOnReplicasIfAClientsWriteNeedsOne(String policy, String state) throws IOException {
+        start(policy, "appendfsync " + policy);
+        write("SET k 1");
+        shards.beginUntil("FINISH", "holding");
+        acknowledge(Long.MAX_VALUE, target.store.dataset.changes.offset() - 1);
+        shards.delivers = request -> true;
+        for (int i = 0; i < 1000; i++) {
+            shards.turn();
+        }
+        shards.awaitState(source, state);
+        acknowledge(Long.MAX_VALUE, Long.MAX_VALUE);
+        shards.complete();
+    }
+
     private void acknowledge(long offset) {
+        acknowledge(offset, -1);
+    }
+
+    private void acknowledge(long offset, long fsynced) {
         target.store
                 .dataset
                 .replication
                 .replicas()
-                .put(1L, new ReplicaProgress(1, "replica", 1, ReplicaStatus.ONLINE, offset, -1, 0, 0));
+                .put(1L, new ReplicaProgress(1, "replica", 1, ReplicaStatus.ONLINE, offset, fsynced, 0, 0));
     }
 
     @Test
