@@ -287,10 +287,13 @@ class ClusterToolIT {
                     .in(directory)
                     .start()) {
                 tool.awaitOutput("In sync");
+                // The tool repairs a key, but not a library.
                 cluster.call(first, "SET", "key:1", "changed");
+                assertEquals("OK", cluster.text(first, "FUNCTION", "FLUSH"));
                 tool.signal("TERM");
-                assertEquals(1, tool.awaitExit(), tool.err());
+                assertEquals(1, tool.awaitExit(), tool.out() + tool.err());
             }
+            assertEquals("1", cluster.text(first, "GET", "key:1"));
             assertEquals("OK", cluster.text(nodes.getFirst(), "SET", "b", "the fence is undone"));
         }
     }
