@@ -146,6 +146,15 @@ final class LostData {
     private static boolean holds(StepContext t, Master master, MasterRestart restart, Replica replica) {
         DatasetSummary its = replica.node().contents();
         DatasetSummary before = restart.before();
+        if (replica.node().role() == Role.MASTER) {
+            // Another sentinel has promoted it. Until that news arrives, it must not be made to follow the empty
+            // master.
+            return hasReported(restart, replica.node())
+                    && its.keys() > 0
+                    && before.keys() != 0
+                    && its.replid2().equals(before.replid())
+                    && its.sharedOffset() > master.node().contents().sharedWith(before.replid());
+        }
         return hasReported(restart, replica)
                 && its.keys() > 0
                 && its.isOfHistory(before)
@@ -173,9 +182,11 @@ final class LostData {
 
     /** Returns true if the replica is up and has reported its key count since the restart. */
     private static boolean hasReported(MasterRestart restart, Replica replica) {
-        MonitoredServer server = replica.node();
+        return replica.node().role() == Role.REPLICA && hasReported(restart, replica.node());
+    }
+
+    private static boolean hasReported(MasterRestart restart, MonitoredServer server) {
         return !server.health().down()
-                && server.role() == Role.REPLICA
                 && server.infoMs() >= restart.sinceMs()
                 && server.contents().keys() != DatasetSummary.KEYS_UNKNOWN;
     }

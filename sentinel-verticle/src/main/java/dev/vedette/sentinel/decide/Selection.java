@@ -54,7 +54,10 @@ final class Selection {
         Replica only = null;
         for (Replica replica : master.replicas()) {
             if (replica.node().role() == Info.Role.MASTER) {
-                if (only != null || !eligible(t, master, replica)) {
+                // The FAILOVER may have been aborted before this server became a master.
+                boolean stale = server.isHandingOver()
+                        && server.infoMs() <= replica.node().roleSinceMs();
+                if (only != null || stale || !eligible(t, master, replica)) {
                     return null;
                 }
                 only = replica;

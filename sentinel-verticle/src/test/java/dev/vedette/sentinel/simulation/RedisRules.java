@@ -78,6 +78,13 @@ final class RedisRules {
                 && candidates(node.group).allMatch(node.address::equals);
     }
 
+    boolean isPromoting(SimNode node) {
+        Master master = sentinel.state.masters().get(node.group);
+        return master != null
+                && master.failover().state() == Failover.State.WAIT_PROMOTION
+                && node.address.equals(master.failover().promoted());
+    }
+
     boolean mayName(SimNode node) {
         return candidates(node.group).anyMatch(node.address::equals);
     }
@@ -157,7 +164,7 @@ final class RedisRules {
     private void notePromotionOfAMaster(Master master) {
         Address promoted = master.failover().promoted();
         SimNode old = node(master.node().address());
-        boolean seenDown = master.node().role() == Info.Role.MASTER
+        boolean seenDown = (master.node().role() == Info.Role.MASTER || old.master == null)
                 && (master.down().down()
                         || (master.failover().forced() && master.node().health().down()));
         boolean gone = old.master == null && !(old.up && sentinel.world.reachBothWays(sentinel.host, old.host));

@@ -89,6 +89,13 @@ final class SimHandover implements Handover.Clients, Handover.Successor {
     @Override
     public void aborted(String reason) {
         node.world.say(node.name(), "aborts FAILOVER: " + reason);
+        boolean wasReplica = node.master != null;
         node.follow(null);
+        for (SimSentinel sentinel : node.world.sentinels) {
+            // The selected replica becomes a master by the abort, and not by the SLAVEOF NO ONE that it has refused.
+            if (wasReplica && sentinel.redisRules.isPromoting(node)) {
+                node.world.writes.promoted(node, sentinel.redisRules.keptByPromotionOf(node));
+            }
+        }
     }
 }

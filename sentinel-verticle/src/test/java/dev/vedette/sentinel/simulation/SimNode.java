@@ -372,9 +372,9 @@ final class SimNode {
         return null;
     }
 
-    /** Such a node has the role of a replica for a moment, but a deposed master does not become the group's master by that. */
-    boolean handsOverToOtherThan(SimNode other) {
-        return handover.isRunning() && !other.address.equals(master);
+    /** Returns true if it is a master, or becomes one again if its FAILOVER is aborted. */
+    boolean mayTakeWrites() {
+        return master == null || handover.isRunning();
     }
 
     void abortHandover() {

@@ -8,7 +8,6 @@ import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.LinkId.Channel;
-import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
@@ -337,7 +336,7 @@ final class SimSentinel {
                     reply(e.link(), m -> new Event.WritesPaused(m, e.link(), offset));
                 });
             case Effect.Unpause e -> atNode(e.link(), node -> node.pauseWrites(0));
-            case Effect.AbortHandover e -> abortHandover(e);
+            case Effect.AbortHandover e -> atNode(e.link(), SimNode::abortHandover);
             case Effect.Handover e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->
@@ -513,20 +512,6 @@ final class SimSentinel {
         atNode(e.link(), node -> {
             if (!Objects.requireNonNull(connection).reset || Objects.equals(e.master(), node.master)) {
                 node.slaveOf(e.master(), this);
-            }
-        });
-    }
-
-    /** The selected replica becomes a master by the abort, and not by the SLAVEOF NO ONE that follows it. */
-    private void abortHandover(Effect.AbortHandover e) {
-        Master master = state.masters().get(e.link().master());
-        boolean promotes =
-                master != null && e.link().address().equals(master.failover().promoted());
-        atNode(e.link(), node -> {
-            boolean wasReplica = node.master != null;
-            node.abortHandover();
-            if (promotes && wasReplica && node.master == null) {
-                world.writes.promoted(node, redisRules.keptByPromotionOf(node));
             }
         });
     }

@@ -79,7 +79,12 @@ class SimulationTest {
         "574127145, the selected replica aborts its own stuck handover",
         "725035456, a stalled disk delays SLAVEOF until its server has become the master",
         "541475574, a master refuses FAILOVER after a linked replica was preferred to one with more writes",
-        "541468301, the successor of an unannounced handover restarts empty and takes writes"
+        "541468301, the successor of an unannounced handover restarts empty and takes writes",
+        "73461059, a sentinel misses the promotion that replaces a master which has restarted empty",
+        "700013446, the selected replica's stuck handover ends by itself",
+        "700023108, a stuck handover ends after its target was promoted by a leader that crashed",
+        "800038978, the target of a stuck handover restarts as a master while that handover is aborted",
+        "800097828, a master restarts as a master before its handover is adopted"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);

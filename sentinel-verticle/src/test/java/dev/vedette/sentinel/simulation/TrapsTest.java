@@ -498,6 +498,20 @@ class TrapsTest {
     }
 
     @Test
+    void aPromotedReplicaIsNotMadeToFollowTheMasterThatCameBackEmpty() {
+        Cluster cluster = Cluster.of(3, 2, 1, 5000).start();
+        long data = cluster.node(6379).data;
+        cluster.node(6381).crash();
+        cluster.node(6379).crash();
+        cluster.node(6380).follow(null);
+        cluster.run(100).node(6379).restart(true);
+        cluster.run(30_000);
+        assertEquals(6380, cluster.master(1).node().address().port());
+        assertEquals(data, cluster.node(6379).data);
+        assertEquals(data, cluster.node(6380).data);
+    }
+
+    @Test
     void aMasterThatComesBackEmptyWithinDownAfterDoesNotWipeTheFamily() {
         for (long awayMs : List.of(10L, 50L, 400L, 3000L)) {
             Cluster cluster = holdingData();

@@ -27,7 +27,7 @@ final class WriteLedger {
         master.writes.set(++count);
         boolean contested = master.world.nodes.stream()
                 .filter(node -> node != master && node.group.equals(master.group))
-                .anyMatch(node -> node.master == null || node.handsOverToOtherThan(master));
+                .anyMatch(SimNode::mayTakeWrites);
         owedBy(master)
                 .set(
                         count,
