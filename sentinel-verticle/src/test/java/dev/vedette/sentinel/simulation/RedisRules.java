@@ -168,7 +168,8 @@ final class RedisRules {
                 && (master.down().down()
                         || (master.failover().forced() && master.node().health().down()));
         boolean gone = old.master == null && !(old.up && sentinel.world.reachBothWays(sentinel.host, old.host));
-        if (promoted != null && node(promoted).master == null && (seenDown || gone)) {
+        boolean refused = master.failover().handover() == Failover.Handover.REFUSED;
+        if (promoted != null && node(promoted).master == null && (seenDown || gone || refused)) {
             sentinel.world.writes.promoted(node(promoted), new BitSet());
         }
     }

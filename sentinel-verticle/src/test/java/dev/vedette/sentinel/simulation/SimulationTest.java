@@ -84,7 +84,8 @@ class SimulationTest {
         "700013446, the selected replica's stuck handover ends by itself",
         "700023108, a stuck handover ends after its target was promoted by a leader that crashed",
         "800038978, the target of a stuck handover restarts as a master while that handover is aborted",
-        "800097828, a master restarts as a master before its handover is adopted"
+        "800097828, a master restarts as a master before its handover is adopted",
+        "1000024345, a master refuses FAILOVER after a concurrent forced failover has promoted a replica"
     })
     void aRareLifeKeepsTheInvariants(long seed, String schedule) {
         assertDoesNotThrow(() -> new Chaos(seed, false).run(), schedule);
