@@ -4,7 +4,6 @@ import static dev.vedette.testkit.Environment.CURRENT;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,8 +17,11 @@ public final class Roughness {
 
     private static final int IDLE_CONNECTIONS = 2000;
 
-    /** Open until this JVM exits. */
-    private static final Queue<Socket> IDLE = new ConcurrentLinkedQueue<>();
+    private static final String HOLD_CONNECTIONS =
+            "for ((i = 0; i < $3; i++)); do exec {fd}<> /dev/tcp/$1/$2 || exit; done; echo; read -r";
+
+    /** Each has one member's idle connections, and ends with this JVM. One process could exceed its limit of open files. */
+    private static final Queue<Process> IDLE = new ConcurrentLinkedQueue<>();
 
     private static int lastAddress = 10;
 
@@ -92,10 +94,27 @@ public final class Roughness {
         if (CURRENT == Environment.SLOW_FSYNC) {
             Files.writeString(Environment.file("slow"), "");
         }
-        for (int i = 0; CURRENT == Environment.IDLE_CONNECTIONS && i < IDLE_CONNECTIONS; i++) {
+        if (CURRENT == Environment.IDLE_CONNECTIONS) {
             for (InetSocketAddress member : members) {
-                IDLE.add(new Socket(member.getAddress(), member.getPort()));
+                openIdleConnections(member);
             }
+        }
+    }
+
+    private static void openIdleConnections(InetSocketAddress member) throws IOException {
+        Process holder = new ProcessBuilder(
+                        "bash",
+                        "-c",
+                        HOLD_CONNECTIONS,
+                        "bash",
+                        member.getAddress().getHostAddress(),
+                        Integer.toString(member.getPort()),
+                        Integer.toString(IDLE_CONNECTIONS))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        IDLE.add(holder);
+        if (holder.getInputStream().read() < 0) {
+            throw new IOException("cannot open the idle connections to " + member);
         }
     }
 }
