@@ -147,8 +147,7 @@ final class LostData {
         DatasetSummary its = replica.node().contents();
         DatasetSummary before = restart.before();
         if (replica.node().role() == Role.MASTER) {
-            // Another sentinel has promoted it. Until that news arrives, it must not be made to follow the empty
-            // master.
+            // If another sentinel has promoted it, this one must not make it follow the empty master.
             return hasReported(restart, replica.node())
                     && its.keys() > 0
                     && before.keys() != 0

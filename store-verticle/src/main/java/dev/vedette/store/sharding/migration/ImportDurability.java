@@ -35,8 +35,8 @@ final class ImportDurability {
     }
 
     /**
-     * Returns whether everything imported before the first call is on the disks of this server and of its connected replicas. The source is
-     * about to delete keys that it may have saved long ago, so a target that relies on RDB files saves one now.
+     * Returns whether everything imported before the first call is on disk, here and on all connected replicas.
+     * The source is about to delete keys that it may have saved long ago, so a target that relies on RDB files saves one now.
      *
      * @throws IOException if the data cannot be stored
      */
@@ -99,7 +99,7 @@ final class ImportDurability {
         }
     }
 
-    /** @param fsynced whether to count only what a replica has fsynced, if it reports that */
+    /** Returns the offset that all online replicas have acknowledged. With {@code fsynced}, those that fsync must have done so. */
     private long replicatedOffset(boolean fsynced) {
         long offset = dataset.changes.offset();
         for (ReplicaProgress replica : dataset.replication.replicas().values()) {
