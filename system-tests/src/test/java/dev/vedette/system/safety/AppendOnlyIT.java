@@ -15,11 +15,13 @@ import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +78,31 @@ class AppendOnlyIT {
                     String manifest = manifest(server);
                     assertEquals(2, manifest.lines().count(), manifest);
                 }
+            }
+        }
+    }
+
+    /** Until the first base is complete, replies do not wait for the file, so even a client without a pipeline can see this. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSizeIncludesAnEarlierWriteOfTheSameBatch(boolean replica) throws Exception {
+        try (Servers servers = InProcess.servers(folder)) {
+            Node server = servers.start(Maker.VEDETTE, "appendonly yes", "replica-read-only no");
+            if (replica) {
+                Node master = servers.start(Maker.VEDETTE, "repl-ping-replica-period 3600");
+                server.follow(master);
+                server.awaitSynced(master);
+            }
+            server.awaitInfo("persistence", "aof_rewrite_scheduled", "0");
+            server.awaitInfo("persistence", "aof_rewrite_in_progress", "0");
+            try (TestClient client = server.connect()) {
+                long before = Long.parseLong(client.info("persistence", "aof_current_size"));
+                client.write("SET key value\r\nINFO persistence\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertEquals("OK", client.read().text());
+                String during = Objects.requireNonNull(client.read().text());
+                long after = Long.parseLong(client.info("persistence", "aof_current_size"));
+                assertTrue(after > before, after + " after " + before);
+                assertTrue(during.contains("aof_current_size:" + after + "\r\n"), during);
             }
         }
     }

@@ -395,7 +395,8 @@ public final class InfoReport {
     private void appendOnlySizes() {
         AppendOnlyState state = dataset.appendOnly;
         if (state.isEnabled()) {
-            field("aof_current_size", state.currentBytes());
+            // The open batch can hold writes that a client has already been told about.
+            field("aof_current_size", state.currentBytes() + dataset.changes.batchBytes());
             field("aof_base_size", state.rewrittenBytes());
             field("aof_pending_rewrite", state.rewrite.isScheduled());
             field("aof_buffer_length", state.waitingBytes());

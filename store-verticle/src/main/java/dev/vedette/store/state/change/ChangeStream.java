@@ -448,6 +448,11 @@ public final class ChangeStream {
         offset += length;
     }
 
+    /** Returns the number of bytes that the next {@link #take} passes to the AOF. */
+    public long batchBytes() {
+        return local.isEmpty() ? batch.size() : local.size();
+    }
+
     /** Passes the changes accumulated since the last call to the reader. */
     public void take(Reader reader) {
         if (isEmpty()) {

@@ -17,6 +17,10 @@ final class LocalWrites {
         return merged.size() == 0 && deferred.size() == 0;
     }
 
+    long size() {
+        return merged.size() + deferred.size();
+    }
+
     /** Returns the queue to which the caller must add a local write, given this iteration's stream bytes so far. */
     ByteQueue queueAfter(ByteQueue stream, boolean defer) {
         if (isEmpty()) {
