@@ -395,7 +395,7 @@ public final class InfoReport {
     private void appendOnlySizes() {
         AppendOnlyState state = dataset.appendOnly;
         if (state.isEnabled()) {
-            // The open batch can hold writes that a client has already been told about.
+            // The open batch can hold acknowledged writes.
             field("aof_current_size", state.currentBytes() + dataset.changes.batchBytes());
             field("aof_base_size", state.rewrittenBytes());
             field("aof_pending_rewrite", state.rewrite.isScheduled());
