@@ -238,7 +238,8 @@ class ChartRunningTest(ChartCase):
         """Shrinks to three servers and sentinels while the last server is the master, then takes the new master's volume."""
         values, last = f"mode={mode},console.enabled=false", f"vedette-{count - 1}"
         self.deploy(self.helm(f"{values},server.replicas={count},sentinel.replicas={count}"), pods=2 * count)
-        self.assertEqual("OK", self.cli(self.await_master(), "set", "kept", "yes"))
+        self.await_master()
+        wait_until("a write is acknowledged", lambda: self.cli("client", "-h", "vedette-master", "set", "kept", "yes") == "OK")
         self.assertEqual("OK", self.cli(last, "config", "set", "replica-priority", "1"))
         wait_until("a sentinel has the priority",
                    lambda: "slave-priority\n1\n" in self.cli("vedette-sentinel-0", "sentinel", "replicas", "mymaster"))
