@@ -31,7 +31,7 @@ def java(selector: str, *properties: str) -> str:
 def full_size() -> Iterator[Unit]:
     """Yields a unit for each Java package in which the short rounds omit or sample a test."""
     sources = [*ROOT.glob("*/src/test/java/**/*.java"), *ROOT.glob("*/*/src/test/java/**/*.java")]
-    for directory in sorted({file.parent for file in sources if re.search(r"@LongRound|\bRound\.", file.read_text())}):
+    for directory in sorted({file.parent for file in sources if re.search(r"@LongRound|@Sampled|\bRound\.", file.read_text())}):
         module, package = str(directory.relative_to(ROOT)).split("/src/test/java/")
         yield Unit("full/" + package.removeprefix("dev/vedette/").replace("/", "."),
                    f"{PEERS}mvn -B -ntp -T 2 -Dquick -pl {module} -am verify -Dtest='{package}/*Test'"

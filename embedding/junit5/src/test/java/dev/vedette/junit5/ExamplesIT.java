@@ -9,6 +9,7 @@ import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Round;
 import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.Sampled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,11 +67,13 @@ class ExamplesIT {
     }
 
     @Test
+    @Sampled(oneIn = 4)
     void springAiSearchesVectors() throws IOException {
         assertTotals(3, 0, build(EXAMPLES.resolve("spring-ai"), 25, "SPRING_DATA_REDIS_URL", "test"));
     }
 
     @Test
+    @Sampled(oneIn = 4)
     void langChain4jAndRedisOmSearch() throws IOException {
         assertTotals(7, 0, build(Path.of("applications/search-libraries"), 25, "SPRING_DATA_REDIS_URL", "test"));
     }
@@ -81,11 +84,13 @@ class ExamplesIT {
 
     @ParameterizedTest
     @MethodSource("springProfiles")
+    @Sampled(oneIn = 4)
     void springBootIgnoresTheApplicationsServers(String profile) throws IOException {
         assertTotals(42, 0, build(Path.of("applications/spring-settings"), 25, "DECOY_URL", profile, "test"));
     }
 
     @Test
+    @Sampled(oneIn = 4)
     void quarkusIgnoresTheApplicationsServersAndRefusesTheAnnotation() throws IOException {
         String output = build(
                 Path.of("applications/quarkus-settings"),

@@ -55,7 +55,7 @@ public enum Environment {
                         "-Dsun.net.inetaddr.ttl=0",
                         "-Dsun.net.inetaddr.negative.ttl=0"),
                 List.of("-Dvedette.environment=" + this, "-Dvedette.environment.directory=" + own),
-                List.of("-Dvedette.short=" + Round.isShort(), "-Dvedette.programs=" + Checkout.bin("")),
+                List.of("-D" + Round.SHORT_PROPERTY + "=" + Round.isShort(), "-Dvedette.programs=" + Checkout.bin("")),
                 List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         Path log = own.resolve("log");
         Path script = Checkout.file("libraries/testkit/src/test/environments/enter.sh");

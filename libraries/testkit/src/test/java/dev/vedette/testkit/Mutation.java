@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 public record Mutation(
         String invariant, long firstSeed, String name, String className, String original, String replacement) {
 
-    private static final int SAMPLE_SIZE = Boolean.getBoolean("vedette.short") ? 6 : Integer.MAX_VALUE;
+    private static final int SAMPLE_SIZE = Round.choose(6, Integer.MAX_VALUE);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     /** Reads the module's {@code mutations.txt}. */
@@ -45,7 +45,7 @@ public record Mutation(
     /** Like {@link #all}, but a short run gets a sample. */
     public static Stream<Mutation> sample() throws IOException {
         List<Mutation> all = new ArrayList<>(all());
-        Collections.shuffle(all, new Random(Long.getLong("vedette.sample", 0)));
+        Collections.shuffle(all, new Random(Long.getLong(Round.SEED_PROPERTY, 0)));
         return all.stream().limit(SAMPLE_SIZE);
     }
 

@@ -5,7 +5,10 @@ import java.util.List;
 /** Sizes a slow test for its round. {@code make test} and {@code .ci/run} are short; the default is long. */
 public final class Round {
 
-    private static final boolean SHORT = Boolean.getBoolean("vedette.short");
+    static final String SHORT_PROPERTY = "vedette.short";
+    static final String SEED_PROPERTY = "vedette.sample";
+
+    private static final boolean SHORT = Boolean.getBoolean(SHORT_PROPERTY);
 
     private Round() {}
 
@@ -20,6 +23,6 @@ public final class Round {
 
     /** Returns all cases, or in a short round the one that the property {@code vedette.sample} selects. */
     public static <T> List<T> sample(List<T> cases) {
-        return choose(List.of(cases.get(Math.floorMod(Long.getLong("vedette.sample", 0), cases.size()))), cases);
+        return choose(List.of(cases.get(Math.floorMod(Long.getLong(SEED_PROPERTY, 0), cases.size()))), cases);
     }
 }

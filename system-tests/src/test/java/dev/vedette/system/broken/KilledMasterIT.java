@@ -7,6 +7,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Round;
+import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -33,6 +34,7 @@ class KilledMasterIT {
 
     private static final int CLIENTS = 16;
     private static final int ACKNOWLEDGED = 20_000;
+    private static final int STEPS = 20;
 
     @TempDir
     Path folder;
@@ -50,6 +52,7 @@ class KilledMasterIT {
 
     @ParameterizedTest(name = "io-threads {0}")
     @MethodSource("ioThreads")
+    @Sampled(oneIn = 2)
     void takesNoAcknowledgedWriteWithIt(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node replica = killUnderLoad(servers, ioThreads, List.of(this::write));
@@ -62,6 +65,7 @@ class KilledMasterIT {
     /** An element that a blocked client has received is no longer on the replica. */
     @ParameterizedTest(name = "io-threads {0}")
     @MethodSource("ioThreads")
+    @Sampled(oneIn = 2)
     void leavesNoElementThatItHasGivenAway(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node replica = killUnderLoad(servers, ioThreads, List.of(KilledMasterIT::push, this::pop));
@@ -87,8 +91,11 @@ class KilledMasterIT {
                     return null;
                 }));
             }
-            Eventually.match(ACKNOWLEDGED + " are acknowledged", acknowledged::size, size -> size >= ACKNOWLEDGED);
-            master.signal("KILL");
+            try {
+                awaitAcknowledged();
+            } finally {
+                master.signal("KILL"); // Only this ends the clients, and closing the executor waits for them.
+            }
             threads.shutdown();
             assertTrue(threads.awaitTermination(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS), "clients hang");
         }
@@ -97,6 +104,14 @@ class KilledMasterIT {
         }
         replica.awaitInfo("replication", "master_link_status", "down");
         return replica;
+    }
+
+    /** Limits the time for each step, because a server that is starved of CPU needs minutes for all of them. */
+    private void awaitAcknowledged() {
+        for (int step = 1; step <= STEPS; step++) {
+            int wanted = ACKNOWLEDGED * step / STEPS;
+            Eventually.match(wanted + " are acknowledged", acknowledged::size, size -> size >= wanted);
+        }
     }
 
     private void write(Node master, String name) throws IOException {

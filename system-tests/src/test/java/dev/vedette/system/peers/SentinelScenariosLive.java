@@ -11,6 +11,7 @@ import dev.vedette.testkit.Environment;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Peer;
 import dev.vedette.testkit.Round;
+import dev.vedette.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +51,7 @@ class SentinelScenariosLive {
     @ParameterizedTest
     @MethodSource("seeds")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Sampled(oneIn = 3)
     void neverWorseThanRedis(long seed, @TempDir Path directory) throws Exception {
         List<Environment> environments = List.of(Environment.values());
         environments

@@ -10,6 +10,7 @@ import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Round;
 import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -64,6 +65,7 @@ class SearchOnSmallMachineIT {
     }
 
     @Test
+    @Sampled(oneIn = 2)
     void staysWithinItsMemoryEvictsNothingAndAgreesWithAScan(@TempDir Path directory) throws IOException {
         System.out.println("SearchOnSmallMachineIT: -Dvedette.sim.seed=" + SEED);
         try (RunningProgram server = start(directory, "100mb")) {
@@ -80,6 +82,7 @@ class SearchOnSmallMachineIT {
 
     /** The manual's sizing rule allows 145 MB here. Beyond that, writes may be rejected, but the process must still fit. */
     @Test
+    @Sampled(oneIn = 2)
     void aVectorCacheThatKeepsEvictingStaysWithinItsMemory(@TempDir Path directory) throws IOException {
         try (RunningProgram server = start(directory, "145mb")) {
             server.awaitPong(port);

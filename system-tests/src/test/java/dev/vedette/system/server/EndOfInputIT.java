@@ -11,6 +11,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,6 +49,7 @@ class EndOfInputIT {
         "nio, 1, jdk",
         "nio, 2, jdk"
     })
+    @Sampled(oneIn = 3)
     void everyCommandBeforeTheEndRuns(String transport, int ioThreads, String tlsLibrary) throws Exception {
         Certificates certificates = Certificates.in(directory.resolve("tls")).issue("node");
         int tlsPort = Ports.reserve();

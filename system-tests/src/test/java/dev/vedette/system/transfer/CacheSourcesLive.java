@@ -8,6 +8,7 @@ import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
+import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class CacheSourcesLive extends ImportFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis7", "redis8", "valkey", "vedette"})
+    @Sampled(oneIn = 2)
     void aCacheKeepsItsKeys(String kind) throws Exception {
         Deployment deployment = switch (kind) {
             case "redis8" -> sources.withPeer(Peer.REDIS8);

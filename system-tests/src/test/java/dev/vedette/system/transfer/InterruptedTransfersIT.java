@@ -8,6 +8,7 @@ import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Round;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +41,11 @@ class InterruptedTransfersIT {
     private static final long SEED = Long.getLong("vedette.transfer.seed", 1);
     private static final String CASES = System.getProperty("vedette.transfer.cases", "");
 
+    /** A short round runs every third route, so that it has a restore and a live transfer. */
+    private static final List<Route> ROUTES = Stream.of(Route.values())
+            .filter(route -> Round.sample(List.of(0, 1, 2)).contains(route.ordinal() % 3))
+            .toList();
+
     /** A route stops after this many failures, because each one needs new servers. */
     private static final int FAILURES_MAX = 4;
 
@@ -51,11 +57,11 @@ class InterruptedTransfersIT {
     /** The routes run concurrently, because the tools mostly wait. */
     @Test
     void successMeansEqualDataAndAFailureLosesNothing() throws Exception {
-        assertTrue(Stream.of(Route.values()).anyMatch(route -> !cases(route).isEmpty()), "no case matches " + CASES);
+        assertTrue(ROUTES.stream().anyMatch(route -> !cases(route).isEmpty()), "no case matches " + CASES);
 
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             List<Future<?>> routes = new ArrayList<>();
-            for (Route route : Route.values()) {
+            for (Route route : ROUTES) {
                 routes.add(threads.submit(() -> run(route)));
             }
             for (Future<?> route : routes) {

@@ -14,6 +14,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
@@ -121,6 +122,7 @@ class EveryTypeAtTheLimitIT {
 
     @ParameterizedTest
     @EnumSource
+    @Sampled(oneIn = 4)
     void anAcceptedValueCanBeKept(LargeValue value) throws IOException {
         int elements = fill(value);
         readWhenFull(value);

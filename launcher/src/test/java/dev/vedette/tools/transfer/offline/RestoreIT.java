@@ -8,6 +8,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.disk.DurableFiles;
@@ -159,6 +160,7 @@ class RestoreIT {
 
     @ParameterizedTest
     @CsvSource({"VEDETTE,yes", "REDIS,yes", "REDIS,no"})
+    @Sampled(oneIn = 3)
     void anAofIsRestoredToAPointInTime(Maker maker, String preamble) throws Exception {
         Node source =
                 servers.start(maker, "appendonly yes", "aof-timestamp-enabled yes", "aof-use-rdb-preamble " + preamble);
