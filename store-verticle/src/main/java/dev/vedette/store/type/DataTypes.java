@@ -123,6 +123,11 @@ public final class DataTypes {
         return named(kind.word()).emptyPackable();
     }
 
+    /** Returns true if a registered type has this name, in any case. */
+    public static boolean hasType(String name) {
+        return BY_NAME.keySet().stream().anyMatch(name::equalsIgnoreCase);
+    }
+
     public static boolean hasModuleType(String name) {
         return moduleType(name) != null;
     }

@@ -117,6 +117,8 @@ class RoutingTest {
         expect("CLUSTERSCAN other-{b}-99999 COUNT 999 SLOT 3300 MATCH {b}0 TYPE string", "[0 [{b}0]]");
         expect("CLUSTERSCAN 0-{b}-0 SLOT 1", "ERR Cursor slot mismatch with SLOT argument");
         expect("CLUSTERSCAN 0-{b}-x", "ERR Invalid cursor");
+        expect("CLUSTERSCAN 0-{b}-0 COUNT 999 SLOT 3300 TYPE ZSet", "[0 []]");
+        expect("CLUSTERSCAN 0-{b}-0 TYPE strng", "ERR unknown type name 'strng'");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.KeyScan;
 import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.sharding.ClusterState;
+import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.concurrent.ThreadLocalRandom;
@@ -52,6 +53,11 @@ final class ClusterScan {
     void run(Call call) {
         ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.Target.CLUSTER_KEYS);
         if (options == null) {
+            return;
+        }
+        String type = options.type();
+        if (type != null && !DataTypes.hasType(type)) {
+            call.fail("ERR unknown type name '" + type + "'");
             return;
         }
         if (call.args().is(1, START)) {
