@@ -92,7 +92,7 @@ test-checker: ## Unit-test the history checker, the benchmark suite and the runn
 
 test-chart: ## Test the rendered Helm chart and the image's scripts, after a build. Needs neither root nor the image.
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'the rendered chart'; then \
-		cd packaging/tests && python3 -m unittest -b test_rendering; fi
+		cd packaging/tests && python3 -m unittest -b test_rendering test_modes; fi
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) helm 'nodes.yaml' && $(NEED) linux 'nodes.yaml' && $(NEED) util_linux 'nodes.yaml'; then \
 		$(KEEP_BUILD) env -C packaging/tests python3 -m unittest -b test_command_lines; fi
 	@$(TOOLS) if $(NEED) python 'make test-chart' && $(NEED) linux "the image's scripts" && $(NEED) util_linux "the image's scripts"; then \

@@ -3,7 +3,7 @@
 # npm fetches them, once; status 2 when that is not possible.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
-[ $# -gt 0 ] || set -- "$here"/*.yaml
+[ $# -gt 0 ] || set -- "$here"/*.yaml "$here"/nodes/*.yaml
 schemas=$here/../../target/kubernetes
 if [ ! -d "$schemas/node_modules/kubernetes-models" ]; then
   mkdir -p "$schemas"

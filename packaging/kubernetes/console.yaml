@@ -1,4 +1,5 @@
 # Generated from packaging/helm/vedette by generate.sh. Create the Secrets first; see docs/operating/kubernetes.md.
+# This is sentinel mode, in which a failover may lose writes. For a new installation, use nodes/.
 ---
 apiVersion: v1
 kind: Service

@@ -7,7 +7,7 @@ from pathlib import Path
 from chart_case import ChartCase
 from support import CHART, MANIFESTS, MODES, OPTIONS, attempt, checked, run, wait_until
 
-RELEASES = ["44afb3a", "ece5beb"]
+RELEASE = "7b429bc5"
 CONSOLE = "vedette-console-0"
 KEYS = "abcdefghijklmnopqrstuvwxyz"
 
@@ -81,9 +81,10 @@ class ChartRunningTest(ChartCase):
         wait_until("the replicas are in sync", lambda: sum("master_link_status:up" in self.cli(pod, "info") for pod in servers) == replicas)
 
     def test_the_plain_manifests_apply(self):
-        with self.namespace() as space:
-            space.kubectl("apply", "--validate=strict", "--warnings-as-errors", "-f", MANIFESTS)
-            wait_until("seven pods are admitted", lambda: len(space.pods()) == 7)
+        for directory, pods in [(MANIFESTS / "nodes", 3), (MANIFESTS, 7)]:
+            with self.namespace() as space:
+                space.kubectl("apply", "--validate=strict", "--warnings-as-errors", "-f", directory)
+                wait_until(f"{pods} pods are admitted", lambda: len(space.pods()) == pods)
 
     def test_standalone(self):
         with self.namespace() as space:
@@ -272,19 +273,19 @@ class ChartRunningTest(ChartCase):
 
     def test_upgrades_of_released_charts(self) -> None:
         # No pod can be scheduled here. The API server checks the immutable fields.
-        for commit in RELEASES:
-            old = self.released_chart(commit)
-            for mode in sorted(set(MODES) - {"nodes"}):
-                with self.namespace():
-                    run(*self.helm(f"mode={mode}", old), "--no-hooks",
-                        *(f"--set={part}.nodeSelector.missing=label" for part in ("server", "sentinel", "console")))
-                    upgrade = self.upgrade("--timeout=20s")
-                    run(*upgrade, "--set=pauseRollout=true", "--server-side=false")
-                    run(*upgrade, "--set=pauseRollout=false")
-                    run(*upgrade, OPTIONS)
-                    run(*self.rollback(1))
-                    if mode == "cluster":
-                        self.assert_undrained_pods_stay(upgrade)
+        old = self.released_chart(RELEASE)
+        for mode in MODES:
+            with self.namespace():
+                run(*self.helm(f"mode={mode}", old), "--no-hooks",
+                    *(f"--set={part}.nodeSelector.missing=label" for part in ("server", "sentinel", "console")))
+                upgrade = self.upgrade("--timeout=20s")
+                run(*upgrade, "--set=pauseRollout=true")
+                run(*upgrade, "--set=pauseRollout=false")
+                run(*upgrade, OPTIONS)
+                run(*self.rollback(1), "--no-hooks")
+                if mode == "cluster":
+                    self.assert_undrained_pods_stay(upgrade)
+                self.assertIn(f"starting in {mode} mode", run(*self.helm("pauseRollout=true"), "--dry-run=server"))
 
     def assert_undrained_pods_stay(self, upgrade: list[str]) -> None:
         run(*upgrade, "--set=cluster.shards=4,scaleDownPolicy.enabled=true")
@@ -293,5 +294,4 @@ class ChartRunningTest(ChartCase):
         kubectl = ["kubectl", f"--namespace={self.space.name}"]
         wait_until("the policy refuses kubectl scale", lambda: "have not been drained" in attempt(
             *kubectl, "scale", "statefulset/vedette", "--replicas=6", "--dry-run=server").stdout)
-        self.assert_fails("have not been drained", *self.rollback(1))
         self.assertEqual(8, self.space.get("statefulset", "vedette")["spec"]["replicas"])

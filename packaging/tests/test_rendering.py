@@ -36,7 +36,7 @@ def environment(pod: Json) -> Json:
 class RenderingTest(unittest.TestCase):
 
     def test_pod_options_reach_their_pods(self) -> None:
-        objects = render(OPTIONS)
+        objects = render("--set=mode=sentinel", OPTIONS)
         for name, component in [("vedette", "server"), ("vedette-sentinel", "sentinel"), ("vedette-console", "console")]:
             spec = objects[f"StatefulSet/{name}"]["spec"]
             pod = spec["template"]["spec"]
@@ -113,5 +113,5 @@ class RenderingTest(unittest.TestCase):
     def test_the_plain_manifests_are_current(self) -> None:
         with tempfile.TemporaryDirectory() as directory:
             run(MANIFESTS / "generate.sh", directory)
-            self.assertEqual({file.name: file.read_text() for file in Path(directory).iterdir()},
-                             {file.name: file.read_text() for file in MANIFESTS.glob("*.yaml")}, "run packaging/kubernetes/generate.sh")
+            self.assertEqual(*({file.relative_to(root): file.read_text() for file in root.rglob("*.yaml")}
+                               for root in (Path(directory), MANIFESTS)), "run packaging/kubernetes/generate.sh")

@@ -11,7 +11,7 @@
         <include>cluster.xml</include><include>LICENSE</include><include>NOTICE</include><include>*.md</include><include>docs/**</include>
         <include>examples/**</include>
         <include>system-tests/fixture/*.py</include> <!-- for examples/monitoring/try-alerts.py -->
-        <include>packaging/compose/**</include><include>packaging/helm/**</include><include>packaging/kubernetes/*.yaml</include>
+        <include>packaging/compose/**</include><include>packaging/helm/**</include><include>packaging/kubernetes/**/*.yaml</include>
       </includes>
     </fileSet>
     <!-- Not dist/lib, which would be archived as a link. AOT caches are specific to one JVM, so they are built after unpacking. -->

@@ -81,10 +81,9 @@ shrink_group() {
   await "all sentinels reply" complete_views
   views+=$'\n'$awaited
   require_min_in_sync "$views"
-  leaving_servers=$(surplus "${nodes[@]}" <<< "$views")
   leaving_sentinels=$(surplus "${sentinels[@]}" <<< "$views")
 
-  await "the master is on a pod that stays" move_master "$leaving_servers"
+  await "the master is on a pod that stays" move_master
 
   [ -n "$leaving_sentinels" ] || return 0
   for host in "${sentinels[@]}"; do
@@ -115,21 +114,15 @@ staying_pods_are_ready() {
   done
 }
 
-# move_master LEAVING: succeeds if the master stays. Otherwise requests a failover to a pod that stays.
+# move_master: succeeds if the master stays. Otherwise requests a failover to a pod that stays.
 move_master() {
-  local current host reply targets=()
+  local current host targets=()
   current=$(master ${#sentinels[@]}) || fail "the sentinels disagree on the master"
   if [ -z "$(surplus "${nodes[@]}" <<< "$current")" ]; then
     [[ $(query "${current% *}" ROLE) == master* ]]
     return
   fi
   for host in "${nodes[@]}"; do targets+=(TO "$host" "$port"); done
-  reply=$(query_sentinel "${sentinels[0]}" FAILOVER "$family" "${targets[@]}")
-  # This runs before an upgrade, so the sentinel may be too old to accept TO.
-  if [[ $reply == *'wrong number of arguments'* ]]; then
-    for host in $1; do query "$host" CONFIG SET replica-priority 0 > /dev/null; done
-    reply=$(query_sentinel "${sentinels[0]}" FAILOVER "$family")
-  fi
-  echo "$reply"
+  query_sentinel "${sentinels[0]}" FAILOVER "$family" "${targets[@]}"
   return 1
 }

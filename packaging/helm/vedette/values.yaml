@@ -3,8 +3,9 @@
 # sentinel:   a master, replicas and sentinels. A failover may lose the latest writes.
 # quorum:     the same, but a write is acknowledged only when it survives a failover.
 # cluster:    several shards, each a master with replicas.
-# The mode of an installed release can change only between sentinel and quorum.
-mode: sentinel
+# Default: nodes for a new installation. An installed release keeps its mode, which can change only between sentinel and quorum.
+# Set it for a reinstallation over kept volumes, and with tools that only run `helm template`, which cannot see the installed mode.
+mode: ""
 
 # The prefix of all object names. Default: the release name, followed by "-vedette" unless it contains that.
 fullnameOverride: ""

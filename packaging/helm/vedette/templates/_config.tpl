@@ -1,11 +1,11 @@
 {{- define "vedette.redisConf" -}}
 appendonly yes
-{{- if eq .Values.mode "sentinel" }}
+{{- if eq (include "vedette.mode" .) "sentinel" }}
 {{- if gt (int .Values.server.replicas) 2 }}
 min-replicas-to-write 1
 min-replicas-max-lag 5
 {{- end }}
-{{- else if or (eq .Values.mode "quorum") (and (eq .Values.mode "cluster") .Values.cluster.writeQuorum) }}
+{{- else if or (eq (include "vedette.mode" .) "quorum") (and (eq (include "vedette.mode" .) "cluster") .Values.cluster.writeQuorum) }}
 write-quorum majority
 {{- end }}
 {{- if .Values.metrics.enabled }}

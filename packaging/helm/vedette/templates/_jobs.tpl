@@ -27,14 +27,14 @@ spec:
       args: {{- toYaml .args | nindent 8 }}
       env:
         {{- include "vedette.memberEnv" (list .root $name 6379) | nindent 8 }}
-        {{- if eq $values.mode "nodes" }}
+        {{- if eq (include "vedette.mode" .root) "nodes" }}
         - {name: NODES, value: "{{ include "vedette.nodeHosts" (list .root $values.server.replicas) }}"}
         - {name: SENTINELS, value: $(NODES)}
         - {name: MASTER_NAME, value: {{ $values.sentinel.masterName | quote }}}
         {{- else }}
         - {name: NODES, value: "{{ include "vedette.hosts" (list $name (include "vedette.serverCount" .root)) }}"}
         {{- end }}
-        {{- if eq $values.mode "cluster" }}
+        {{- if eq (include "vedette.mode" .root) "cluster" }}
         - {name: REPLICAS, value: "{{ $values.cluster.replicasPerShard }}"}
         {{- end }}
         {{- range $variable, $value := .env }}

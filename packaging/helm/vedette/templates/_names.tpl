@@ -21,12 +21,12 @@ labels:
 
 {{/* Not empty if the deployment has sentinels. */}}
 {{- define "vedette.hasSentinels" -}}
-{{- if has .Values.mode (list "sentinel" "quorum") }}yes{{ end -}}
+{{- if has (include "vedette.mode" .) (list "sentinel" "quorum") }}yes{{ end -}}
 {{- end }}
 
 {{/* Not empty if the processes form a Hazelcast cluster. */}}
 {{- define "vedette.hasBus" -}}
-{{- if ne .Values.mode "standalone" }}yes{{ end -}}
+{{- if ne (include "vedette.mode" .) "standalone" }}yes{{ end -}}
 {{- end }}
 
 {{/* Not empty if a sidecar labels the master's pod. */}}
@@ -35,8 +35,8 @@ labels:
 {{- end }}
 
 {{- define "vedette.serverCount" -}}
-{{- if eq .Values.mode "standalone" }}1
-{{- else if eq .Values.mode "cluster" }}{{ mul .Values.cluster.shards (add1 .Values.cluster.replicasPerShard) }}
+{{- if eq (include "vedette.mode" .) "standalone" }}1
+{{- else if eq (include "vedette.mode" .) "cluster" }}{{ mul .Values.cluster.shards (add1 .Values.cluster.replicasPerShard) }}
 {{- else }}{{ .Values.server.replicas }}
 {{- end -}}
 {{- end }}

@@ -28,7 +28,7 @@ tolerations: {{- toYaml . | nindent 2 }}
 {{- $values := (first .).Values -}}
 affinity:
   podAntiAffinity:
-    {{- if eq ($values.antiAffinity | default (ternary "preferred" "required" (eq $values.mode "cluster"))) "required" }}
+    {{- if eq ($values.antiAffinity | default (ternary "preferred" "required" (eq (include "vedette.mode" (first .)) "cluster"))) "required" }}
     requiredDuringSchedulingIgnoredDuringExecution:
       - topologyKey: kubernetes.io/hostname
         labelSelector:

@@ -17,7 +17,7 @@ only for the pods that it has replaced. So it is safe, and may be the repair, if
     {{- if not (lookup "v1" "Pod" $root.Release.Namespace $pod | include "vedette.isReady") -}}
       {{- $down = append $down $pod -}}
     {{- else if $down -}}
-      {{- fail (printf "refusing to restart %s while %s is not ready. Wait for it, or repair it. If this upgrade is the repair, add --set pauseRollout=true (from an earlier chart with Helm 4, also --server-side=false), delete the unready pods, and then upgrade with pauseRollout=false" $pod (first $down)) -}}
+      {{- fail (printf "refusing to restart %s while %s is not ready. Wait for it, or repair it. If this upgrade is the repair, add --set pauseRollout=true, delete the unready pods, and then upgrade with pauseRollout=false" $pod (first $down)) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

@@ -1,4 +1,4 @@
-{{- if eq .Values.mode "cluster" }}
+{{- if eq (include "vedette.mode" .) "cluster" }}
 {{- $name := include "vedette.name" . }}
 # The first contact for cluster clients: any ready server.
 apiVersion: v1
@@ -15,7 +15,7 @@ apiVersion: batch/v1
 kind: Job
 metadata: {{- include "vedette.metadata" (list . (printf "-create-%s" (include "vedette.revision" .)) "create") | nindent 2 }}
 spec:
-  # An attempt can fail while a rolling update restarts the servers. Older images exit then.
+  # An attempt can fail while a rolling update restarts the servers.
   backoffLimit: 20
   {{- $env := dict "REBALANCE" (ne (toString .Values.cluster.rebalance) "false") "RETRY_SECONDS" 10 }}
   template: {{- include "vedette.jobPod" (dict "root" . "name" "create" "args" (list "vedette-member" "create-cluster") "env" $env) | nindent 4 }}

@@ -1,14 +1,14 @@
 {{- $name := include "vedette.name" . }}
-{{- if and (has .Values.mode (list "nodes" "quorum" "cluster")) (not .Values.server.persistence.enabled) }}
-{{- fail (printf "%s mode needs server.persistence.enabled, because each server stores its identity" .Values.mode) }}
+{{- if and (has (include "vedette.mode" .) (list "nodes" "quorum" "cluster")) (not .Values.server.persistence.enabled) }}
+{{- fail (printf "%s mode needs server.persistence.enabled, because each server stores its identity" (include "vedette.mode" .)) }}
 {{- end }}
-{{- if and (has .Values.mode (list "nodes" "quorum")) (lt (int .Values.server.replicas) 3) }}
-{{- fail (printf "%s mode needs server.replicas of at least 3, or no write is accepted while one server is down" .Values.mode) }}
+{{- if and (has (include "vedette.mode" .) (list "nodes" "quorum")) (lt (int .Values.server.replicas) 3) }}
+{{- fail (printf "%s mode needs server.replicas of at least 3, or no write is accepted while one server is down" (include "vedette.mode" .)) }}
 {{- end }}
-{{- if and (eq .Values.mode "cluster") .Values.cluster.writeQuorum (lt (int .Values.cluster.replicasPerShard) 2) }}
+{{- if and (eq (include "vedette.mode" .) "cluster") .Values.cluster.writeQuorum (lt (int .Values.cluster.replicasPerShard) 2) }}
 {{- fail "cluster.writeQuorum needs cluster.replicasPerShard of at least 2, or no write is accepted while one server is down" }}
 {{- end }}
-{{- if and (eq .Values.mode "nodes") (regexMatch "(?im)^[\\s\"']*(aclfile|user[\\s\"']+default)[\\s\"']" .Values.server.config) }}
+{{- if and (eq (include "vedette.mode" .) "nodes") (regexMatch "(?im)^[\\s\"']*(aclfile|user[\\s\"']+default)[\\s\"']" .Values.server.config) }}
 {{- fail "in nodes mode, an aclfile or a 'user default' line would replace the chart's password. Use 'user' lines for other users, or 'vedette group set-user'" }}
 {{- end }}
 apiVersion: v1
@@ -20,7 +20,7 @@ data:
   {{- if include "vedette.hasSentinels" . }}
   sentinel.conf: | {{- include "vedette.sentinelConf" . | nindent 4 }}
   {{- end }}
-{{- if and (include "vedette.hasBus" .) (ne .Values.mode "nodes") }}
+{{- if and (include "vedette.hasBus" .) (ne (include "vedette.mode" .) "nodes") }}
   cluster.xml: |
     <hazelcast xmlns="http://www.hazelcast.com/schema/config">
       <cluster-name>{{ $name }}</cluster-name>

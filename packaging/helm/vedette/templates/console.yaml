@@ -5,7 +5,7 @@ apiVersion: v1
 kind: Service
 metadata: {{- include "vedette.metadata" (list . "-console" "console") | nindent 2 }}
 spec:
-  {{- if eq .Values.mode "nodes" }}
+  {{- if eq (include "vedette.mode" .) "nodes" }}
   # Each node's console has its own users and sessions. It is needed most while the group is not ready.
   publishNotReadyAddresses: true
   selector:
@@ -15,7 +15,7 @@ spec:
   {{- end }}
   ports:
     - {name: http, port: 8080}
-{{- if ne .Values.mode "nodes" }}
+{{- if ne (include "vedette.mode" .) "nodes" }}
 ---
 # The first start logs the password of the user "admin".
 apiVersion: apps/v1
@@ -51,7 +51,7 @@ spec:
             {{- range splitList " " (include "vedette.hosts" (list (printf "%s-sentinel" $servers) .Values.sentinel.replicas)) }}
             - --sentinel={{ . }}:26379
             {{- end }}
-            {{- else if eq .Values.mode "standalone" }}
+            {{- else if eq (include "vedette.mode" .) "standalone" }}
             - --node={{ include "vedette.hosts" (list $servers 1) }}:6379
             {{- end }}
             {{- if include "vedette.hasBus" . }}{{ include "vedette.busArgs" . | nindent 12 }}{{ end }}

@@ -1,5 +1,5 @@
 {{- $name := include "vedette.name" . }}
-{{- if and .Values.masterService.enabled (ne .Values.mode "cluster") }}
+{{- if and .Values.masterService.enabled (ne (include "vedette.mode" .) "cluster") }}
 # The current master, for clients without Sentinel support.
 apiVersion: v1
 kind: Service
@@ -16,7 +16,7 @@ spec:
     vedette.dev/role: master
     {{- end }}
   ports:
-    - {name: redis, port: 6379{{ if eq .Values.mode "nodes" }}, targetPort: master{{ end }}}
+    - {name: redis, port: 6379{{ if eq (include "vedette.mode" .) "nodes" }}, targetPort: master{{ end }}}
 {{- end }}
 {{- if include "vedette.labelsMaster" . }}
 ---

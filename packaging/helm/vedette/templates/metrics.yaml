@@ -14,7 +14,7 @@ spec:
 {{- if not (or .Values.metrics.enabled .Values.console.enabled) }}
 {{- fail "metrics.serviceMonitor.enabled needs metrics.enabled or console.enabled" }}
 {{- end }}
-{{- $console := and .Values.console.enabled (not (and (eq .Values.mode "nodes") .Values.metrics.enabled)) }}
+{{- $console := and .Values.console.enabled (not (and (eq (include "vedette.mode" .) "nodes") .Values.metrics.enabled)) }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -14,7 +14,7 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: {{ $name }}
-    - ports: [{port: 6379}, {port: 26379}{{ if eq .Values.mode "nodes" }}, {port: 6390}{{ end }}]
+    - ports: [{port: 6379}, {port: 26379}{{ if eq (include "vedette.mode" .) "nodes" }}, {port: 6390}{{ end }}]
       {{- with .Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}

@@ -1,4 +1,4 @@
-{{- if and (.Values.scaleDownPolicy).enabled (ne .Values.mode "standalone") }}
+{{- if and (.Values.scaleDownPolicy).enabled (ne (include "vedette.mode" .) "standalone") }}
 {{- $name := include "vedette.name" . }}
 {{- $suffix := printf ".%s.scale-down" .Release.Namespace }}
 # Older charts and `kubectl scale` run no hook. They do not set the annotation either, which is how this policy recognizes them.

@@ -63,7 +63,7 @@ spec:
         {{- include "vedette.zoneEnv" . | nindent 8 }}
         - {name: PEER_WAIT_SECONDS, value: "150"}
         - {name: CONFIG, value: /config/sentinel.conf}
-        {{- if eq .Values.mode "quorum" }}
+        {{- if eq (include "vedette.mode" .) "quorum" }}
         - {name: MUST_VOTE, value: "yes"}
         {{- end }}
         - {name: DOWN_AFTER_MILLISECONDS, value: "{{ int .Values.sentinel.downAfterMilliseconds }}"}

@@ -53,7 +53,7 @@ spec:
   {{- include "vedette.antiAffinity" (list . "server") | nindent 2 }}
   {{- with .Values.server.topologySpreadConstraints }}{{ include "vedette.topologySpread" (list $ . "server") | nindent 2 }}{{ end }}
   {{- if (.Values.zone).nodeLabel }}{{ include "vedette.zoneContainer" . | nindent 2 }}{{ end }}
-  {{- if eq .Values.mode "nodes" }}
+  {{- if eq (include "vedette.mode" .) "nodes" }}
   # Full host names need no search list.
   dnsConfig: {options: [{name: ndots, value: "4"}]}
   containers: {{- include "vedette.nodeContainer" . | nindent 4 }}
@@ -62,7 +62,7 @@ spec:
     - name: server
       args:
         - vedette-member
-        - {{ ternary "server" .Values.mode (eq (include "vedette.hasSentinels" .) "yes") }}
+        - {{ ternary "server" (include "vedette.mode" .) (eq (include "vedette.hasSentinels" .) "yes") }}
         {{- if include "vedette.hasBus" . }}{{ include "vedette.busArgs" . | nindent 8 }}{{ end }}
       env:
         {{- include "vedette.memberEnv" (list . $name 6379) | nindent 8 }}

@@ -1,0 +1,24 @@
+# Generated from packaging/helm/vedette by generate.sh. Create the Secrets first; see docs/operating/kubernetes.md.
+---
+# Hazelcast has no authentication, so only the members may reach its ports.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: vedette
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: network
+    app.kubernetes.io/instance: vedette
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: vedette
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: vedette
+    - ports: [{port: 6379}, {port: 26379}, {port: 6390}]
+    - ports: [{port: 9121}]
+    - ports: [{port: 8080}]
