@@ -1,6 +1,7 @@
 package dev.vedette.tools.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
@@ -167,8 +168,10 @@ class BackupIT {
                 "user backup on >pw +psync +replconf");
         assertEquals("OK", TestClient.text(node.port(), "CLUSTER", "ADDSLOTSRANGE", "0", "8000"));
         populate(node, 1, 10);
-        backup("-p", node.port(), "--user", "backup", "-a", "pw").expect(0, "only one shard", "(1 of 16384 slots)");
-        backup("-p", node.port()).expect(0, "only one shard", "vedette cluster backup");
+        backup("-p", node.port(), "--user", "backup", "-a", "pw").expect(4, "only one shard", "(1 of 16384 slots)");
+        backup("-p", node.port()).expect(4, "vedette cluster backup", "--allow-incomplete");
+        assertFalse(Files.exists(file));
+        backup("-p", node.port(), "--allow-incomplete").expect(0, "only one shard");
         Run.check(file).expect(0, "checksum verified; only one shard of a cluster (8001 of 16384 slots)");
 
         Path converted = scratch.resolve("converted.rdb");

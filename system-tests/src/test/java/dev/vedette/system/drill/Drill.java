@@ -184,7 +184,8 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
             written += fleet.send(master, "SET", "unwanted", "x").isError() ? 0 : 1;
         }
         assertEquals(1, written);
-        fleet.tool("restore", backup, "--yes", "--backup-dir", fleet.directory, procedures.target());
+        // The ledger keeps writing, so its keys cannot be compared with the backup.
+        fleet.tool("restore", backup, "--yes", "--allow-incomplete", "--backup-dir", fleet.directory, procedures.target());
         for (Node server : fleet.deployment.servers()) {
             assertEquals(new Reply.Array(List.of()), fleet.send(server, "KEYS", "unwanted"));
         }

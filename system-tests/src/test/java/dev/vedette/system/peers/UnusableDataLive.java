@@ -61,17 +61,18 @@ class UnusableDataLive {
     }
 
     @Test
-    void existingKeysPreventTheFenceUnlessTheyAreAllowed() throws IOException {
+    void existingKeysPreventTheImportUnlessTheyAreAllowed() throws IOException {
         source = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
         send(source, "RESTORE seats 0 " + foreignValue("graphdata", 1));
         send(source, "RESTORE points 0 " + foreignValue("bloomfltr", 1));
         String[] named = {"type graphdata, such as \"seats\"", "type bloomfltr, such as \"points\""};
         new Import("--fence", "--dry-run").assertEnds(false, named);
         new Import("--fence").assertEnds(false, named);
+        new Import().assertEnds(false, named);
         assertEquals("0", send(target, "DBSIZE"));
         assertNeverFenced();
 
-        new Import().assertEnds(true, named);
+        new Import("--allow-unusable").assertEnds(true, named);
         new Import("--fence", "--replace", "--allow-unusable").assertEnds(true, named);
         assertEquals("graphdata", send(target, "TYPE seats"));
     }
@@ -81,7 +82,7 @@ class UnusableDataLive {
         source = servers.start(Maker.VEDETTE, "rdbcompression no");
         send(source, "RESTORE seats 0 " + foreignValue("graphdata", 600_000));
         send(source, "ACL SETUSER default -psync -sync -config");
-        new Import().assertEnds(true, "SCAN", "type graphdata, such as \"seats\"");
+        new Import("--allow-unusable").assertEnds(true, "SCAN", "type graphdata, such as \"seats\"");
     }
 
     @ParameterizedTest

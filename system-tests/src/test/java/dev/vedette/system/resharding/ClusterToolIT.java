@@ -243,7 +243,7 @@ class ClusterToolIT {
             cluster.call(first, "RPUSH", "list", "1");
             cluster.call(first, "FUNCTION", "LOAD", LIBRARY);
             try (RunningProgram tool = cluster.tool(
-                            "import", "--follow", "--pause-source", 600, "--from", first, nodes.getFirst())
+                            "import", "--follow", "--fence", "--from", first, nodes.getFirst())
                     .in(directory)
                     .start()) {
                 tool.awaitOutput("In sync");
@@ -283,7 +283,7 @@ class ClusterToolIT {
             assertEquals(KEYS + 1, cluster.keys(List.of(first)));
 
             try (RunningProgram tool = cluster.tool(
-                            "export", "--follow", "--merge", "--pause-source", 600, "--to", first, nodes.getFirst())
+                            "export", "--follow", "--merge", "--fence", "--to", first, nodes.getFirst())
                     .in(directory)
                     .start()) {
                 tool.awaitOutput("In sync");

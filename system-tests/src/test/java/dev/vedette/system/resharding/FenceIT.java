@@ -186,7 +186,7 @@ class FenceIT {
 
     private static String importFrom(Node source, int status, Runnable beforeVerify) {
         run(target, "FLUSHALL");
-        return transfer(status, beforeVerify, "import", "--pause-source", "1", "--from", source.address());
+        return transfer(status, beforeVerify, "import", "--fence", "--from", source.address());
     }
 
     private static String transfer(int status, Runnable beforeVerify, String... start) {

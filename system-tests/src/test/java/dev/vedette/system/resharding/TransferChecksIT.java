@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.tools.transfer.ImportCommand;
+import dev.vedette.tools.backup.BackupCommand;
+import dev.vedette.system.inprocess.Tools;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -30,6 +33,7 @@ import picocli.CommandLine;
 class TransferChecksIT {
 
     private static final String PUT_BACK = "To put the previous data back, run: vedette ";
+    private static final String WAIVER = "--allow-incomplete";
     private static final String LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)";
 
     private final Path directory;
@@ -73,7 +77,9 @@ class TransferChecksIT {
         String refused = restore(4, arguments);
         assertContains(refused, "other", "NOPERM");
         send(source, "DEL other", "SAVE");
-        String output = restore(0, arguments);
+        assertContains(restore(4, arguments), "cannot save the data", WAIVER, "Target: unchanged.");
+        assertEquals(before, send(target, "DEBUG DIGEST"));
+        String output = restore(0, waived(arguments));
 
         assertContains(output, "SCAN and DUMP", "Staging in database 15", "not saved to disk");
         assertFalse((refused + output).contains("s3cret"), refused + output);
@@ -102,26 +108,50 @@ class TransferChecksIT {
     }
 
     @Test
-    void aTargetThatRefusesToSaveFailsTheRestoreOnlyIfItPersists() throws IOException {
+    void aTargetThatRefusesToSaveNeedsTheWaiver() throws IOException {
         Node source = servers.start(Maker.REDIS);
         send(source, "SET k v");
-        Node target = servers.start(Maker.REDIS, "user app on >s3cret ~* +@all -config -bgsave -save");
+        for (String persistence : new String[] {"save 3600 1", "appendonly yes"}) {
+            Node target = servers.start(Maker.REDIS, persistence, "user app on >s3cret ~* +@all -@admin");
+            Object[] arguments = {dump(source), "-p", target.port(), "--yes", "--user", "app", "-a", "s3cret"};
+            assertContains(restore(4, arguments), "a crash could lose", WAIVER);
+            assertEquals("0", send(target, "DBSIZE"));
+            assertContains(restore(0, waived(arguments)), "not saved to disk", "To save the data once");
+            assertEquals("v", send(target, "GET k"));
+        }
+    }
+
+    @Test
+    void aReplicaThatCannotBeSavedNeedsTheWaiver() throws IOException {
+        Node target = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+        send(target, "SET k v");
+        Node replica = servers.start(Maker.REDIS, "save 3600 1", "replicaof 127.0.0.1 " + target.port());
+        replica.awaitUp();
+        Object[] arguments = {dump(target), "-p", target.port(), "--yes", "--no-backup"};
+
+        // A refusal of SAVE shows only in the Verify step.
+        send(replica, "ACL SETUSER default -bgsave -save");
+        assertContains(restore(3, arguments), "could not be saved on the replica", WAIVER);
+        send(replica, "ACL SETUSER default -info");
+        assertContains(restore(4, arguments), "cannot save the data on the replica", WAIVER);
+        assertContains(restore(0, waived(arguments)), "not saved to disk on the replica");
+    }
+
+    @Test
+    void dataThatNoBackupCanHoldIsNeverReplacedByDefault() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "SET k v");
+        Node target = servers.start(Maker.REDIS, "user app on >s3cret ~* +@all -psync -sync -function|list");
+        TestClient.text(target.port(), "FUNCTION", "LOAD", LIBRARY);
         Object[] arguments = {dump(source), "-p", target.port(), "--yes", "--user", "app", "-a", "s3cret"};
-        assertContains(restore(0, arguments), "not saved to disk");
+        assertContains(restore(4, arguments), "function|list", WAIVER);
+        assertEquals("1", send(target, "FCALL one 0"));
 
-        // An empty target is restored in place, and the flush saves an empty dump.
-        send(target, "FLUSHALL");
-        TestClient.text(target.port(), "CONFIG", "SET", "save", "3600 1");
-        assertContains(restore(3, arguments), "a crash would lose it", "To save the data once", " BGSAVE\n");
-        assertEquals("v", send(target, "GET k"));
-
-        // A staged restore saves nothing, but this target has loaded a dump.
-        send(target, "SAVE");
-        target.signal("KILL");
-        target.awaitExit();
-        target.start();
-        target.awaitServing();
-        assertContains(restore(3, arguments), "Staging in database", "a crash would lose it");
+        Path file = directory.resolve("backup.rdb");
+        Object[] backup = {file, "--scan", "-p", target.port(), "--user", "app", "-a", "s3cret"};
+        Tools.expect(4, "any function libraries are omitted", new BackupCommand(), backup);
+        assertFalse(Files.exists(file));
+        Tools.expect(0, "any function libraries are omitted", new BackupCommand(), waived(backup));
     }
 
     @Test
@@ -207,19 +237,17 @@ class TransferChecksIT {
     }
 
     @Test
-    void aWriteOnlyTargetIsCountedUnlessAComparisonIsDemanded() throws IOException {
+    void aWriteOnlyTargetIsCountedOnlyOnRequest() throws IOException {
         Node source = oneShard();
         send(source, "CONFIG SET repl-diskless-sync-delay 0", "SET k v EX 9999", "HSET h f v");
         Node target = servers.start(Maker.REDIS);
         send(target, "ACL SETUSER default -@read -psync +dbsize");
         Object[] export = {"export", address(source), "--to", address(target), "--spool-dir", directory, "--compare"};
 
-        assertContains(run(4, new ClusterCommand(), export), "cannot verify the copy");
-        assertContains(
-                run(0, new ClusterCommand(), Arrays.copyOf(export, export.length - 1)),
-                "Counted 2 keys",
-                "Its values were NOT COMPARED",
-                "Its data was NOT COMPARED");
+        assertContains(run(4, new ClusterCommand(), waived(export)), "cannot verify the copy");
+        Object[] plain = Arrays.copyOf(export, export.length - 1);
+        assertContains(run(4, new ClusterCommand(), plain), "only the numbers of keys", WAIVER);
+        assertContains(run(0, new ClusterCommand(), waived(plain)), "Counted 2 keys", "Its data was NOT COMPARED");
     }
 
     @Test
@@ -231,12 +259,33 @@ class TransferChecksIT {
         };
         String warning = "search indexes are not copied: \"";
 
-        assertContains(run(0, new ClusterCommand(), dryRun), warning);
-        String output = run(0, new ClusterCommand(), Arrays.copyOf(dryRun, dryRun.length - 1));
+        assertContains(run(4, new ClusterCommand(), dryRun), warning, WAIVER);
+        String output = run(0, new ClusterCommand(), waived(Arrays.copyOf(dryRun, dryRun.length - 1)));
         assertContains(output.substring(output.lastIndexOf("Target: ")), warning);
 
         send(source, "ACL SETUSER default -time");
-        assertContains(run(0, new ClusterCommand(), dryRun), "refuses FT._LIST");
+        assertContains(run(4, new ClusterCommand(), dryRun), "refuses FT._LIST");
+    }
+
+    @Test
+    void anImportIsRefusedIfAnIndexOrAliasWouldBeMissing() throws IOException {
+        Node source = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+        Node target = servers.start(Maker.VEDETTE);
+        Object[] arguments = {address(target), "--from", address(source), "--spool-dir", directory};
+        // INFO proves that there is no index.
+        send(source, "ACL SETUSER default -ft._list");
+        run(0, new ImportCommand(), arguments);
+
+        send(source, "SET k v", "FT.CREATE users SCHEMA name TEXT", "FT.ALIASADD people users");
+        assertContains(run(4, new ImportCommand(), arguments), "refuses FT._LIST", WAIVER);
+        send(source, "ACL SETUSER default +@all");
+        send(target, "FT.CREATE users SCHEMA n NUMERIC", "FT.CREATE other SCHEMA n TAG", "FT.ALIASADD people other");
+        assertContains(run(4, new ImportCommand(), arguments), "its own index", "its own alias");
+        assertEquals("0", send(target, "DBSIZE"));
+    }
+
+    private static Object[] waived(Object[] arguments) {
+        return Stream.concat(Stream.of(arguments), Stream.of(WAIVER)).toArray();
     }
 
     private Node oneShard() throws IOException {

@@ -20,8 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A restore in place while other clients use the target. */
 class BusyTargetIT {
 
+    private static final String WAIVER = "--allow-incomplete";
+
     @Test
-    void toleratesWritesButNoFlush(@TempDir Path directory) throws IOException {
+    void toleratesWritesOnlyOnRequestAndNoFlush(@TempDir Path directory) throws IOException {
         try (Servers servers = new Servers(directory)) {
             Node source = servers.start(Maker.REDIS);
             TestClient.text(source.port(), "SET", "k", "v");
@@ -30,9 +32,11 @@ class BusyTargetIT {
                 int port = servers.start(maker, "databases 1").port();
                 Object[] restore = {"restore", source.file("dump.rdb"), "-p", port, "--yes", "--no-backup"};
 
-                assertTrue(sending("[5/5]", port, "DEL k").expect(0, restore).printed("Warning: the target is in use"));
-                sending("[5/5]", port, "DEL other", "FLUSHALL").expect(1, restore);
-                sending("Compared", port, "FLUSHALL").expect(1, restore);
+                String unproved = sending("[5/5]", port, "DEL k").expect(3, restore).output();
+                assertTrue(unproved.contains("NOT COMPARED") && unproved.contains(WAIVER), unproved);
+                assertTrue(sending("[5/5]", port, "DEL k").expect(0, List.of(restore), WAIVER).printed("Warning: the target is in use"));
+                sending("[5/5]", port, "DEL other", "FLUSHALL").expect(1, List.of(restore), WAIVER);
+                sending("Compared", port, "FLUSHALL").expect(1, List.of(restore), WAIVER);
             }
         }
     }
@@ -65,27 +69,29 @@ class BusyTargetIT {
             String keys = IntStream.range(0, 50).mapToObj(i -> " key:" + i).collect(Collectors.joining());
 
             String output = sending("[5/5]", port, "DEL" + keys)
-                    .expect(0, restore, "--no-backup")
+                    .expect(0, restore, "--no-backup", WAIVER)
                     .output();
             assertTrue(output.contains("in 50 keys") && output.contains("NOT COMPARED"), output);
-            assertTrue(output.contains(" meanwhile, so it differs from the backup in 50 keys."), output);
             // One write to a single key cannot explain two differences.
             sending("[5/5]", port, "INCR n", "DEBUG POPULATE 1 stray").expect(1, restore, "--no-backup");
         }
     }
 
     @Test
-    void aUserWhoMayOnlyWriteRestoresUnlessABackupIsRequested(@TempDir Path directory) throws IOException {
+    void aUserWhoMayOnlyWriteMustWaiveTheBackupAndTheComparison(@TempDir Path directory) throws IOException {
         try (Servers servers = new Servers(directory)) {
             Node server = servers.start(Maker.REDIS, "databases 1");
             List<Object> restore = restoreOfOwnDump(server, directory);
             TestClient.text(server.port(), "SET", "key:7", "changed");
             TestClient.text(server.port(), "ACL", "SETUSER", "default", "-@read", "-psync", "-sync");
 
-            new ToolRun(false, ToolRun.FINISH).expect(ToolRun.REFUSED, restore, "--backup-dir", directory);
-            String output =
-                    new ToolRun(false, ToolRun.FINISH).expect(0, restore).output();
-            assertTrue(output.contains("NO BACKUP") && output.contains("NOT COMPARED"), output);
+            for (List<String> waiver : List.of(List.of(WAIVER, "--no-backup"), List.of("--no-backup", WAIVER))) {
+                String refusal = new ToolRun(false, ToolRun.FINISH).expect(ToolRun.REFUSED, restore, waiver.getFirst()).output();
+                assertTrue(refusal.contains("pass " + waiver.getLast()), refusal);
+            }
+            assertEquals("changed", TestClient.text(server.port(), "GETDEL", "key:7"));
+            String output = new ToolRun(false, ToolRun.FINISH).expect(0, restore, "--no-backup", WAIVER).output();
+            assertTrue(output.contains("NOT COMPARED"), output);
             assertEquals("value:7", TestClient.text(server.port(), "GETDEL", "key:7"));
         }
     }
@@ -100,7 +106,7 @@ class BusyTargetIT {
             TestClient.text(port, "CONFIG", "SET", "client-query-buffer-limit", "1mb");
             TestClient.text(port, "FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() end)");
             List<Object> restore = restoreOfOwnDump(server, directory);
-            sending("[5/5]", port, "INCR n").expect(0, restore, "--no-backup");
+            sending("[5/5]", port, "INCR n").expect(0, restore, "--no-backup", WAIVER);
             sending("[5/5]", port, "INCR n", "DEBUG POPULATE 50 stray").expect(1, restore, "--no-backup");
             sending("[5/5]", port, "DEL other", "FUNCTION DELETE l").expect(1, restore, "--no-backup");
         }

@@ -66,7 +66,7 @@ class CutOverLive {
 
             ToolRun moveIn;
             try (PersistentWriters first = new PersistentWriters("origin", originNodes)) {
-                moveIn = move(first, "import", vedette.address(), "--from", origin.address(), "--pause-source=1");
+                moveIn = move(first, "import", vedette.address(), "--from", origin.address(), "--fence");
                 try (PersistentWriters second = new PersistentWriters("vedette", vedetteNodes)) {
                     move(second, "export", vedette.address(), "--to", back.address(), "--fence");
                     Awaitility.await("neither source fails over")

@@ -55,7 +55,7 @@ class ExcludedKeysIT extends ImportFixture {
         assertPrinted(tool, "Compared 7 keys and found no difference.");
         assertPrinted(
                 tool,
-                "\nImported from 1 master. The cluster has 7 keys.\nImported from 1 master. The target has 7 keys.\n");
+                "\nImported from 1 master. The target has 7 keys.\n");
         assertTrue(option.equals("--scan") || !tool.printed("Repaired"), tool::output);
         send(
                 source,

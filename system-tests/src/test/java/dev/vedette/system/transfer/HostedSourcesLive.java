@@ -146,8 +146,9 @@ class HostedSourcesLive extends ImportFixture {
         Node target = targets.startServer();
         send(source, "SET a 1");
         try (MaskingProxy proxy = new MaskingProxy(source.port(), "number_of_libraries")) {
+            assertPrinted(runImport(ToolRun.REFUSED, target.address(), "--from", proxy.address()), "FUNCTION LIST");
             assertPrinted(
-                    runImport(0, target.address(), "--from", proxy.address()), "NOT COMPARED: function libraries");
+                    runImport(0, target.address(), "--from", proxy.address(), "--allow-incomplete"), "NOT COMPARED: function libraries");
         }
         assertEquals("1", TestClient.text(target.port(), "GET", "a"));
     }
@@ -171,8 +172,9 @@ class HostedSourcesLive extends ImportFixture {
                 "ACL",
                 "PSUBSCRIBE");
         try (RefusingProxy proxy = new RefusingProxy(source.port(), refused, refusal)) {
-            assertPrinted(process(0, "check", "--source", proxy.address()), "keys: 100");
-            runImport(0, target.address(), "--from", proxy.address());
+            // Nothing proves that this source has no search indexes.
+            assertPrinted(process(3, "check", "--source", proxy.address()), "keys: 100");
+            runImport(0, target.address(), "--from", proxy.address(), "--allow-incomplete");
         }
         assertCopied(source, target);
     }

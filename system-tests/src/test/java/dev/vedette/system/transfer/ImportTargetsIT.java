@@ -77,18 +77,17 @@ class ImportTargetsIT extends ImportFixture {
         runImport(2, master.address(), "--from", replica.address(), "--replace");
 
         // The stream has no further SELECT.
-        ToolRun tool = runImport(
+        runImport(
                 0,
                 "[4/5]",
                 (_, _) -> send(master, "SELECT 4;INCR k"),
                 target.address(),
                 "--from",
                 replica.address(),
-                "--pause-source=5");
+                "--fence");
         assertCopied(master, target);
         assertEquals("1", master.info("stats", "sync_full"));
         assertEquals(0, Side.of(master).write(List.of("INCR k")));
-        assertTrue(tool.output().matches("(?s).*Warning: --pause-source does not end.*] Keep.*"), tool::output);
     }
 
     @Test
@@ -110,11 +109,12 @@ class ImportTargetsIT extends ImportFixture {
         assertCopied(master, target);
 
         send(master, "ACL SETUSER default -info");
+        runImport(ToolRun.REFUSED, target.address(), "--from", replica.address(), "--replace");
         assertPrinted(
-                runImport(0, target.address(), "--from", replica.address(), "--replace"),
+                runImport(0, target.address(), "--from", replica.address(), "--replace", "--allow-incomplete"),
                 "have not reached the replica");
         assertPrinted(
-                runImport(3, target.address(), "--from", replica.address(), "--replace", "--fence"),
+                runImport(3, target.address(), "--from", replica.address(), "--replace", "--fence", "--allow-incomplete"),
                 "Target: unchanged");
         master.signal("KILL");
         replica.awaitInfo("replication", "master_link_status", "down");

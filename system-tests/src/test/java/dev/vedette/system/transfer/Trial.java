@@ -160,7 +160,7 @@ final class Trial {
             options.add("--follow");
         }
         if (fences) {
-            options.add(oneOf(List.of("--fence", "--pause-source=600")));
+            options.add("--fence");
         }
         if (interruption.fault() == Fault.TARGET_DOWN) {
             options.add("--timeout=10");

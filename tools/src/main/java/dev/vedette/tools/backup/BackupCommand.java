@@ -1,5 +1,7 @@
 package dev.vedette.tools.backup;
 
+import java.util.List;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
@@ -39,6 +41,9 @@ public final class BackupCommand extends Tool {
     @Option(names = "--scan", description = ScanBackup.OPTION)
     private boolean scan;
 
+    @Mixin
+    private final Completeness completeness = new Completeness();
+
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
 
@@ -59,22 +64,31 @@ public final class BackupCommand extends Tool {
             Path partial = staging.file("partial");
             connector.budget(source).sample();
             SlotSet owned = ShardMark.slotsOf(connector, source);
+            if (owned != null) {
+                requireAllSlots(owned, "", out);
+            }
             VerifiedRdb snapshot = read(connector, source, partial, out);
             long keys = snapshot.keys();
             SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;
-            boolean oneShard = ShardMark.write(snapshot, slots);
+            if (owned == null) {
+                requireAllSlots(slots, ", judging by its keys, because CLUSTER NODES was refused", out);
+            }
+            ShardMark.write(snapshot, slots);
             DurableFiles.requireReplaceable(file, force);
             DurableFiles.publish(partial, file);
             out.println("Backed up " + keys + (keys == 1 ? " key (" : " keys (") + Files.size(file) + " bytes) from "
                     + source + " to " + file);
-            if (oneShard) {
-                out.println("Warning: the backup holds " + ShardMark.describe(slots)
-                        + (owned == null ? ", judging by its keys, because CLUSTER NODES was refused" : "")
-                        + ". Use 'vedette cluster backup' for all shards.");
-            }
             return 0;
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);
+        }
+    }
+
+    private void requireAllSlots(SlotSet slots, String evidence, PrintWriter out) throws ToolException {
+        if (slots.size() < SlotSet.SLOTS) {
+            String omission = "the server holds " + ShardMark.describe(slots) + evidence
+                    + ". Use 'vedette cluster backup' for all shards.";
+            completeness.require(List.of(omission), out);
         }
     }
 
@@ -82,7 +96,7 @@ public final class BackupCommand extends Tool {
             throws IOException, ToolException {
         try {
             return scan
-                    ? new ScanBackup(connector, connector.open(source), file).writeVerified(out)
+                    ? new ScanBackup(connector, connector.open(source), file).writeVerified(completeness, out)
                     : SnapshotDownload.to(file, connector.openForSync(source), connector.saveWatch(source, out))
                             .verified();
         } catch (ToolException failure) {

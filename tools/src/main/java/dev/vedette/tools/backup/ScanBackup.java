@@ -2,6 +2,7 @@ package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.connection.ServerReader.text;
 
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
@@ -96,27 +97,19 @@ public final class ScanBackup {
         });
     }
 
-    /** Like {@link #writeAll}, but verifies the file and prints its limits. */
-    public VerifiedRdb writeVerified(PrintWriter out) throws IOException, ToolException {
+    /** Like {@link #writeAll}, but verifies the file, and throws if it lacks data unless that is waived. */
+    public VerifiedRdb writeVerified(Completeness completeness, PrintWriter out) throws IOException, ToolException {
         writeAll();
+        List<String> missing = new ArrayList<>(omissions);
+        for (String key : dumps.torn()) {
+            missing.add("the key " + Quoting.quote(key) + " kept changing while it was read in pages, so its copy may"
+                    + " mix states or lack elements.");
+        }
+        missing.addAll(indexes.omissions());
+        completeness.require(missing, out);
         out.println(
                 "Warning: " + server.address() + " was read with SCAN. Unless its writers were stopped, the keys are of"
                         + " different instants, and those created or renamed meanwhile may be missing.");
-        omissions.forEach(omission -> out.println("Warning: " + omission));
-        dumps.torn()
-                .forEach(key ->
-                        out.println("Warning: the key " + Quoting.quote(key) + " kept changing while it was read in"
-                                + " pages, so its copy may mix states or lack elements."));
-        indexes.unreadable()
-                .forEach((name, reason) ->
-                        out.println("Warning: the search index " + Quoting.quote(name) + " is omitted: " + reason));
-        if (indexes.isDenied() || indexes.isApproximate()) {
-            out.println(
-                    "Warning: "
-                            + (indexes.isDenied()
-                                    ? "FT._LIST is refused, so any search indexes are omitted."
-                                    : "the search indexes lack aliases, synonyms, PHONETIC and some vector options, which FT.INFO omits."));
-        }
         return SnapshotDownload.verify(file, server.address());
     }
 

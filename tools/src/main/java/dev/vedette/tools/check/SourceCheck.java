@@ -222,7 +222,7 @@ record SourceCheck(Endpoint source, Probe probe, TemporaryServer vedette, Path d
             scan.writeAll();
             scan.omissions().forEach(omission -> report.unchecked("function libraries", omission));
             if (scan.indexes().isDenied()) {
-                report.note("the source refuses FT._LIST, so any search indexes are neither checked nor copied");
+                report.unchecked("search indexes", "the source refuses FT._LIST");
             }
             scan.indexes().unreadable().forEach((name, reason) -> report.unchecked("search index " + name, reason));
         }

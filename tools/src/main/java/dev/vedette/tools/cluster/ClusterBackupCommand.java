@@ -1,5 +1,7 @@
 package dev.vedette.tools.cluster;
 
+import picocli.CommandLine.Mixin;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -41,6 +43,9 @@ final class ClusterBackupCommand extends SeededTool {
     @Option(names = "--scan", description = ScanBackup.OPTION)
     private boolean scan;
 
+    @Mixin
+    private final Completeness completeness = new Completeness();
+
     @Override
     int run(ServerConnections nodes, PrintWriter out) throws ToolException {
         if (Files.exists(destination, LinkOption.NOFOLLOW_LINKS)) {
@@ -68,7 +73,7 @@ final class ClusterBackupCommand extends SeededTool {
             throws IOException, ToolException {
         nodes.connector().budget(master.endpoint()).sample();
         if (scan) {
-            return new ScanBackup(nodes.connector(), nodes.open(master), file).writeVerified(out);
+            return new ScanBackup(nodes.connector(), nodes.open(master), file).writeVerified(completeness, out);
         }
         try {
             return nodes.download(master, file).verified();

@@ -1,5 +1,9 @@
 package dev.vedette.tools.connection;
 
+import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.Quoting;
+import java.util.stream.Collectors;
+import java.util.Objects;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
@@ -44,8 +48,8 @@ public final class SearchIndexes {
     /** Adds a node's indexes. A node without FT._LIST has none. */
     public void add(Node node) throws ToolException {
         Reply list = node.send("FT._LIST");
-        if (list instanceof Reply.Error(String error)) {
-            denied |= !ErrorKind.isUnknownCommand(error);
+        if (list instanceof Reply.Error(String error) && !ErrorKind.isUnknownCommand(error)) {
+            denied |= reportedCount(node) != 0;
         }
         for (String name : ServerReader.texts(list)) {
             if (creates.containsKey(name) || unreadable.containsKey(name)) {
@@ -58,6 +62,20 @@ public final class SearchIndexes {
                 add(name, new IndexInfo(name, info));
             }
         }
+    }
+
+    /** Returns whether the node is known to have an index. */
+    public static boolean existOn(Node node) throws ToolException {
+        Reply list = node.send("FT._LIST");
+        return list instanceof Reply.Error(String error)
+                ? !ErrorKind.isUnknownCommand(error) && reportedCount(node) > 0
+                : !list.elements().isEmpty();
+    }
+
+    /** Returns the number of indexes in INFO, which needs fewer permissions than FT._LIST, or -1. */
+    private static long reportedCount(Node node) throws ToolException {
+        return InfoFields.parse(Objects.requireNonNullElse(node.send("INFO", "search").text(), ""))
+                .number("search_number_of_indexes", -1);
     }
 
     private void add(String name, IndexInfo info) {
@@ -90,9 +108,33 @@ public final class SearchIndexes {
         return denied;
     }
 
-    /** Returns whether a definition was built from Redis's FT.INFO, which omits aliases and some options. */
-    public boolean isApproximate() {
-        return approximate;
+    /** Treats the definitions from Redis's FT.INFO as exact, for a copy that will get them by replication instead. */
+    public void assumeExact() {
+        approximate = false;
+    }
+
+    /** Returns a sentence for each kind of index that these definitions lack, or have only in part. */
+    public List<String> omissions() {
+        List<String> sentences = new ArrayList<>();
+        if (denied) {
+            sentences.add("a server refuses FT._LIST. If it has search indexes, they are not copied.");
+        }
+        if (!unreadable.isEmpty()) {
+            sentences.add(describeOmitted("search indexes", unreadable));
+        }
+        if (approximate) {
+            sentences.add("the search indexes lack any aliases, synonyms, PHONETIC and some vector options, which"
+                    + " Redis's FT.INFO omits.");
+        }
+        return sentences;
+    }
+
+    /** Returns a sentence that lists indexes or aliases by name, each with the reason why it is not copied. */
+    public static String describeOmitted(String kind, Map<String, String> reasons) {
+        return reasons.entrySet().stream()
+                .map(entry -> Quoting.quote(entry.getKey()) + " ("
+                        + entry.getValue().replaceFirst("(?s), with args beginning with.*", "") + ")")
+                .collect(Collectors.joining(", ", "these " + kind + " are not copied: ", "."));
     }
 
     /** Returns the commands for a {@link DefinitionRecord}. */

@@ -34,13 +34,11 @@ public final class ShardMark {
         }
     }
 
-    /** Marks a verified snapshot and returns true, unless the shard has all slots. */
-    public static boolean write(VerifiedRdb snapshot, SlotSet slots) throws IOException {
-        if (slots.equals(ALL)) {
-            return false;
+    /** Marks a verified snapshot, unless the shard has all slots. */
+    public static void write(VerifiedRdb snapshot, SlotSet slots) throws IOException {
+        if (!slots.equals(ALL)) {
+            snapshot.appendAux(FIELD, slots.toString());
         }
-        snapshot.appendAux(FIELD, slots.toString());
-        return true;
     }
 
     /** Parses a list of slots. A malformed one has no slots, so its file still counts as partial. */

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.disk.DurableFiles;
@@ -48,6 +49,7 @@ final class Destination {
     private final Side side;
     private final ServerConnections nodes;
     private final WriteMode mode;
+    private final Completeness completeness;
     private final Invocation invocation;
     private final PrintWriter out;
     private final TransferTarget target;
@@ -64,10 +66,11 @@ final class Destination {
         this.side = side;
         this.nodes = side.nodes();
         this.mode = mode;
+        this.completeness = options.completeness;
         this.invocation = invocation;
         this.out = out;
         target = new TransferTarget(side, out);
-        backup = new SafetyBackup(target, options.backupDirectory, options.noBackup, out);
+        backup = new SafetyBackup(target, options.backupDirectory, options.noBackup, completeness, out);
         continuity = new Continuity(target);
         replicas = new TargetReplicas(target);
         durability = new Durability(target, out);
@@ -79,6 +82,10 @@ final class Destination {
 
     Continuity continuity() {
         return continuity;
+    }
+
+    Completeness completeness() {
+        return completeness;
     }
 
     List<MasterContents> contents() {
@@ -99,11 +106,6 @@ final class Destination {
                         .anyMatch(master -> master.libraries() > 0
                                 || !master.databases().stream().allMatch(target::takes));
         };
-    }
-
-    /** Returns whether the previous data has a backup, or the operator has waived it. */
-    boolean mayDeleteFirst() {
-        return backup.isWaived() || backup.path() != null;
     }
 
     /** Finds and lists the masters. */
@@ -135,18 +137,12 @@ final class Destination {
         findings.attempt(() -> durability.check(mode.deletes(), findings));
     }
 
-    /** A backup must be possible unless staging protects the previous data. */
-    void checkBackup(boolean staged, Findings findings) {
-        findings.attempt(() -> backup.check(contents, hadData() && !staged, findings));
+    void checkBackup(Findings findings) {
+        findings.attempt(() -> backup.check(contents, findings));
         if (mode == WriteMode.MERGE && hadData() && !backup.isWaived()) {
             findings.warning(
                     "putting the previous data back reverts the merged databases whole, with any later writes to them.");
         }
-    }
-
-    /** Lets a restore continue without a backup if its user may not read the target. The files are verified before any write. */
-    void allowUnreadable() {
-        backup.allowUnreadable();
     }
 
     void keep() throws ToolException {
@@ -205,7 +201,6 @@ final class Destination {
 
     void beginWrites() throws ToolException {
         target.locate();
-        durability.beginWrites();
         continuity.beginWrites();
         replicas.record();
         state = State.INCOMPLETE;
@@ -230,6 +225,14 @@ final class Destination {
         durability.persist(() -> replicas.await(mode == WriteMode.REPLACE_ALL));
         continuity.require();
         state = State.DURABLE;
+    }
+
+    /** Throws if a server is unsaved, or if there are {@code omissions}, which are sentences with a leading space. */
+    void requireComplete(String omissions) throws ToolException {
+        String missing = omissions + durability.caveat();
+        if (!missing.isEmpty() && !completeness.isWaived()) {
+            throw ToolException.failed(Completeness.advise("the transfer is incomplete." + missing));
+        }
     }
 
     void requireAllReplicas() throws ToolException {
@@ -282,7 +285,10 @@ final class Destination {
                         "--backup-dir",
                         DurableFiles.parent(from).toString())
                 : List.of(from.toString(), "--yes", "--no-backup");
-        return side.shellCommand("restore", address(), arguments) + (mode == WriteMode.REPLACE_ALL ? "" : " --undo");
+        // The target's limits, which the operator has accepted, apply to that restore too.
+        return side.shellCommand("restore", address(), arguments)
+                + (completeness.isWaived() ? " " + Completeness.OPTION : "")
+                + (mode == WriteMode.REPLACE_ALL ? "" : " --undo");
     }
 
     /** Prefers the sentinels, which also find the master after a later failover. */

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.transfer.offline.OfflineRestore;
 import dev.vedette.tools.transfer.report.ClosingReport;
@@ -13,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryTransfer implements Transfer {
 
     private final OfflineRestore restore;
+    private final Completeness completeness;
     private final Invocation invocation;
     private final StopSignals signals;
     private final PrintWriter out;
     private boolean swapStarted;
     private @Nullable Path previous;
 
-    DirectoryTransfer(OfflineRestore restore, Invocation invocation, StopSignals signals, PrintWriter out) {
+    DirectoryTransfer(OfflineRestore restore, Completeness completeness, Invocation invocation, StopSignals signals, PrintWriter out) {
         this.restore = restore;
+        this.completeness = completeness;
         this.invocation = invocation;
         this.signals = signals;
         this.out = out;
@@ -49,7 +52,7 @@ final class DirectoryTransfer implements Transfer {
 
     @Override
     public void verify() throws ToolException {
-        restore.verifyStaged();
+        restore.verifyStaged(completeness);
         // An interrupt would fail the fsyncs of both the swap and its rollback.
         signals.commit();
         swapStarted = true;

@@ -53,10 +53,9 @@ final class FileTransfer implements Transfer {
         this.destination = destination;
         this.target = destination.target();
         this.verification = new FileVerification(target, destination.continuity(), out);
-        this.indexes = new IndexCopy(target);
+        this.indexes = new IndexCopy(target, false);
         this.files = new RestoreFiles(request.source(), out);
         this.out = out;
-        destination.allowUnreadable();
     }
 
     @Override
@@ -74,8 +73,8 @@ final class FileTransfer implements Transfer {
             staged = StagedDatabases.plan(target, demands);
         }
         destination.check(demands, findings);
-        findings.attempt(() -> indexes.check(demands.indexes(), true, findings));
-        destination.checkBackup(staged != null, findings);
+        findings.attempt(() -> indexes.check(demands.indexes(), request.mode(), findings));
+        destination.checkBackup(findings);
         target.importMode().checkLeftOn(request.mode().deletes(), findings);
         verification.check(findings);
     }
@@ -97,11 +96,11 @@ final class FileTransfer implements Transfer {
         if (destination.hadData() && !request.confirmed()) {
             confirm();
             // The confirmation may have taken long.
-            Findings again = new Findings(new PrintWriter(Writer.nullWriter()));
+            Findings again = new Findings(new PrintWriter(Writer.nullWriter()), destination.completeness());
             destination.refresh();
             destination.check(demands, again);
             staged = staged == null ? null : StagedDatabases.plan(target, demands);
-            destination.checkBackup(staged != null, again);
+            destination.checkBackup(again);
             again.requireNoProblems();
         }
         destination.keep();
@@ -140,7 +139,6 @@ final class FileTransfer implements Transfer {
             return true;
         } catch (ToolException failure) {
             if (!String.valueOf(failure.getMessage()).contains(": OOM ")
-                    || !destination.mayDeleteFirst()
                     || !spare.discard()) {
                 throw failure;
             }
@@ -170,6 +168,7 @@ final class FileTransfer implements Transfer {
             verification.requireNoLaterFlush();
         }
         target.importMode().requireOff();
+        destination.requireComplete(omissions());
         int masters = target.masters().size();
         int replicas =
                 ConnectedReplicas.of(target.side().nodes(), target.masters()).count();
@@ -181,10 +180,14 @@ final class FileTransfer implements Transfer {
         destination.requireAllReplicas();
     }
 
+    private String omissions() {
+        return verification.caveat() + indexes.caveat();
+    }
+
     @Override
     public void finish(boolean succeeded, ClosingReport report) {
         files.close();
-        destination.finish(succeeded, verification.caveat() + indexes.caveat(), report);
+        destination.finish(succeeded, omissions(), report);
         StagedDatabases spare = staged;
         if (spare != null && !spare.isSwapped() && report.isTargetTouched()) {
             report.target(

@@ -101,7 +101,7 @@ public final class ImportCommand extends Tool {
                     source,
                     new Side(nodes, master, access),
                     live,
-                    parent instanceof ClusterParent ? Summary.CLUSTER_IMPORT : Summary.IMPORT);
+                    Summary.IMPORT);
             return 0;
         }
     }

@@ -23,16 +23,12 @@ public final class LiveOptions {
                     + " stays fenced until you run the printed command.")
     private boolean fence;
 
-    @Option(names = "--pause-source", paramLabel = "SECONDS", description = "Like --fence. The fence outlasts SECONDS.")
-    @Nullable
-    Integer pauseSeconds;
-
     @Option(
             names = "--compare",
-            description = "Refuse a target whose values cannot be read. Any other is always compared.")
+            description = "Refuse a target whose values cannot be read, even with --allow-incomplete.")
     private boolean compare;
 
-    @Option(names = "--allow-unusable", description = "Fence the source even if Vedette cannot serve all its data.")
+    @Option(names = "--allow-unusable", description = "Continue even if Vedette cannot serve all of the source's data.")
     boolean allowsUnusable;
 
     @Option(names = "--scan", description = "Copy with SCAN and DUMP. Default: only if the source forbids replication")
@@ -57,12 +53,8 @@ public final class LiveOptions {
                     "The directory that holds the source's snapshots until they are loaded. Default: the current one")
     Path spoolDirectory = Path.of(".");
 
-    void validate() throws ToolException {
-        CredentialOptions.require(pauseSeconds == null || pauseSeconds > 0, "--pause-source must be positive");
-    }
-
     boolean fences() {
-        return fence || pauseSeconds != null;
+        return fence;
     }
 
     boolean demandsComparison() {

@@ -67,7 +67,7 @@ final class LiveTransfer implements Transfer {
         boolean merge = options.mode() == WriteMode.MERGE;
         target.exclude(new Exclusions(options.excluded));
         copy = new LiveCopy(source, target, merge, destination::keepCopy, out);
-        indexes = new IndexCopy(target);
+        indexes = new IndexCopy(target, true);
         fence = new Fence(source, copy, out);
         verification = new LiveVerification(source, copy, target, destination.continuity(), merge, out);
         scanVerification = new ScanVerification(source, copy, verification, target.exclusions(), merge, out);
@@ -75,10 +75,6 @@ final class LiveTransfer implements Transfer {
 
     @Override
     public void check(Findings findings) throws ToolException {
-        if (options.pauseSeconds != null) {
-            findings.warning("--pause-source does not end after " + options.pauseSeconds
-                    + " s. Like --fence, it blocks the source's writes until you run the printed undo command.");
-        }
         boolean hasTarget = findings.attempt(destination::inspect);
         boolean hasSource = findings.attempt(() -> copy.locate(options.scan));
         findings.attempt(this::createSpool);
@@ -91,7 +87,7 @@ final class LiveTransfer implements Transfer {
                 // Frees the space of the surveyed snapshots.
                 spool.close();
             }
-            destination.checkBackup(false, findings);
+            destination.checkBackup(findings);
             // A scan copies whole values, so an early expiry on the target loses nothing.
             if (copy.scans()) {
                 target.importMode().checkLeftOn(options.mode().deletes(), findings);
@@ -117,7 +113,7 @@ final class LiveTransfer implements Transfer {
         if (copy.scans()) {
             scanVerification.check(options.follow, options.fences(), findings);
         }
-        findings.attempt(() -> indexes.check(copy.indexes(), false, findings));
+        findings.attempt(() -> indexes.check(copy.expectedIndexes(), options.mode(), findings));
         if (options.fences()) {
             findings.attempt(() -> fence.check(findings));
         }
@@ -134,16 +130,13 @@ final class LiveTransfer implements Transfer {
     @Override
     public void copy() throws ToolException {
         Staging snapshots = createSpool();
-        if (options.mode().deletes() || options.fences()) {
-            copy.deferWrites(this::prepareTarget);
-        } else {
-            prepareTarget();
-        }
+        copy.deferWrites(this::prepareTarget);
         copy.start(snapshots);
         requireUsable();
         if (options.follow) {
             // The target can then build its indexes before the cutover.
             copyIndexes();
+            destination.requireComplete(omissions());
             follow();
         }
         if (options.fences()) {
@@ -185,12 +178,12 @@ final class LiveTransfer implements Transfer {
         }
     }
 
-    /** Names the data seen so far that the target cannot serve. A fence would leave its clients without any server. */
+    /** Names the data seen so far that the target cannot serve, and throws unless the operator has allowed it. */
     private void requireUsable() throws ToolException {
         List<String> found = target.version().equals(ServerVersion.VEDETTE)
                 ? target.unusable().describe()
                 : List.of();
-        if (!found.isEmpty() && options.fences() && !options.allowsUnusable) {
+        if (!found.isEmpty() && !options.allowsUnusable) {
             throw ToolException.refused(
                     String.join("; ", found) + ". Remove that data from the source, or pass --allow-unusable");
         }
@@ -224,6 +217,7 @@ final class LiveTransfer implements Transfer {
     public void fence() throws ToolException {
         requireUsable();
         if (options.fences()) {
+            destination.requireComplete(omissions());
             destination.continuity().watchEviction();
             fence.engage();
             copy.catchUp();
@@ -262,8 +256,13 @@ final class LiveTransfer implements Transfer {
         long keys = destination.keys();
         destination.continuity().require();
         requireUsable();
+        destination.requireComplete(omissions());
         signals.commit();
-        summary.lines(copy.shards().size(), keys, target.watch().isClustered()).forEach(out::println);
+        out.println(summary.line(copy.shards().size(), keys));
+    }
+
+    private String omissions() {
+        return verification.caveat() + indexes.caveat() + copy.caveat();
     }
 
     private void finishCopy() throws ToolException {
@@ -289,7 +288,7 @@ final class LiveTransfer implements Transfer {
         report.sourceEvictions(source.nodes().connector().evictions());
         destination.finish(
                 succeeded,
-                target.exclusions().caveat() + verification.caveat() + indexes.caveat() + copy.caveat(),
+                target.exclusions().caveat() + omissions(),
                 report);
         if (spool != null) {
             spool.close();

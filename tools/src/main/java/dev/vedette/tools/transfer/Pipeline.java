@@ -59,12 +59,11 @@ public final class Pipeline {
 
     /** Restores into the directory of a stopped server. */
     public void restore(OfflineRestore restore) throws ToolException {
-        run(new DirectoryTransfer(restore, invocation, signals, out), WriteMode.REPLACE_ALL);
+        run(new DirectoryTransfer(restore, options.completeness, invocation, signals, out), WriteMode.REPLACE_ALL);
     }
 
     /** Copies one running deployment into another. */
     public void move(Side source, Side target, LiveOptions live, Summary summary) throws ToolException {
-        live.validate();
         Destination destination = new Destination(target, live.mode(), options, invocation, out);
         run(new LiveTransfer(source, destination, live, options.dryRun, signals, summary, out), live.mode());
     }
@@ -126,7 +125,7 @@ public final class Pipeline {
     }
 
     private void check(Transfer transfer) throws ToolException {
-        Findings findings = new Findings(out);
+        Findings findings = new Findings(out, options.completeness);
         if (invocation.has("--password")) {
             findings.warning("printed commands omit the password; set REDISCLI_AUTH before you run one.");
         }

@@ -18,7 +18,7 @@ interface Transfer {
     /** Makes the source refuse writes. */
     void fence() throws ToolException;
 
-    /** Returns only if the target has the source's data and would keep it after a restart, or a warning states otherwise. */
+    /** Returns only if the target has the source's data and would keep it after a restart, or the operator has waived that. */
     void verify() throws ToolException;
 
     /** Reverts temporary changes and describes both sides. Runs after any outcome, and no signal interrupts it. */

@@ -1,5 +1,7 @@
 package dev.vedette.tools.transfer;
 
+import picocli.CommandLine.Mixin;
+import dev.vedette.tools.command.Completeness;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,4 +24,7 @@ public final class TransferOptions {
             names = "--no-backup",
             description = "Do not back up a running target first. A failure can then lose its data.")
     boolean noBackup;
+
+    @Mixin
+    final Completeness completeness = new Completeness();
 }

@@ -1,5 +1,8 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.wire.rdb.ServerVersion;
+import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.command.ErrorKind;
@@ -23,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Creates the source's search indexes and aliases on the target's masters. The target keeps its own index or alias of the same
- * name. An index that cannot be created is named in the {@link #caveat}, and does not fail the transfer. Thread: the command's.
+ * name. An index that cannot be created is named in the {@link #caveat}. Thread: the command's.
  */
 public final class IndexCopy {
 
@@ -32,7 +35,11 @@ public final class IndexCopy {
 
     static final Pattern ALREADY_REMOVED = Pattern.compile("(?i)unknown index|no such index|does not exist|not.found");
 
+    private static final String OWN_INDEX = "the target keeps its own index of that name";
+    private static final String OWN_ALIAS = "the target keeps its own alias of that name";
+
     private final TransferTarget target;
+    private final boolean reportsUnusable;
 
     // The indexes and aliases that this transfer has created, and may therefore replace.
     private final Map<String, List<String>> ownIndexes = new HashMap<>();
@@ -40,30 +47,43 @@ public final class IndexCopy {
 
     private List<String> warnings = List.of();
 
-    public IndexCopy(TransferTarget target) {
+    /** {@code reportsUnusable} is true if the caller refuses definitions that Vedette cannot reproduce, by a rule of its own. */
+    public IndexCopy(TransferTarget target, boolean reportsUnusable) {
         this.target = target;
+        this.reportsUnusable = reportsUnusable;
     }
 
-    /**
-     * Names the indexes that will not be copied.
-     *
-     * @param demandsPermission whether an ACL that forbids FT.CREATE is a problem instead of a warning
-     */
-    public void check(SearchIndexes source, boolean demandsPermission, Findings findings) throws ToolException {
+    /** Names the indexes and aliases that will not be copied. */
+    public void check(SearchIndexes source, WriteMode mode, Findings findings) throws ToolException {
         source.definitions().forEach(target.unusable()::addCommand);
-        Map<String, String> omitted = new TreeMap<>(source.unreadable());
+        Map<String, String> omitted = new TreeMap<>();
+        Map<String, String> omittedAliases = new TreeMap<>();
         List<byte[][]> probes = List.of(
                 ServerConnections.utf8("FT.CREATE", "probe", "SCHEMA", "field", "TEXT"),
                 ServerConnections.utf8("FT._LIST"));
         for (Member master : source.creates().isEmpty() ? List.<Member>of() : target.masters()) {
             List<String> errors = CommandProbe.unavailable(target.side().nodes(), master.address(), probes);
-            if (!errors.isEmpty() && demandsPermission && ErrorKind.isAclDenial(errors.getFirst())) {
-                findings.problem(master.address() + " would refuse the search indexes: " + errors.getFirst());
-            } else if (!errors.isEmpty()) {
+            if (!errors.isEmpty()) {
                 source.creates().keySet().forEach(name -> omitted.putIfAbsent(name, reason(master, errors.getFirst())));
             }
         }
-        describe(source, omitted, Map.of()).forEach(findings::warning);
+        for (Map.Entry<String, List<String>> index : source.creates().entrySet()) {
+            unusable(index.getValue()).forEach(reason -> omitted.putIfAbsent(index.getKey(), reason));
+        }
+        if (!mode.deletes() && !source.creates().isEmpty()) {
+            SearchIndexes present = target.side().addIndexes(target.masters(), new SearchIndexes());
+            source.creates().forEach((name, create) -> {
+                if (has(present, name) && !create.equals(present.creates().get(name))) {
+                    omitted.putIfAbsent(name, OWN_INDEX);
+                }
+            });
+            source.aliases().forEach((name, index) -> {
+                if (!index.equals(present.aliases().getOrDefault(name, index))) {
+                    omittedAliases.put(name, OWN_ALIAS);
+                }
+            });
+        }
+        describe(source, omitted, omittedAliases).forEach(findings::omission);
     }
 
     /** Makes the target's indexes match the source's. A later call also removes those that the source has dropped or changed. */
@@ -87,7 +107,7 @@ public final class IndexCopy {
     }
 
     private void tryToApply(SearchIndexes source) throws ToolException {
-        Map<String, String> omitted = new TreeMap<>(source.unreadable());
+        Map<String, String> omitted = new TreeMap<>();
         Map<String, String> omittedAliases = new TreeMap<>();
         if (!source.isDenied()) {
             removeOutdated(source, omitted, omittedAliases);
@@ -122,17 +142,15 @@ public final class IndexCopy {
             throws ToolException {
         for (Map.Entry<String, List<String>> index : source.creates().entrySet()) {
             String name = index.getKey();
-            boolean exists =
-                    present.creates().containsKey(name) || present.unreadable().containsKey(name);
             if (present.isDenied()) {
                 omitted.putIfAbsent(name, "the target refuses FT._LIST");
-            } else if (!exists || ownIndexes.containsKey(name)) {
+            } else if (!has(present, name) || ownIndexes.containsKey(name)) {
                 ownIndexes.put(name, index.getValue());
                 if (!sendToAll(index.getValue(), ALREADY_CREATED, omitted)) {
                     ownIndexes.remove(name);
                 }
             } else if (!index.getValue().equals(present.creates().get(name))) {
-                omitted.putIfAbsent(name, "the target keeps its own index of that name");
+                omitted.putIfAbsent(name, OWN_INDEX);
             }
         }
     }
@@ -145,7 +163,7 @@ public final class IndexCopy {
             String existing = present.aliases().get(name);
             if (existing != null && !ownAliases.containsKey(name)) {
                 if (!existing.equals(index)) {
-                    omitted.putIfAbsent(name, "the target keeps its own alias of that name");
+                    omitted.putIfAbsent(name, OWN_ALIAS);
                 }
             } else if (!ownIndexes.containsKey(index) && !present.creates().containsKey(index)) {
                 omitted.putIfAbsent(name, "its index is missing");
@@ -175,29 +193,33 @@ public final class IndexCopy {
         return master.address() + (ErrorKind.isUnknownCommand(error) ? " has no FT.* commands" : " replies: " + error);
     }
 
-    private static List<String> describe(
-            SearchIndexes source, Map<String, String> indexes, Map<String, String> aliases) {
-        List<String> sentences = new ArrayList<>();
-        if (source.isDenied()) {
-            sentences.add("the source refuses FT._LIST. If it has search indexes, they are not copied.");
-        }
-        if (!indexes.isEmpty()) {
-            sentences.add("these search indexes are not copied: " + list(indexes) + ".");
-        }
-        if (!aliases.isEmpty()) {
-            sentences.add("these index aliases are not copied: " + list(aliases) + ".");
-        }
-        if (source.isApproximate()) {
-            sentences.add(
-                    "the source's FT.INFO omits aliases, synonyms, PHONETIC and some vector options, so a search index lacks them unless it is copied by replication.");
-        }
-        return sentences;
+    private static boolean has(SearchIndexes present, String name) {
+        return present.creates().containsKey(name) || present.unreadable().containsKey(name);
     }
 
-    private static String list(Map<String, String> reasons) {
-        return reasons.entrySet().stream()
-                .map(entry -> Quoting.quote(entry.getKey()) + " ("
-                        + entry.getValue().replaceFirst("(?s), with args beginning with.*", "") + ")")
-                .collect(Collectors.joining(", "));
+    /** Returns the reason why the target cannot reproduce this FT.CREATE, if it is a Vedette. */
+    private List<String> unusable(List<String> create) {
+        ServerEngine.UnusableData found = ServerEngine.get().newUnusableData();
+        if (target.version().equals(ServerVersion.VEDETTE)) {
+            found.addCommand(ByteText.bytes(create));
+        }
+        return found.describe();
+    }
+
+    private List<String> describe(SearchIndexes source, Map<String, String> indexes, Map<String, String> aliases) {
+        source.creates().forEach((name, create) -> {
+            if (reportsUnusable && !unusable(create).isEmpty()) {
+                indexes.remove(name);
+                aliases.keySet().removeIf(alias -> name.equals(source.aliases().get(alias)));
+            }
+        });
+        List<String> sentences = new ArrayList<>(source.omissions());
+        if (!indexes.isEmpty()) {
+            sentences.add(SearchIndexes.describeOmitted("search indexes", indexes));
+        }
+        if (!aliases.isEmpty()) {
+            sentences.add(SearchIndexes.describeOmitted("index aliases", aliases));
+        }
+        return sentences;
     }
 }

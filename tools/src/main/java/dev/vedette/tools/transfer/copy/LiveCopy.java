@@ -129,7 +129,7 @@ public final class LiveCopy implements AutoCloseable {
         } catch (ToolException unreachable) {
             String limit = "the source is a replica, and its master cannot be queried or fenced ("
                     + unreachable.getMessage() + "). Writes that have not reached the replica are not copied.";
-            findings.warning(limit);
+            findings.omission(limit);
             omissions.add(" Warning: " + limit);
         }
     }
@@ -163,6 +163,15 @@ public final class LiveCopy implements AutoCloseable {
             feeds(ReplicationFeed.class).forEach(feed -> replicated.add(feed.indexes.definitions()));
         }
         return source.addIndexes(shards(), replicated);
+    }
+
+    /** Like {@link #indexes}, for the Check step, in which no snapshot has arrived yet. */
+    public SearchIndexes expectedIndexes() throws ToolException {
+        SearchIndexes listed = indexes();
+        if (!scans) {
+            listed.assumeExact();
+        }
+        return listed;
     }
 
     /** Returns the sentences for the closing report about data that is not copied, or an empty string. */

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.destination;
 
+import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Member;
@@ -17,11 +18,13 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
 
     public static MasterContents of(ServerConnections nodes, Member master) throws ToolException {
         ServerAddress server = master.address();
+        InfoFields info = nodes.info(server);
+        int listed = nodes.queryIfAllowed(server, "FUNCTION", "LIST").elements().size();
         return new MasterContents(
                 master,
-                nodes.info(server),
-                nodes.queryIfAllowed(server, "FUNCTION", "LIST").elements().size(),
-                !nodes.queryIfAllowed(server, "FT._LIST").elements().isEmpty());
+                info,
+                Math.max(listed, (int) info.number("number_of_libraries", 0)),
+                SearchIndexes.existOn(command -> nodes.queryIfAllowed(server, command)));
     }
 
     public static List<MasterContents> of(ServerConnections nodes, List<Member> masters) throws ToolException {

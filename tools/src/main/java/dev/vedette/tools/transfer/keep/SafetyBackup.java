@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.keep;
 
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
@@ -44,6 +45,7 @@ public final class SafetyBackup {
     private final ServerConnections nodes;
     private final @Nullable Path requestedDirectory;
     private final boolean waived;
+    private final Completeness completeness;
     private final PrintWriter out;
 
     /** Null if no backup will be taken. */
@@ -51,19 +53,15 @@ public final class SafetyBackup {
 
     private @Nullable Path path;
     private boolean empty;
-    private boolean unreadableAllowed;
 
-    public SafetyBackup(TransferTarget target, @Nullable Path requestedDirectory, boolean waived, PrintWriter out) {
+    public SafetyBackup(TransferTarget target, @Nullable Path requestedDirectory, boolean waived, Completeness completeness, PrintWriter out) {
         this.target = target;
         // Another thread may be using the side's connections during takeAnother.
         this.nodes = target.side().nodes().fork();
         this.requestedDirectory = requestedDirectory;
         this.waived = waived;
+        this.completeness = completeness;
         this.out = out;
-    }
-
-    public void allowUnreadable() {
-        unreadableAllowed = true;
     }
 
     public boolean isWaived() {
@@ -75,8 +73,8 @@ public final class SafetyBackup {
         return path;
     }
 
-    /** Chooses the directory. An obstacle is a problem if the backup is required, and otherwise a warning. */
-    public void check(List<MasterContents> masters, boolean required, Findings findings) throws ToolException {
+    /** Chooses the directory. A target with data must get a backup, unless that is waived. */
+    public void check(List<MasterContents> masters, Findings findings) throws ToolException {
         if (isWaived()) {
             return;
         }
@@ -97,12 +95,8 @@ public final class SafetyBackup {
                 findings.warning(chosen + " may have too little space for the backup of the target; see --backup-dir.");
             }
             directory = chosen;
-        } else if (required && unreadableAllowed && requestedDirectory == null && unreadable(filled) != null) {
-            findings.warning("the previous data gets NO BACKUP, so a failed restore loses it: " + obstacle + ".");
-        } else if (required || requestedDirectory != null) {
+        } else if (!filled.isEmpty() || requestedDirectory != null) {
             findings.problem(obstacle + ", or " + WAIVER);
-        } else if (!filled.isEmpty()) {
-            findings.warning("the previous data is kept only until the swap: " + obstacle + ".");
         }
     }
 
@@ -133,12 +127,16 @@ public final class SafetyBackup {
     /** Returns once the backup is verified and fsynced. An empty target gets one too, so that one command undoes any transfer. */
     public void take(List<MasterContents> masters) throws ToolException {
         Path parent = directory;
+        empty = masters.stream().noneMatch(MasterContents::hasData);
         if (parent == null) {
+            if (!waived && !empty) {
+                throw ToolException.refused("the target has received data since the Check step, and no directory for"
+                        + " its backup is writable; specify a --backup-dir, or " + WAIVER);
+            }
             out.println("The target is not backed up.");
             return;
         }
         path = publish(masters, parent);
-        empty = masters.stream().noneMatch(MasterContents::hasData);
         out.println(
                 empty
                         ? "The target is empty. Its backup is kept only if the transfer stops halfway."
@@ -204,13 +202,14 @@ public final class SafetyBackup {
     private void scan(MasterContents master, Path file) throws IOException, ToolException {
         try (BlockingConnection server = nodes.open(master.address())) {
             ScanBackup scan = new ScanBackup(nodes.connector(), server, file);
-            scan.writeVerified(master.hasData() ? out : new PrintWriter(Writer.nullWriter()));
-            if (target.version().equals(ServerVersion.VEDETTE)
-                    && !scan.indexes().unreadable().isEmpty()) {
-                throw ToolException.failed("cannot back up the search indexes of " + master.address());
+            if (master.hasData()) {
+                scan.writeVerified(completeness, out);
+            } else {
+                scan.writeAll();
             }
         } catch (ToolException failure) {
-            throw failure.withMessage(failure.getMessage() + "; " + WAIVER);
+            throw failure.withMessage("cannot back up the target: " + failure.getMessage() + "\nTo continue without a"
+                    + " backup of the target, pass --no-backup.");
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.vedette.tools.transfer.offline;
 
+import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CredentialOptions;
@@ -32,6 +35,7 @@ public final class OfflineRestore {
     private final Path target;
     private final DataDirectory data;
     private final PrintWriter out;
+    private final StoredMembership membership = new StoredMembership();
     private List<FileReport> reports = List.of();
     private @Nullable Closeable lock;
     private @Nullable Staging staging;
@@ -61,7 +65,7 @@ public final class OfflineRestore {
             if (Files.isDirectory(target)) {
                 lock = ActiveServers.lockOut(target);
                 ActiveServers.requireNoWriter(data.aofFiles());
-                StoredMembership.requireNone(target, config, out);
+                membership.requireNone(target, config);
                 data.requireExpectedNames(from, source.settings);
             }
         } catch (IOException failure) {
@@ -104,8 +108,8 @@ public final class OfflineRestore {
         }
     }
 
-    /** Reads the new file back. */
-    public void verifyStaged() throws ToolException {
+    /** Reads the new file back. Refuses search indexes that the server would ignore, unless that is waived. */
+    public void verifyStaged(Completeness completeness) throws ToolException {
         try {
             if (RdbScan.read(stagedFile()).keys() != Objects.requireNonNull(rdb).keys()) {
                 throw ToolException.damaged(source.path() + " changed while it was being read");
@@ -113,6 +117,16 @@ public final class OfflineRestore {
         } catch (IOException failure) {
             throw failed(failure);
         }
+        if (membership.keepsIndexes() && hasIndexes()) {
+            String omission = "this shard keeps the search indexes of its cluster, and ignores those of the source."
+                    + " Only a restore into the running cluster replaces them.";
+            completeness.require(List.of(omission), out);
+        }
+    }
+
+    private boolean hasIndexes() throws ToolException {
+        BackupManifest.Part file = new BackupManifest.Part(stagedFile(), SlotSet.of(0, SlotSet.SLOTS - 1), -1);
+        return !Demands.of(List.of(file)).indexes().creates().isEmpty();
     }
 
     /** Replaces the data files. Returns the source that restores the previous data, or null if there was none. */

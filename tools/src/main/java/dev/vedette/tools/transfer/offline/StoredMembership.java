@@ -24,15 +24,19 @@ final class StoredMembership {
 
     private static final int PREFIX_BYTES = 256;
 
-    private StoredMembership() {}
+    private boolean keepsIndexes;
 
-    static void requireNone(Path directory, ServerDirectives config, PrintWriter out)
-            throws IOException, ToolException {
+    /** Returns whether {@link #requireNone} has found a shard that takes its search indexes from its cluster. */
+    boolean keepsIndexes() {
+        return keepsIndexes;
+    }
+
+    void requireNone(Path directory, ServerDirectives config) throws IOException, ToolException {
         // Without --config the name of a cluster node's state file is unknown, so every file is a candidate.
         Set<Path> files = new TreeSet<>(DurableFiles.list(directory));
         files.add(BytePath.resolve(directory, config.getString("cluster-config-file")));
         for (Path file : files) {
-            String membership = isStateFile(file) ? membership(file, out) : null;
+            String membership = isStateFile(file) ? membership(file) : null;
             if (membership != null) {
                 throw ToolException.refused(file + " shows that this server belongs to " + membership
                         + ", which would discard the restored data. Nothing was changed. Start the server, and restore into the"
@@ -55,7 +59,7 @@ final class StoredMembership {
         }
     }
 
-    private static @Nullable String membership(Path file, PrintWriter out) throws IOException, ToolException {
+    private @Nullable String membership(Path file) throws IOException, ToolException {
         try {
             JsonObject state = new JsonObject(Files.readString(file));
             JsonObject stored = state.getJsonObject("map");
@@ -66,9 +70,7 @@ final class StoredMembership {
             if (map.writeQuorum().enabled()) {
                 return map.sharded() ? "a cluster in quorum mode" : "a group in quorum mode";
             }
-            if (!map.definitions().followers().isEmpty()) {
-                out.println("Warning: the cluster keeps its current search indexes, and ignores those of the source.");
-            }
+            keepsIndexes |= !map.definitions().followers().isEmpty();
             Shard shard = map.shardOf(state.getString("nodeId", ""));
             return map.sharded() && shard != null && !map.replicasOf(shard).isEmpty()
                     ? "a cluster shard with replicas"

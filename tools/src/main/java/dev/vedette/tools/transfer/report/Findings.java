@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.report;
 
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.ToolException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,14 +20,30 @@ public final class Findings {
     private final List<ToolException> problems = new ArrayList<>();
     private final Set<String> warnings = new HashSet<>();
     private final PrintWriter out;
+    private final Completeness completeness;
 
+    /** Creates findings that accept no omission. */
     public Findings(PrintWriter out) {
+        this(out, new Completeness());
+    }
+
+    public Findings(PrintWriter out, Completeness completeness) {
         this.out = out;
+        this.completeness = completeness;
     }
 
     /** Records a reason not to start. The text names the node, the cause and the remedy. */
     public void problem(String text) {
         problems.add(ToolException.refused(text));
+    }
+
+    /** Records a sentence about data that would not be copied, compared or saved. It is a problem unless that is waived. */
+    public void omission(String sentence) {
+        if (completeness.isWaived()) {
+            warning(sentence);
+        } else {
+            problem(Completeness.advise(sentence));
+        }
     }
 
     /** Prints a warning, unless it has been printed before. */

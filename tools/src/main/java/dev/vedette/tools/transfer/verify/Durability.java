@@ -44,10 +44,14 @@ public final class Durability {
     private final TransferTarget target;
     private final ServerConnections nodes;
     private final PrintWriter out;
-    private final SaveHistory history;
+
+    /** The servers that are configured without persistence. */
+    private final List<String> inMemory = new ArrayList<>();
+
+    /** The other servers whose data is not known to be on disk. */
     private final List<String> unsaved = new ArrayList<>();
 
-    /** The masters that persist but refuse to save, with the command that would save each. */
+    /** The masters that refuse to save, with the command that would save each. */
     private final Map<ServerAddress, String> refused = new LinkedHashMap<>();
 
     /** The servers whose {@code appendfsync no} is temporarily {@code always}. */
@@ -61,7 +65,6 @@ public final class Durability {
         this.target = target;
         this.nodes = target.side().nodes();
         this.out = out;
-        history = new SaveHistory(nodes);
     }
 
     /** {@code deletes} is true if the transfer flushes the target first, which can also empty its RDB file. */
@@ -73,8 +76,15 @@ public final class Durability {
                 findings.warning(
                         server + " has no persistence: after a restart it is empty, or has the data of its last SAVE.");
             } else if (persistence != Persistence.AOF) {
-                history.inspect(server);
                 checkSaves(server, deletes && persistence == Persistence.SAVE_POINTS, findings);
+            }
+            checkPermission(server, server, findings);
+            for (ServerAddress replica : ConnectedReplicas.offsets(nodes.info(server)).keySet()) {
+                try {
+                    checkPermission(replica, server, findings);
+                } catch (ToolException failure) {
+                    findings.omission("cannot save the data on the replica " + replica + " (" + failure.getMessage() + ").");
+                }
             }
         }
     }
@@ -87,23 +97,30 @@ public final class Durability {
         if (refusal != null && required) {
             findings.problem("cannot save the data on " + server + "; allow BGSAVE: " + refusal);
         } else if (refusal != null) {
-            findings.warning(server + " refuses BGSAVE, so the transfer tries SAVE, which blocks its clients."
-                    + " If that is refused too, a crash before the next save loses the data,"
-                    + " and the transfer fails if the node is known to persist.");
+            findings.warning(server + " refuses BGSAVE, so the transfer tries SAVE, which blocks its clients.");
         }
     }
 
-    /** Call this before the first write or flush. */
-    public void beginWrites() throws ToolException {
-        for (Member master : target.masters()) {
-            if (persistence(master.address()) == Persistence.UNKNOWN) {
-                history.beginWrites(master.address());
-            }
+    /** SAVE cannot be probed without running it. A server that refuses both CONFIG and BGSAVE is taken to refuse it too. */
+    private void checkPermission(ServerAddress server, ServerAddress master, Findings findings) throws ToolException {
+        Persistence persistence = persistence(server);
+        if (persistence == Persistence.UNKNOWN && refuses(server, "BGSAVE")) {
+            findings.omission("cannot save the data on " + server + ", so a crash could lose it; allow BGSAVE.");
+        } else if (persistence == Persistence.AOF
+                && nodes.setting(server, "appendfsync").isEmpty()
+                && refuses(server, "BGREWRITEAOF")
+                && refuses(master, "WAITAOF", "0", "0", "1")) {
+            findings.omission("cannot confirm an fsync on " + server
+                    + ", so a crash could lose the data; allow CONFIG GET, WAITAOF or BGREWRITEAOF.");
         }
+    }
+
+    private boolean refuses(ServerAddress server, String... command) throws ToolException {
+        return !CommandProbe.unavailable(nodes, server, List.<byte[][]>of(ServerConnections.utf8(command))).isEmpty();
     }
 
     /**
-     * Throws if a master fails to save, or persists but refuses to. Any other unsaved server is named by {@link #describe}.
+     * Throws if a master fails to save. A server that refuses to, and a replica that fails, are named by {@link #caveat}.
      *
      * @param awaitReplicas waits until the replicas have all writes
      */
@@ -115,29 +132,11 @@ public final class Durability {
         awaitReplicas.run();
         writtenNanos = System.nanoTime();
         for (Member master : target.masters()) {
-            if (!persist(master.address())) {
-                unsaved.add(master.toString());
-                noteIfPersisting(master.address());
+            ServerAddress server = master.address();
+            if (!persist(server, master.toString())) {
+                refused.put(server, persistence(server) == Persistence.AOF ? "BGREWRITEAOF" : "BGSAVE");
             }
-            ConnectedReplicas.offsets(nodes.info(master.address())).keySet().forEach(this::persistReplica);
-        }
-        if (!refused.isEmpty()) {
-            throw ToolException.failed("the data is verified, but a crash would lose it: the commands that save it are"
-                    + " disabled or not permitted on "
-                    + refused.keySet().stream().map(ServerAddress::toString).collect(Collectors.joining(", "))
-                    + ". Save it as a user who may, or wait for the server's next automatic save.");
-        }
-    }
-
-    private void noteIfPersisting(ServerAddress server) throws ToolException {
-        Persistence persistence = persistence(server);
-        if (persistence == Persistence.SAVE_POINTS
-                || (persistence == Persistence.UNKNOWN && history.persists(server))) {
-            refused.put(server, "BGSAVE");
-        } else if (persistence == Persistence.AOF
-                && !nodes.setting(server, "appendfsync").isEmpty()) {
-            // With a hidden policy, the data is in the AOF and only its fsync cannot be observed.
-            refused.put(server, "BGREWRITEAOF");
+            ConnectedReplicas.offsets(nodes.info(server)).keySet().forEach(this::persistReplica);
         }
     }
 
@@ -151,32 +150,47 @@ public final class Durability {
                 "save the data once that is allowed", target.side().cli(server, command)));
     }
 
-    /** Returns false if the server has no persistence or refuses the command. */
-    private boolean persist(ServerAddress server) throws ToolException {
-        return switch (persistence(server)) {
-            case AOF -> fsyncAof(server);
-            case SAVE_POINTS, UNKNOWN ->
-                snapshot(server, "BGSAVE", "rdb_last_bgsave_status")
-                        || snapshot(server, "SAVE", "rdb_last_bgsave_status");
-            case NONE -> false;
-        };
+    /** Saves the server's data and records the outcome under this name. Returns false if the server refuses the commands. */
+    private boolean persist(ServerAddress server, String name) throws ToolException {
+        Persistence persistence = persistence(server);
+        if (persistence == Persistence.NONE) {
+            inMemory.add(name);
+            return true;
+        }
+        boolean saved = persistence == Persistence.AOF
+                ? fsyncAof(server)
+                : snapshot(server, "BGSAVE", "rdb_last_bgsave_status") || snapshot(server, "SAVE", "rdb_last_bgsave_status");
+        if (!saved) {
+            unsaved.add(name);
+        }
+        return saved;
     }
 
     /** Returns the end of a sentence about the target's data. */
     public String describe() {
-        return unsaved.isEmpty() ? ", saved to disk" : ", but it is not saved to disk on " + String.join(", ", unsaved);
+        String memory = inMemory.isEmpty() ? "" : ", in memory only (persistence is off) on " + String.join(", ", inMemory);
+        if (!unsaved.isEmpty()) {
+            return memory + ", but it is not saved to disk on " + String.join(", ", unsaved);
+        }
+        return inMemory.isEmpty() ? ", saved to disk" : memory;
     }
 
-    /** The tool may have no route to a replica or no account on it, and a restarted replica resynchronizes. */
+    /** Returns a sentence with a leading space about the servers that may persist but were not saved, or an empty string. */
+    public String caveat() {
+        return unsaved.isEmpty()
+                ? ""
+                : " The data could not be saved on " + String.join(", ", unsaved) + ", so a crash would lose it there.";
+    }
+
+    /** The tool may have no route to a replica or no account on it. The other servers are still saved then. */
     private void persistReplica(ServerAddress replica) {
+        String name = "the replica " + replica;
         try {
-            if (persist(replica)) {
-                return;
-            }
+            persist(replica, name);
         } catch (ToolException failure) {
-            out.println("Warning: cannot save on the replica " + replica + ": " + failure.getMessage());
+            out.println("Warning: cannot save on " + name + ": " + failure.getMessage());
+            unsaved.add(name);
         }
-        unsaved.add("the replica " + replica);
     }
 
     private Persistence persistence(ServerAddress server) throws ToolException {

@@ -76,16 +76,12 @@ public final class FileVerification {
             return;
         }
         boolean unexplained = staged || !continuity.isUnbroken() || flushesSince(beforeCopy) > ownFlushes;
-        long writes = unexplained ? 0 : writesThatExplain(found);
-        if (writes == 0) {
+        if (unexplained || !mayBeCausedByClients(found)) {
             throw ToolException.damaged("the target differs from the backup as listed above: " + found);
         }
         caveat = " It differs from the backup in " + Table.count(found.total(), "key")
                 + ". Clients have written meanwhile, so the restored state of those keys was NOT COMPARED.";
         out.println("Warning: the target is in use." + caveat);
-        // Scripts match either of the two released wordings.
-        out.println("Warning: the target is in use. Clients have sent " + Table.count(writes, "write")
-                + " meanwhile, so it differs from the backup in " + Table.count(found.total(), "key") + ".");
     }
 
     /** Throws if the target was flushed after {@link #run} had started, which removes keys that were already compared. */
@@ -101,10 +97,10 @@ public final class FileVerification {
     }
 
     /**
-     * Returns the number of writes by clients, or 0 if they cannot have caused the differences. A write command changes one key, or
-     * any number if it takes several.
+     * Returns whether the clients' writes can have caused the differences. A write command changes one key, or any number if it takes
+     * several.
      */
-    private long writesThatExplain(Differences found) throws ToolException {
+    private boolean mayBeCausedByClients(Differences found) throws ToolException {
         Map<String, Long> ownLeft = new HashMap<>(target.keyedWrites());
         long writes = 0;
         long removable = 0;
@@ -135,7 +131,7 @@ public final class FileVerification {
             }
         }
         boolean enough = writes >= (anyNumber ? 1 : found.total()) && removable >= found.missing();
-        return enough && !found.lacksLibrary() ? writes : 0;
+        return enough && !found.lacksLibrary();
     }
 
     /** {@code fields} describe one command, as COMMAND INFO returns them. */

@@ -57,6 +57,7 @@ public final class LiveVerification implements AutoCloseable {
     private final Continuity continuity;
     private boolean bothReadable;
     private boolean incremental;
+    private volatile boolean librariesHidden;
     private @Nullable RunningComparison running;
     private int failedRounds;
     private long reloadsWhenCompared;
@@ -94,6 +95,14 @@ public final class LiveVerification implements AutoCloseable {
                         + " to avoid that.");
             }
         }
+        if (bothReadable) {
+            try (ServerKeys originals = ReadAccess.keysOf(source, copy.shards())) {
+                if (originals.hidesLibraries()) {
+                    findings.omission("the source refuses FUNCTION LIST and hides the number of its function libraries,"
+                            + " so any that it has are not " + (copy.scans() ? "copied." : "compared."));
+                }
+            }
+        }
         if (copy.scans()) {
             return;
         }
@@ -113,7 +122,7 @@ public final class LiveVerification implements AutoCloseable {
 
     /** Returns a sentence with a leading space on what was not compared, or an empty string. */
     public String caveat() {
-        return targetAccess.caveat();
+        return targetAccess.caveat() + (librariesHidden ? " Its function libraries were NOT COMPARED." : "");
     }
 
     /** Without a running comparison, compares and repairs all keys once more before the fence. Throws if a difference persists. */
@@ -280,7 +289,8 @@ public final class LiveVerification implements AutoCloseable {
                 if (names == null || !countKeys(originals, copies, writersStopped && found.total() == 0, found)) {
                     comparison.allKeys();
                 }
-                if (originals.hidesLibraries()) {
+                librariesHidden = originals.hidesLibraries();
+                if (librariesHidden) {
                     out.println("NOT COMPARED: function libraries, because the source refuses FUNCTION LIST.");
                 } else {
                     comparison.libraries();

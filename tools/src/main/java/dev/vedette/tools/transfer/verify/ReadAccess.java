@@ -101,7 +101,7 @@ final class ReadAccess {
         for (Member master : target.masters()) {
             if (!CommandProbe.permitsPsync(nodes, master.address())) {
                 if (countsSuffice) {
-                    findings.warning(
+                    findings.omission(
                             refusal + ", so only the numbers of keys can be compared. " + REMEDY + ", or +psync.");
                 } else {
                     findings.problem("cannot verify the copy: " + refusal + ". " + REMEDY + ", or +psync");
@@ -167,11 +167,8 @@ final class ReadAccess {
     /** Describes a comparison that has found no difference. */
     String describeSuccess(Differences found) {
         String keys = Table.count(found.keys(), "key");
-        String counted = "Counted " + keys + ", and the target has acknowledged every write.";
-        // Scripts match either of the two released wordings.
         return method == Method.COUNTS
-                ? counted + caveat() + "\n" + counted
-                        + " Its values were NOT COMPARED, because its user may not read them."
+                ? "Counted " + keys + ", and the target has acknowledged every write." + caveat()
                 : "Compared " + keys + " and found no difference.";
     }
 
