@@ -1,5 +1,8 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.ReplyText;
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.Quoting;
 import java.util.ArrayList;
@@ -34,45 +37,26 @@ final class ReplyFormat {
                     .map(key -> "'" + key.text() + "'")
                     .collect(Collectors.joining(", ", "-> invalidate: ", ""));
         }
-        return typed(reply, "\n");
+        return ReplyText.of(toReply(reply));
     }
 
-    /** @param lineBreak includes the indentation of the enclosing aggregates */
-    private static String typed(Frame reply, String lineBreak) {
-        return switch (reply.type()) {
-            case '_' -> "(nil)";
-            case '-' -> "(error) " + reply.text();
-            case ':' -> "(integer) " + reply.text();
-            case ',' -> "(double) " + reply.text();
-            case '(' -> "(big number) " + reply.text();
-            case '#' -> reply.text().equals("t") ? "(true)" : "(false)";
-            case '$' -> Quoting.quote(reply.text());
-            case '*' -> numbered(reply, ") ", "(empty array)", lineBreak);
-            case '>' -> numbered(reply, ") ", "(empty push)", lineBreak);
-            case '~' -> numbered(reply, "~ ", "(empty set)", lineBreak);
-            case '%' -> numbered(reply, "# ", "(empty hash)", lineBreak);
-            default -> reply.text();
+    /** Keeps the server's spelling of numbers, which a decoded value would lose. */
+    private static Reply toReply(Frame frame) {
+        List<Reply> elements = frame.elements().stream().map(ReplyFormat::toReply).toList();
+        return switch (frame.type()) {
+            case '_' -> new Reply.Null(false);
+            case '-' -> new Reply.Error(frame.text());
+            case ':' -> new Reply.Simple("(integer) " + frame.text());
+            case ',' -> new Reply.Simple("(double) " + frame.text());
+            case '(' -> new Reply.BigNumber(frame.text());
+            case '#' -> new Reply.Bool(frame.text().equals("t"));
+            case '$' -> new Reply.Bulk(ByteText.bytes(frame.text()));
+            case '*' -> new Reply.Array(elements);
+            case '>' -> new Reply.Push(elements);
+            case '~' -> new Reply.Set(elements);
+            case '%' -> new Reply.Map(elements);
+            default -> new Reply.Simple(frame.text());
         };
-    }
-
-    private static String numbered(Frame aggregate, String mark, String empty, String lineBreak) {
-        List<List<Frame>> items = items(aggregate);
-        int width = (items.size() + mark).length();
-        String inner = lineBreak + " ".repeat(width);
-        List<String> lines = new ArrayList<>();
-        for (List<Frame> item : items) {
-            String label = (lines.size() + 1) + mark;
-            String value = item.size() == 1
-                    ? ""
-                    : " => " + (hasSeveralItems(item.getLast()) ? inner : "") + typed(item.getLast(), inner);
-            lines.add(" ".repeat(width - label.length()) + label + typed(item.getFirst(), inner) + value);
-        }
-        return items.isEmpty() ? empty : String.join(lineBreak, lines);
-    }
-
-    private static boolean hasSeveralItems(Frame reply) {
-        int count = items(reply).size();
-        return count > 1 || (count == 1 && hasSeveralItems(reply.elements().getLast()));
     }
 
     /** Returns a map's pairs, or another aggregate's single elements. */

@@ -1,15 +1,13 @@
 package dev.vedette.console.shell;
 
+import dev.vedette.wire.resp.ReplyText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Formats a reply as redis-cli 7.0 does on a terminal: strings are quoted and escaped, numbers and errors are labelled,
- * and aggregates are numbered and indented. Text replies such as INFO and CLIENT LIST are shown raw.
- */
+/** Formats a reply with {@link ReplyText}, but shows text replies such as INFO and CLIENT LIST raw, as redis-cli does. */
 final class CliText {
 
     private CliText() {}
@@ -19,64 +17,7 @@ final class CliText {
         if (isText(command) && reply instanceof Reply.Bulk) {
             return String.valueOf(reply.text()).replace("\r\n", "\n").stripTrailing();
         }
-        StringBuilder out = new StringBuilder();
-        append(out, reply, "");
-        return out.toString();
-    }
-
-    private static void append(StringBuilder out, Reply reply, String indent) {
-        switch (reply) {
-            case Reply.Error error -> out.append("(error) ").append(error.value());
-            case Reply.Simple simple -> out.append(simple.value());
-            case Reply.Int whole -> out.append("(integer) ").append(whole.value());
-            case Reply.Double real -> out.append("(double) ").append(RespEncoder.doubleText(real.value()));
-            // redis-cli 7.0 cannot display big numbers; show the digits.
-            case Reply.BigNumber big -> out.append("(big number) ").append(big.value());
-            case Reply.Bool bool -> out.append(bool.value() ? "(true)" : "(false)");
-            case Reply.Null nothing -> out.append("(nil)");
-            case Reply.Bulk bulk -> out.append(Quoting.quote(bulk.bytes()));
-            case Reply.Verbatim text -> out.append(text.value());
-            case Reply.Array array -> aggregate(out, reply, ')', "(empty array)", indent);
-            case Reply.Push push -> aggregate(out, reply, ')', "(empty push)", indent);
-            case Reply.Set set -> aggregate(out, reply, '~', "(empty set)", indent);
-            case Reply.Map map -> aggregate(out, reply, '#', "(empty hash)", indent);
-        }
-    }
-
-    private static void aggregate(StringBuilder out, Reply many, char mark, String empty, String indent) {
-        List<Reply> items = many.elements();
-        int perItem = many instanceof Reply.Map ? 2 : 1;
-        int count = items.size() / perItem;
-        if (count == 0) {
-            out.append(empty);
-            return;
-        }
-        int width = String.valueOf(count).length();
-        String deeper = indent + " ".repeat(width + 2);
-        for (int i = 0; i < count; i++) {
-            // The parent has already written the indent of the first line.
-            String number = String.valueOf(i + 1);
-            out.append(i == 0 ? "" : "\n" + indent)
-                    .append(" ".repeat(width - number.length()))
-                    .append(number)
-                    .append(mark)
-                    .append(' ');
-            append(out, items.get(i * perItem), deeper);
-            if (perItem == 2) {
-                Reply value = items.get(i * 2 + 1);
-                out.append(" => ");
-                if (hasSeveralLines(value)) {
-                    out.append('\n').append(deeper);
-                }
-                append(out, value, deeper);
-            }
-        }
-    }
-
-    private static boolean hasSeveralLines(Reply reply) {
-        List<Reply> items = reply.elements();
-        return !items.isEmpty()
-                && (items.size() > (reply instanceof Reply.Map ? 2 : 1) || hasSeveralLines(items.getLast()));
+        return ReplyText.of(reply);
     }
 
     private static boolean isText(List<String> command) {
