@@ -113,8 +113,9 @@ class ClusterToolIT {
 
             // Half of the source's keys fit by the estimate, but this half has all the large ones.
             cluster.expect(3, "during the moves", "rebalance", "--weight", target.address() + "=3", target);
-            // The target is now a cache that evicts.
-            cluster.expect(0, "during the moves", "remove-shard", "--batch", 2048, target, source);
+            // Those evictions do not make the target a cache.
+            cluster.expect(4, "or pass --allow-eviction", "remove-shard", target, source);
+            cluster.expect(0, "during the moves", "remove-shard", "--allow-eviction", "--batch", 2048, target, source);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.vedette.system.types;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.tools.check.CheckCommand;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.system.inprocess.InProcess;
@@ -161,10 +162,13 @@ class TimeSeriesIT {
                 createRule(writer, "t");
             }
             redis.master().kill();
-            try (TestClient client = new TestClient(redis.awaitFailover().port())) {
+            int port = redis.awaitFailover().port();
+            try (TestClient client = new TestClient(port)) {
                 assertRuleContinues(client, "t");
                 assertEquals("[t]", run(client, "TS.QUERYINDEX kind=raw"));
             }
+            // The killed master is still in the map, so a comparison of the others is incomplete.
+            Tools.expect(3, "disconnected replica", new CheckCommand(), "--replicas", "127.0.0.1:" + port);
         }
     }
 
@@ -176,6 +180,8 @@ class TimeSeriesIT {
             try (TestClient writer = source.connect();
                     TestClient client = target.connect()) {
                 createRule(writer, "t");
+                Tools.expect(4, "compaction rule", new ImportCommand(), target.address(), "--from", source.address(), "--scan");
+                Tools.expect(4, "compaction rule", new BackupCommand(), "-p", source.port(), "--scan", directory);
                 Tools.expect(0, "", new ImportCommand(), target.address(), "--from", source.address());
                 assertRuleContinues(client, "t");
                 assertEquals("[t]", run(client, "TS.QUERYINDEX kind=raw"));

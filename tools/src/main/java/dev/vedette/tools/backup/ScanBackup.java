@@ -2,6 +2,7 @@ package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.connection.ServerReader.text;
 
+import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
@@ -105,6 +106,9 @@ public final class ScanBackup {
             missing.add("the key " + Quoting.quote(key) + " kept changing while it was read in pages, so its copy may"
                     + " mix states or lack elements.");
         }
+        if (omitsRules()) {
+            missing.add(CompactionRules.OMISSION);
+        }
         missing.addAll(indexes.omissions());
         completeness.require(missing, out);
         out.println(
@@ -144,6 +148,11 @@ public final class ScanBackup {
     /** Returns sentences about data that the server hides, apart from search indexes. */
     public List<String> omissions() {
         return omissions;
+    }
+
+    /** See {@link KeyDumps#omitsRules}. */
+    public boolean omitsRules() {
+        return dumps.omitsRules();
     }
 
     public SearchIndexes indexes() {

@@ -3,6 +3,10 @@ package dev.vedette.tools.check;
 import static dev.vedette.tools.connection.ServerReader.number;
 import static dev.vedette.tools.connection.ServerReader.text;
 
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.tools.command.Table;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
@@ -51,7 +55,7 @@ final class ReplicaCheck {
             } finally {
                 connector.reportEvictions(out);
             }
-            if (check.visited.isEmpty()) {
+            if (check.visited.isEmpty() && check.status == 0) {
                 throw ToolException.refused(address + " has no replica to compare with");
             }
             return check.status;
@@ -132,7 +136,19 @@ final class ReplicaCheck {
                 out.println("NOTE: " + master.address() + " has no replica");
             }
             replicas.forEach(replica -> compare(master.address(), replica, owner.getValue()));
+            int disconnected = master.isClustered() ? 0 : replicasInMap(master) - replicas.size();
+            if (disconnected > 0) {
+                out.println("NOT COMPARED: " + Table.count(disconnected, "disconnected replica") + " of " + master.address());
+                status = ToolException.FAILED;
+            }
         }
+    }
+
+    /** Returns the number of replicas that belong to a group in quorum mode, or 0 for any other master. */
+    private static int replicasInMap(ServerReader master) throws ToolException {
+        ClusterMap map = ServerConnections.parseMap(master.callIfAllowed("CONTROL", "MAP")).orElse(null);
+        Shard shard = map == null || map.released() ? null : map.onlyShard();
+        return map == null || shard == null ? 0 : map.replicasOf(shard).size();
     }
 
     /** Uses new connections, because a failure can leave replies unread. Continues with the replica's own replicas. */

@@ -21,7 +21,7 @@ final class MemoryEstimate {
     private final PrintWriter out;
     private final Map<String, Long> addedBytes = new HashMap<>();
 
-    /** The shards that have evicted keys before, or that receive slots from one that has. */
+    /** The shards that receive data from a node that has evicted keys. A target's own evictions may be due to an earlier move. */
     private final Set<String> caches = new HashSet<>();
 
     private final Set<ServerAddress> warned = new HashSet<>();
@@ -34,7 +34,8 @@ final class MemoryEstimate {
 
     /** Adds a planned move of this many keys to a shard. */
     void add(String shard, ServerAddress source, long keys) throws ToolException {
-        InfoFields info = inspect(shard, source);
+        InfoFields info = inspect(source);
+        noteSource(shard, info);
         long dataBytes =
                 countedBytes(info) - info.number("used_memory_startup", 0) - info.number("mem_replication_backlog", 0);
         double share = (double) keys / ServerConnections.keysByDatabase(info).getOrDefault("db0", 1L);
@@ -49,7 +50,10 @@ final class MemoryEstimate {
      * @param strict whether to refuse a node with {@code noeviction} too, which loses no key but aborts the migration
      */
     void check(String shard, ServerAddress master, ServerAddress node, boolean strict) throws ToolException {
-        InfoFields current = inspect(shard, master);
+        InfoFields current = inspect(master);
+        if (!node.equals(master)) {
+            noteSource(shard, current);
+        }
         InfoFields future = node.equals(master) ? current : nodes.info(node);
         long added = addedBytes.getOrDefault(shard, 0L);
         long needed = countedBytes(current) + added;
@@ -75,13 +79,14 @@ final class MemoryEstimate {
     }
 
     /** Returns no fields if INFO is refused, because moving slots does not require that permission. */
-    private InfoFields inspect(String shard, ServerAddress node) throws ToolException {
-        InfoFields info =
-                InfoFields.parse(String.valueOf(nodes.send(node, "INFO").text()));
-        if (info.number("evicted_keys", 0) > 0) {
+    private InfoFields inspect(ServerAddress node) throws ToolException {
+        return InfoFields.parse(String.valueOf(nodes.send(node, "INFO").text()));
+    }
+
+    private void noteSource(String shard, InfoFields source) {
+        if (source.number("evicted_keys", 0) > 0) {
             caches.add(shard);
         }
-        return info;
     }
 
     private static long countedBytes(InfoFields info) {

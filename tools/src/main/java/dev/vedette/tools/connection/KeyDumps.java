@@ -27,6 +27,7 @@ public final class KeyDumps {
     private final ServerReader server;
     private final String expiryCommand;
     private final List<String> torn = new ArrayList<>();
+    private boolean omitsRules;
 
     public KeyDumps(ServerReader server) throws ToolException {
         this.server = server;
@@ -36,6 +37,11 @@ public final class KeyDumps {
     /** Returns the keys that kept changing while they were read in pages. */
     public List<String> torn() {
         return torn;
+    }
+
+    /** Returns whether a payload may have lacked {@link CompactionRules}. */
+    public boolean omitsRules() {
+        return omitsRules;
     }
 
     public void read(List<String> keys, Receiver receiver) throws IOException, ToolException {
@@ -48,11 +54,16 @@ public final class KeyDumps {
                     .map(ByteText::bytes)
                     .toList();
             Iterator<Reply> replies = server.readWhole(batch, commands).iterator();
+            List<String> series = new ArrayList<>();
             for (String key : batch.keys()) {
                 Reply expiry = server.require(replies.next(), expiryCommand);
                 Reply dump = server.require(replies.next(), "DUMP");
                 pass(key, dump instanceof Reply.Bulk(byte[] payload) ? payload : null, expiry, receiver);
+                if (dump instanceof Reply.Bulk(byte[] payload) && CompactionRules.isSeries(payload)) {
+                    series.add(key);
+                }
             }
+            omitsRules = omitsRules || CompactionRules.mayInvolve(series, server::pipeline);
         }
     }
 

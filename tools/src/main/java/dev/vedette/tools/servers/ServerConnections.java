@@ -222,7 +222,8 @@ public final class ServerConnections implements AutoCloseable {
         return parseMap(send(node, "CONTROL", "MAP"));
     }
 
-    private static Optional<ClusterMap> parseMap(Reply reply) {
+    /** Parses the reply to CONTROL MAP, which may be an error. */
+    public static Optional<ClusterMap> parseMap(Reply reply) {
         return reply instanceof Reply.Bulk map
                 ? Optional.of(MapJson.read(String.valueOf(map.text()), ClusterMap.class))
                 : Optional.empty();

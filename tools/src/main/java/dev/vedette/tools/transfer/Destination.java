@@ -231,7 +231,9 @@ final class Destination {
     void requireComplete(String omissions) throws ToolException {
         String missing = omissions + durability.caveat();
         if (!missing.isEmpty() && !completeness.isWaived()) {
-            throw ToolException.failed(Completeness.advise("the transfer is incomplete." + missing));
+            throw state == State.UNCHANGED
+                    ? ToolException.refused(Completeness.advise("the transfer would be incomplete." + missing))
+                    : ToolException.failed(Completeness.advise("the transfer is incomplete." + missing));
         }
     }
 

@@ -192,6 +192,7 @@ final class LiveTransfer implements Transfer {
 
     private void prepareTarget() throws ToolException {
         requireUsable();
+        destination.requireComplete(omissions());
         destination.beginWrites();
         target.importMode().announce(out);
         destination.deleteReplacedData();

@@ -45,6 +45,11 @@ record CopyContext(
         out.println(line);
     }
 
+    /** Records a sentence about data that is not copied. */
+    void omit(String sentence) {
+        omissions.add(" Warning: " + sentence);
+    }
+
     /** Deletes the copied keys of these slots and databases. A flush would also drop the target's own search indexes. */
     void clear(SlotSet slots, IntPredicate databases, ClusterWriter writer) throws ToolException {
         for (int database : copiedDatabases()) {

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
@@ -98,7 +99,7 @@ public final class ScanFeed extends SourceFeed {
     @Nullable
     String sync() throws ToolException, IOException {
         try {
-            fromMaster(this::scan).forEach(omission -> context.omissions().add(" Warning: " + omission));
+            fromMaster(this::scan).forEach(context::omit);
             if (context.merge() && !context.target().exclusions().isEmpty()) {
                 Files.copy(file, scannedKeys(), StandardCopyOption.REPLACE_EXISTING);
             }
@@ -124,7 +125,14 @@ public final class ScanFeed extends SourceFeed {
         disconnect();
         ScanBackup scan = reader(master);
         scan.writeAllExcept(context.target().exclusions()::matches);
+        noteRules(scan);
         return scan.omissions();
+    }
+
+    private void noteRules(ScanBackup scan) {
+        if (scan.omitsRules()) {
+            context.omit(CompactionRules.OMISSION);
+        }
     }
 
     private void copyPending() throws ToolException, IOException {
@@ -219,7 +227,13 @@ public final class ScanFeed extends SourceFeed {
     /** Takes the path of a snapshot, which checks and converts the values and divides the large ones. */
     private void copy(int database, List<String> names) throws ToolException, IOException {
         writer.select(database);
-        for (byte[] deleted : read(master -> reader(master).writeKeys(database, names))) {
+        List<byte[]> missing = read(master -> {
+            ScanBackup scan = reader(master);
+            List<byte[]> absent = scan.writeKeys(database, names);
+            noteRules(scan);
+            return absent;
+        });
+        for (byte[] deleted : missing) {
             writer.send(Write.of("UNLINK", deleted));
         }
         verify(copied.master());

@@ -1,5 +1,7 @@
 package dev.vedette.tools.transfer.copy;
 
+import java.util.stream.IntStream;
+import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ReadBudget;
@@ -270,12 +272,28 @@ final class StaleKeys implements AutoCloseable {
         if (!MasterWatch.isServing(info) || !readAt.replicationId().equals(replicationId)) {
             return "it has restarted or failed over";
         }
+        try {
+            noteRules(keys, values);
+        } catch (ToolException unreachable) {
+            return String.valueOf(unreachable.getMessage());
+        }
         store(keys, values);
         for (Key key : keys) {
             stale.remove(key);
             ahead.put(key, readAt.offset());
         }
         return null;
+    }
+
+    /** Must follow {@link #read}, which has selected the database. */
+    private void noteRules(List<Key> keys, List<Reply> values) throws ToolException {
+        List<String> series = IntStream.range(0, keys.size())
+                .filter(i -> values.get(2 * i + 1) instanceof Reply.Bulk(byte[] payload) && CompactionRules.isSeries(payload))
+                .mapToObj(i -> keys.get(i).name())
+                .toList();
+        if (CompactionRules.mayInvolve(series, commands -> nodes.pipeline(master, commands))) {
+            context.omit(CompactionRules.OMISSION);
+        }
     }
 
     /** Writes the keys, given the replies to PEXPIRETIME and DUMP for each. */
