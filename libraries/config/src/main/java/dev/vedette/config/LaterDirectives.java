@@ -92,6 +92,8 @@ final class LaterDirectives {
 
             // Redis's search module.
             integer("search-default-dialect", 1, 1, 4),
+            integer("search-max-aggregate-results", -1, -1, LONG_MAX),
+            integer("search-max-search-results", -1, -1, LONG_MAX),
             integer("search-ready-timeout", 600_000, 0, Integer.MAX_VALUE),
             integer("search-timeout", 30_000, 0, LONG_MAX),
 

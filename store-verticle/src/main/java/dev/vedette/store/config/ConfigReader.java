@@ -104,11 +104,13 @@ final class ConfigReader {
         } else if (name.equals("user") && words.size() >= 2) {
             config.addUserLine(line);
         } else if (name.equals("loadmodule") && words.size() >= 2) {
+            ModuleSettings.apply(config, line);
             config.addModuleLine(line);
         } else if (Directives.isModuleSetting(name)) {
             if (words.size() < 2) {
                 throw line.refuse("Module config specified without value");
             }
+            ModuleSettings.apply(config, line);
             config.addModuleLine(line);
         } else if (name.equals("sentinel")) {
             readSentinelLine(line);

@@ -48,8 +48,13 @@ public final class InstalledExtensions {
 
     /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh repeats these names. */
     public static boolean replace(String path) {
+        return replacing(path) != null;
+    }
+
+    /** Returns the extension that replaces a module file, or null. */
+    static @Nullable Extension replacing(String path) {
         Matcher file = Pattern.compile("(?:.*/)?(?:lib)?([^/]+)\\.(?:so|dylib)").matcher(path);
-        return file.matches() && all().stream().anyMatch(extension -> extension.replaces(file.group(1)));
+        return all().stream().filter(extension -> file.matches() && extension.replaces(file.group(1))).findFirst().orElse(null);
     }
 
     /** Returns the reason why an extension would refuse a definition, or null. */

@@ -70,10 +70,8 @@ public final class MissingFeatures {
             if (!InstalledExtensions.replace(path)) {
                 findings.add("Module " + path + " was not loaded because Vedette cannot load modules. Its"
                         + " commands are unavailable; its keys are kept, saved and replicated unchanged");
-            } else if (line.words().size() > 2) {
-                findings.add("The arguments of module " + path + " are ignored. Use its directives instead: see"
-                        + " docs/reference/configuration.md");
             }
+            findings.addAll(ModuleSettings.warnings(config, line));
         }
         for (String name : List.of("shutdown-on-sigterm", "shutdown-on-sigint")) {
             if (config.getString(name).contains("failover")) {

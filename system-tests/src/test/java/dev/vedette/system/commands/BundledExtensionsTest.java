@@ -1,8 +1,10 @@
 package dev.vedette.system.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
@@ -75,7 +77,7 @@ class BundledExtensionsTest {
                 List.of("Module " + path + " is not needed: its commands are built in"),
                 InstalledExtensions.notices(
                         ServerConfig.of(directory, "loadmodule " + path, "loadmodule /json/redisgears.so")));
-        assertEquals(List.of("The arguments"), findings("loadmodule " + path + " INITIAL_SIZE 400"));
+        assertThrows(FatalConfigException.class, () -> findings("loadmodule " + path + " UNKNOWN 400"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vedette.search.aggregate;
 import dev.vedette.commands.Args;
 import dev.vedette.search.aggregate.Aggregation.CursorOptions;
 import dev.vedette.search.arguments.ArgumentReader;
+import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.QueryRunner;
 import dev.vedette.store.extension.ModuleCall;
@@ -16,12 +17,13 @@ public final class AggregateHandlers {
     /** @param cursors null for FT.PROFILE */
     public static void aggregate(ModuleCall call, Args args, QueryRunner queries, @Nullable Cursors cursors) {
         String index = args.text(1);
-        Aggregation aggregation = AggregationParser.parse(args, (int) call.integerDirective("search-default-dialect"));
+        ResultLimit limit = new ResultLimit(call.integerDirective("search-max-aggregate-results"));
+        Aggregation aggregation = AggregationParser.parse(args, (int) call.integerDirective("search-default-dialect"), limit);
         queries.run(call, index, aggregation.timeoutMillis(), source -> {
             Result result = Pipeline.run(aggregation, source);
             CursorOptions options = aggregation.cursor();
             if (options == null) {
-                return out -> result.write(out, 0, result.rows().size());
+                return out -> result.write(out, 0, limit.cap(0, result.rows().size()));
             }
             if (cursors == null) {
                 throw new SearchException("FT.PROFILE does not support cursor");

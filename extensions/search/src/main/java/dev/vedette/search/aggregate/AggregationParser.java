@@ -6,6 +6,7 @@ import dev.vedette.search.aggregate.Aggregation.Load;
 import dev.vedette.search.arguments.ArgumentReader;
 import dev.vedette.search.expression.Expression;
 import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.options.QueryOptions;
 import dev.vedette.search.query.QueryText;
@@ -34,6 +35,7 @@ final class AggregationParser {
     /** PARAMS may follow an expression, so each step is built from the parameters at the end. */
     private final List<Function<Map<String, byte[]>, Step>> steps = new ArrayList<>();
 
+    private ResultLimit resultLimit = ResultLimit.NONE;
     private boolean loadsAll;
     private boolean scored;
     private boolean grouped;
@@ -54,8 +56,9 @@ final class AggregationParser {
     }
 
     /** @throws SearchException if an argument is invalid */
-    static Aggregation parse(Args args, int defaultDialect) {
+    static Aggregation parse(Args args, int defaultDialect, ResultLimit limit) {
         AggregationParser parser = new AggregationParser(new ArgumentReader(args, 3), defaultDialect, false);
+        parser.resultLimit = limit;
         while (parser.in.hasNext()) {
             parser.readClause();
         }
@@ -238,6 +241,7 @@ final class AggregationParser {
     private void limit() {
         long offset = in.longInteger("LIMIT", 0, Limits.RESULTS_MAX);
         long count = in.longInteger("LIMIT", 0, Long.MAX_VALUE);
+        resultLimit.check(offset, count);
         pageHasCount = true;
         setPage(new Step.Page(page.keys(), (int) offset, (int) Math.min(count, Limits.RESULTS_MAX + 1)));
     }

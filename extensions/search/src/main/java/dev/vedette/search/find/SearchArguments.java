@@ -3,6 +3,7 @@ package dev.vedette.search.find;
 import dev.vedette.commands.Args;
 import dev.vedette.search.arguments.ArgumentReader;
 import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.options.QueryOptions;
 import dev.vedette.search.query.Node;
@@ -21,7 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of the arguments of FT.SEARCH. It is created on the event loop and not modified afterwards. */
+/** A copy of the arguments of FT.SEARCH. It is created on the event loop and not modified once the query runs. */
 final class SearchArguments {
 
     private static final Set<String> UNSUPPORTED =
@@ -37,6 +38,7 @@ final class SearchArguments {
     private boolean withSortKeys;
     private boolean inOrder;
     private int slop = -1;
+    private boolean hasLimit;
     private int offset;
     private int count = 10;
     private boolean ascending = true;
@@ -135,7 +137,14 @@ final class SearchArguments {
         ascending = in.accept("asc") || !in.accept("desc");
     }
 
+    /** Applies {@code search-max-search-results}. */
+    void restrictTo(ResultLimit limit) {
+        limit.check(offset, hasLimit ? count : 0);
+        count = limit.cap(offset, count);
+    }
+
     private void readLimit(ArgumentReader in) {
+        hasLimit = true;
         offset = in.atLeast("LIMIT", 0);
         count = in.atLeast("LIMIT", 0);
         if ((long) offset + count > Limits.RESULTS_MAX) {

@@ -1,6 +1,7 @@
 package dev.vedette.search.find;
 
 import dev.vedette.commands.Args;
+import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.query.Node;
 import dev.vedette.search.query.QueryParser;
 import dev.vedette.search.query.QueryText;
@@ -18,6 +19,7 @@ public final class SearchHandler {
     /** Throws {@code SearchException} for an invalid option, before any reply is written. */
     public static void search(ModuleCall call, Args args, QueryRunner runner) {
         SearchArguments arguments = new SearchArguments(args, (int) call.integerDirective("search-default-dialect"));
+        arguments.restrictTo(new ResultLimit(call.integerDirective("search-max-search-results")));
         runner.run(call, args.text(1), arguments.timeoutMillis(), source -> find(arguments, source)::write);
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
+import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.Limits;
 import dev.vedette.search.limits.SearchException;
@@ -98,7 +99,7 @@ class PipelineTest {
 
     private String run(String clauses) {
         Args args = Args.of(("FT.AGGREGATE idx * " + clauses).split(" "));
-        Result result = Pipeline.run(AggregationParser.parse(args, 2), new Source());
+        Result result = Pipeline.run(AggregationParser.parse(args, 2, ResultLimit.NONE), new Source());
         return result.total() + " " + text(result.rows());
     }
 
@@ -145,7 +146,7 @@ class PipelineTest {
         documents = 1000;
         Args args = Args.of("FT.AGGREGATE idx * LOAD 1 @n WITHCURSOR".split(" "));
         long bytes =
-                Pipeline.run(AggregationParser.parse(args, 2), new Source()).bytes();
+                Pipeline.run(AggregationParser.parse(args, 2, ResultLimit.NONE), new Source()).bytes();
         assertTrue(bytes > 70 * documents && bytes < 150 * documents, bytes + " bytes");
     }
 
