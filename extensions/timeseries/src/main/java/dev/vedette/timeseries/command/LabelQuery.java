@@ -7,6 +7,7 @@ import dev.vedette.timeseries.query.LabelFilter;
 import dev.vedette.timeseries.query.RangeQuery;
 import dev.vedette.timeseries.samples.Rows;
 import dev.vedette.timeseries.samples.Sample;
+import dev.vedette.timeseries.series.Label;
 import dev.vedette.timeseries.series.SeriesValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,6 +130,13 @@ record LabelQuery(
     /** Returns the number of rows that the reply can need from one series. */
     long limit() {
         return keysOnly ? 0 : range == null ? 1 : range.limit();
+    }
+
+    /** Returns whether the reply can depend on this label of a match. */
+    boolean needs(Label label) {
+        return withLabels
+                || selectedLabels.stream().anyMatch(label.name()::equalsIgnoreCase)
+                || (grouping != null && grouping.label().equals(label.name()));
     }
 
     /** Returns the rows of one series. */

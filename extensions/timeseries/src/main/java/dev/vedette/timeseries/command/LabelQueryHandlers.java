@@ -10,7 +10,7 @@ import dev.vedette.timeseries.query.RangeQuery;
 import dev.vedette.timeseries.samples.Sample;
 import dev.vedette.timeseries.series.SeriesValue;
 import dev.vedette.wire.resp.HashSlot;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -28,7 +28,10 @@ final class LabelQueryHandlers {
         Predicate<byte[]> mayRead = call.otherKeys().readAccess();
         Shards shards = call.shards();
         if (shards == null || shards.serves(ShardQuery.allSlots())) {
-            new MatchReplies(query, call.out()).write(permitted(query, matches(call, query), mayRead));
+            List<SeriesValue> selected = select(call, query);
+            List<Match> matches = permitted(query, matches(call, query, selected), mayRead);
+            new QueryMemory(call, query).checkGroups(selected);
+            new MatchReplies(query, call.out()).write(matches);
         } else if (call.mayBlock()) {
             new ShardQuery(shards, query, List.of(words), mayRead, call.defer()).send();
         } else {
@@ -37,17 +40,37 @@ final class LabelQueryHandlers {
         }
     }
 
-    private static List<Match> matches(ModuleCall call, LabelQuery query) {
-        List<Match> matches = new ArrayList<>();
+    private static List<SeriesValue> select(ModuleCall call, LabelQuery query) {
+        List<SeriesValue> selected = query.filter().select(call.otherKeys());
         RangeQuery range = query.range();
-        long buckets = 0;
-        for (SeriesValue series : query.filter().select(call.otherKeys())) {
-            Sample open = ReadHandlers.openBucket(call, series, query.latest());
-            buckets = Buckets.saturatedSum(buckets, range == null ? 0 : range.rowsWithEmptyBuckets(series, open));
-            ReadHandlers.checkBuckets(buckets);
-            matches.add(new Match(series.key(), series.options().labels(), () -> query.rows(series, open)));
+        if (range != null && range.aggregation() != null && range.aggregation().reportsEmpty()) {
+            long buckets = 0;
+            for (SeriesValue series : selected) {
+                Sample open = ReadHandlers.openBucket(call, series, query.latest());
+                buckets = Buckets.saturatedSum(buckets, range.rowsWithEmptyBuckets(series, open));
+                ReadHandlers.checkBuckets(buckets);
+            }
         }
-        return matches;
+        return selected;
+    }
+
+    /** Returns a view that creates each match on demand, so that a query over all series needs almost no memory. */
+    private static List<Match> matches(ModuleCall call, LabelQuery query, List<SeriesValue> selected) {
+        return new AbstractList<>() {
+            @Override
+            public Match get(int index) {
+                SeriesValue series = selected.get(index);
+                return new Match(
+                        series.key(),
+                        series.options().labels(),
+                        () -> query.rows(series, ReadHandlers.openBucket(call, series, query.latest())));
+            }
+
+            @Override
+            public int size() {
+                return selected.size();
+            }
+        };
     }
 
     /** Refuses the whole query if the user may not read a match. Like SCAN, TS.QUERYINDEX shows names to every user. */
@@ -67,9 +90,15 @@ final class LabelQueryHandlers {
         if (shards == null || slots.length() > HashSlot.COUNT || !shards.serves(slots)) {
             throw new Refusal("TRYAGAIN This server does not serve all slots of the query now");
         }
-        List<Match> matches = matches(call, query);
-        matches.removeIf(match -> !slots.get(HashSlot.of(ByteText.bytes(match.key()))));
-        permitted(query, matches, call.otherKeys().readAccess());
+        List<SeriesValue> selected = select(call, query).stream()
+                .filter(series -> slots.get(HashSlot.of(ByteText.bytes(series.key()))))
+                .toList();
+        List<Match> matches = permitted(query, matches(call, query, selected), call.otherKeys().readAccess());
+        // Assumes that the merging server has as much free heap as this one, and that each shard sends as much.
+        int senders = shards.all().size();
+        QueryMemory memory = new QueryMemory(call, query);
+        long mergedBytes = memory.mergedBytes(matches);
+        memory.check(senders * mergedBytes);
         ReplyWriter out = call.out();
         out.array(matches.size());
         boolean fits = true;
@@ -78,13 +107,14 @@ final class LabelQueryHandlers {
                     ? PackedRows.pack(
                             match.rows().get(), query.columns(), out.isMuted() ? 0 : query.limit(), call::hasRoomFor)
                     : null;
-            fits = rows != null;
-            if (rows == null) {
+            mergedBytes += rows == null ? 0 : rows.length;
+            fits = rows != null && memory.fits(senders * mergedBytes);
+            if (rows == null || !fits) {
                 out.error("OOM The samples do not fit in memory; add COUNT or AGGREGATION, or narrow the range");
             } else {
                 out.array(3);
                 SeriesReplies.text(out, match.key());
-                SeriesReplies.labels(out, query.keysOnly() ? List.of() : match.labels());
+                SeriesReplies.labels(out, match.labels().stream().filter(query::needs).toList());
                 out.bulk(rows);
             }
         }

@@ -4,18 +4,6 @@ import dev.vedette.timeseries.samples.Rows;
 import dev.vedette.timeseries.series.Label;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** A series that a label query has selected, on this server or on another shard. */
-record Match(String key, List<Label> labels, Supplier<Rows> rows) {
-
-    /** Returns the value of a label, or null. */
-    @Nullable
-    String label(String name) {
-        return labels.stream()
-                .filter(label -> label.name().equals(name))
-                .map(Label::value)
-                .findFirst()
-                .orElse(null);
-    }
-}
+record Match(String key, List<Label> labels, Supplier<Rows> rows) {}

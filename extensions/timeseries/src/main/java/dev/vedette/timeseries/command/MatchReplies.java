@@ -57,9 +57,9 @@ record MatchReplies(LabelQuery query, ReplyWriter out) {
     private void groups(List<Match> matches, RangeQuery range, LabelQuery.Grouping grouping) {
         Map<String, List<Match>> groups = new TreeMap<>();
         for (Match match : matches) {
-            String value = match.label(grouping.label());
+            String value = Label.find(match.labels(), grouping.label());
             if (value != null) {
-                groups.computeIfAbsent(value, _ -> new ArrayList<>()).add(match);
+                groups.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(match);
             }
         }
         SeriesReplies.entries(out, groups.size());

@@ -3,12 +3,12 @@ package dev.vedette.timeseries.query;
 import dev.vedette.store.extension.OtherKeys;
 import dev.vedette.timeseries.series.Label;
 import dev.vedette.timeseries.series.SeriesValue;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The conditions of a FILTER, all of which must hold. At least one of them {@linkplain Condition#isIndexed is indexed}. */
@@ -72,7 +72,7 @@ public record LabelFilter(List<Condition> conditions) {
                 .min(Comparator.comparingLong(
                         each -> each.stream().mapToLong(keys::countWithTerm).sum()))
                 .orElseThrow();
-        Map<String, SeriesValue> found = new TreeMap<>();
+        List<SeriesValue> found = new ArrayList<>();
         for (String term : terms) {
             for (byte[] key : keys.withTerm(term)) {
                 SeriesValue series = keys.read(key, SeriesValue.class);
@@ -80,10 +80,15 @@ public record LabelFilter(List<Condition> conditions) {
                         && conditions.stream()
                                 .allMatch(condition ->
                                         condition.holds(series.options().labels()))) {
-                    found.put(series.key(), series);
+                    found.add(series);
                 }
             }
         }
-        return List.copyOf(found.values());
+        found.sort(Comparator.comparing(SeriesValue::key));
+        // A series that repeats a label's name may have several of the terms.
+        return IntStream.range(0, found.size())
+                .filter(i -> i == 0 || !found.get(i).key().equals(found.get(i - 1).key()))
+                .mapToObj(found::get)
+                .toList();
     }
 }

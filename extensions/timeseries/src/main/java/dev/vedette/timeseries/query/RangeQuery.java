@@ -1,5 +1,6 @@
 package dev.vedette.timeseries.query;
 
+import dev.vedette.timeseries.aggregate.Aggregator;
 import dev.vedette.timeseries.samples.Rows;
 import dev.vedette.timeseries.samples.Sample;
 import dev.vedette.timeseries.series.SeriesValue;
@@ -22,6 +23,10 @@ public record RangeQuery(
         @Nullable Aggregation aggregation,
         long limit) {
 
+    // The heap sizes of the filter and of the aggregation around a cursor.
+    private static final int SELECTION_BYTES = 80;
+    private static final int AGGREGATION_BYTES = 320;
+
     /** Inclusive bounds, which NaN never meets. */
     public record ValueRange(double min, double max) {}
 
@@ -38,6 +43,16 @@ public record RangeQuery(
         return aggregation == null
                 ? samples
                 : new BucketRows(samples, series, this, aggregation, chronological && reverse);
+    }
+
+    /** Returns the largest heap size of the result of {@link #run}, if it has one column. */
+    public long cursorBytes(SeriesValue series) {
+        long cursor = SELECTION_BYTES + series.samples().cursorBytes(reverse);
+        if (aggregation == null) {
+            return cursor;
+        }
+        // A GapEstimate has a cursor of its own.
+        return AGGREGATION_BYTES + cursor * (aggregation.aggregators().contains(Aggregator.TWA) ? 2 : 1);
     }
 
     /** Returns an upper bound of the rows if empty buckets are reported, and otherwise 0. */

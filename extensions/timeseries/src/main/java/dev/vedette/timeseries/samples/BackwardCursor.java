@@ -11,20 +11,34 @@ final class BackwardCursor implements Rows {
 
     private static final int BLOCK_SAMPLES = 128;
 
+    // The heap sizes of a cursor without samples and blocks, and of one block's reader.
+    private static final int OBJECT_BYTES = 136;
+    private static final int BLOCK_BYTES = 80;
+
     private final List<Chunk> chunks;
     private final long from;
     private final long to;
-    private final List<ChunkReader> blocks = new ArrayList<>();
-    private final long[] times = new long[BLOCK_SAMPLES];
-    private final double[] values = new double[BLOCK_SAMPLES];
+    private final List<ChunkReader> blocks = new ArrayList<>(1);
+    private final long[] times;
+    private final double[] values;
     private int nextChunk;
     private int index;
 
-    BackwardCursor(List<Chunk> chunks, int lastChunk, long from, long to) {
+    BackwardCursor(List<Chunk> chunks, int lastChunk, long from, long to, long samples) {
+        times = new long[(int) Math.min(BLOCK_SAMPLES, samples)];
+        values = new double[times.length];
         this.chunks = chunks;
         this.nextChunk = Math.min(lastChunk, chunks.size() - 1);
         this.from = from;
         this.to = to;
+    }
+
+    /** Returns the largest heap size of a cursor over these chunks, which have this many samples. */
+    static long heapBytes(List<Chunk> chunks, long samples) {
+        int longest = chunks.stream().mapToInt(chunk -> chunk.count).max().orElse(0);
+        return OBJECT_BYTES
+                + (Long.BYTES + Double.BYTES) * Math.min(BLOCK_SAMPLES, samples)
+                + BLOCK_BYTES * (longest / BLOCK_SAMPLES + 1L);
     }
 
     @Override

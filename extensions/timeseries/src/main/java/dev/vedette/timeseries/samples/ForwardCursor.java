@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /** Iterates over a range of samples, from the oldest to the newest. */
 final class ForwardCursor extends SampleRows {
 
+    /** The heap size, with the reader. */
+    static final int HEAP_BYTES = 136;
+
     private final List<Chunk> chunks;
     private final long from;
     private final long to;

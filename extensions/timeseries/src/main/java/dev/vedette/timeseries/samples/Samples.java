@@ -109,8 +109,13 @@ public final class Samples {
     /** Returns the samples between two inclusive bounds. The cursor is valid until the next change. */
     public Rows between(long from, long to, boolean reverse) {
         return reverse
-                ? new BackwardCursor(chunks, indexOf(to), from, to)
+                ? new BackwardCursor(chunks, indexOf(to), from, to, count)
                 : new ForwardCursor(chunks, indexOf(from), from, to);
+    }
+
+    /** Returns the largest heap size of a cursor from {@link #between}. */
+    public long cursorBytes(boolean reverse) {
+        return reverse ? BackwardCursor.heapBytes(chunks, count) : ForwardCursor.HEAP_BYTES;
     }
 
     /** Returns the number of samples before a timestamp. */

@@ -2,6 +2,7 @@ package dev.vedette.store.family.key;
 
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.platform.collation.Collation;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.state.reply.Replies;
@@ -22,8 +23,6 @@ final class Sorting {
 
     /** The heap size of an element besides its content. */
     private static final int ELEMENT_BYTES = 64;
-
-    private static final long MEMORY_CHECK_BYTES = 8 << 20;
 
     /** An element with its sort key. */
     private static final class Element {
@@ -60,14 +59,15 @@ final class Sorting {
     final List<SortPattern> gets = new ArrayList<>();
 
     private final Call call;
+    private final WorkingMemory memory;
     private final ServerCollation collation;
     private @Nullable SortPattern by;
     private List<Element> elements = new ArrayList<>();
     private long heapBytes;
-    private long checkedBytes = MEMORY_CHECK_BYTES;
 
     Sorting(Call call, ServerCollation collation) {
         this.call = call;
+        this.memory = new WorkingMemory(call);
         this.collation = collation;
     }
 
@@ -180,15 +180,7 @@ final class Sorting {
     /** Accounts for a copy on the heap. Fails the call and returns false if the copies do not fit. */
     private boolean reserve(int length) {
         heapBytes += (long) ELEMENT_BYTES + length;
-        if (heapBytes > checkedBytes && !call.fromMaster()) {
-            checkedBytes = heapBytes + MEMORY_CHECK_BYTES;
-            if (!call.hasRoomFor(checkedBytes)) {
-                call.fail(
-                        "OOM SORT cannot hold the elements in the Java heap; sort a smaller collection, or raise -Xmx");
-                return false;
-            }
-        }
-        return true;
+        return memory.fitsOnHeap(heapBytes);
     }
 
     private void computeSortKeys() {

@@ -3,6 +3,7 @@ package dev.vedette.store.type.hash;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Blob;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.type.table.PairVisitor;
@@ -22,6 +23,9 @@ final class RandomFields {
 
     /** A hash with fewer than this factor times the requested count of fields is scanned instead of sampled. */
     private static final int SCAN_FACTOR = 3;
+
+    /** The heap that remembers one sampled field, without its name. */
+    private static final int CHOSEN_BYTES = 88;
 
     private RandomFields() {}
 
@@ -52,7 +56,7 @@ final class RandomFields {
         } else if (count < 0) {
             drawn(new Pairs(call.out(), withValues, -count), hash, -count);
         } else {
-            distinct(call.out(), hash, Math.min(count, hash.size()), withValues);
+            distinct(call, hash, Math.min(count, hash.size()), withValues);
         }
     }
 
@@ -146,12 +150,13 @@ final class RandomFields {
     }
 
     /** Writes {@code count} distinct pairs. */
-    private static void distinct(Replies out, HashValue hash, long count, boolean withValues) {
-        Pairs pairs = new Pairs(out, withValues, count);
+    private static void distinct(Call call, HashValue hash, long count, boolean withValues) {
+        Pairs pairs = new Pairs(call.out(), withValues, count);
         long size = hash.size();
         if (count == size) {
             hash.forEach(pairs);
-        } else if (hash.isPacked() || count * SCAN_FACTOR > size) {
+        } else if (hash.isPacked() || count * SCAN_FACTOR > size
+ || !WorkingMemory.isAvailable(call, count * (CHOSEN_BYTES + hash.memoryBytes() / size))) {
             hash.forEach(new Selection(pairs, count, size));
         } else {
             Set<ByteKey> chosen = new HashSet<>();

@@ -3,6 +3,7 @@ package dev.vedette.store.type.set;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.state.reply.Replies;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -59,9 +60,8 @@ final class SetAlgebra {
         if (call.failed()) {
             return;
         }
-        int intsetEntriesMax = call.settings().setMaxIntsetEntries;
         SetValue result = SetValue.resultOf(sets);
-        intersect(sets, member -> result.add(member.array(), 0, member.length(), intsetEntriesMax));
+        intersect(sets, adder(call, result));
         store(call, result, "sinterstore");
     }
 
@@ -71,7 +71,7 @@ final class SetAlgebra {
 
     /** The count is exact also with APPROX. */
     static void sunioncard(Call call) {
-        count(call, true, (sets, visitor) -> unite(sets, call.settings().setMaxIntsetEntries, visitor));
+        count(call, true, (sets, visitor) -> unite(call, sets, visitor));
     }
 
     static void sdiffcard(Call call) {
@@ -79,7 +79,9 @@ final class SetAlgebra {
     }
 
     /** Visits each member of any set once. Only those outside the largest set need to be remembered. */
-    private static void unite(@Nullable SetValue[] sets, int intsetEntriesMax, MemberVisitor visitor) {
+    private static void unite(Call call, @Nullable SetValue[] sets, MemberVisitor visitor) {
+        int intsetEntriesMax = call.settings().setMaxIntsetEntries;
+        WorkingMemory memory = new WorkingMemory(call);
         Arrays.sort(sets, BY_SIZE.reversed());
         SetValue largest = sets[0];
         SetValue seen = SetValue.resultOf(sets);
@@ -88,7 +90,7 @@ final class SetAlgebra {
                 boolean isNew = i == 0
                         || (!largest.contains(members.array(), 0, members.length())
                                 && seen.add(members.array(), 0, members.length(), intsetEntriesMax));
-                if (isNew && !visitor.member(members)) {
+                if (isNew && !(memory.fits(seen) && visitor.member(members))) {
                     return;
                 }
             }
@@ -129,7 +131,9 @@ final class SetAlgebra {
         }
         long[] count = {0};
         operation.accept(sets, member -> ++count[0] != limit);
-        call.out().integer(count[0]);
+        if (!call.failed()) {
+            call.out().integer(count[0]);
+        }
     }
 
     /** Parses {@code LIMIT count} starting at argument {@code from}. Returns 0 for no limit. */
@@ -175,49 +179,62 @@ final class SetAlgebra {
     static void sunion(Call call) {
         @Nullable SetValue[] sets = readSets(call, 1, call.argc());
         if (!call.failed()) {
-            SetCommands.replyMembers(call.out(), union(sets, call.settings().setMaxIntsetEntries));
+            reply(call, union(call, sets));
         }
     }
 
     static void sunionstore(Call call) {
         @Nullable SetValue[] sets = readSets(call, 2, call.argc());
         if (!call.failed()) {
-            store(call, union(sets, call.settings().setMaxIntsetEntries), "sunionstore");
+            store(call, union(call, sets), "sunionstore");
         }
     }
 
     static void sdiff(Call call) {
         @Nullable SetValue[] sets = readSets(call, 1, call.argc());
         if (!call.failed()) {
-            SetCommands.replyMembers(call.out(), difference(sets, call.settings().setMaxIntsetEntries));
+            reply(call, difference(call, sets));
         }
     }
 
     static void sdiffstore(Call call) {
         @Nullable SetValue[] sets = readSets(call, 2, call.argc());
         if (!call.failed()) {
-            store(call, difference(sets, call.settings().setMaxIntsetEntries), "sdiffstore");
+            store(call, difference(call, sets), "sdiffstore");
         }
     }
 
-    private static SetValue union(@Nullable SetValue[] sets, int intsetEntriesMax) {
+    private static SetValue union(Call call, @Nullable SetValue[] sets) {
         SetValue result = SetValue.resultOf(sets);
+        MemberVisitor adder = adder(call, result);
         for (SetValue set : sets) {
-            addAll(result, set, intsetEntriesMax);
+            visitAll(set, adder);
         }
         return result;
     }
 
-    private static void addAll(SetValue result, @Nullable SetValue set, int intsetEntriesMax) {
+    /** Returns a visitor that adds to the result. When that does not fit in memory, it fails the call and stops. */
+    private static MemberVisitor adder(Call call, SetValue result) {
+        int intsetEntriesMax = call.settings().setMaxIntsetEntries;
+        WorkingMemory memory = new WorkingMemory(call);
+        return member -> {
+            result.add(member.array(), 0, member.length(), intsetEntriesMax);
+            return memory.fits(result);
+        };
+    }
+
+    private static void visitAll(@Nullable SetValue set, MemberVisitor visitor) {
         if (set != null) {
             SetValue.Members members = set.members();
             while (members.next()) {
-                result.add(members.array(), 0, members.length(), intsetEntriesMax);
+                if (!visitor.member(members)) {
+                    return;
+                }
             }
         }
     }
 
-    private static SetValue difference(@Nullable SetValue[] sets, int intsetEntriesMax) {
+    private static SetValue difference(Call call, @Nullable SetValue[] sets) {
         SetValue first = sets[0];
         SetValue result = SetValue.resultOf(sets);
         if (first == null) {
@@ -236,21 +253,18 @@ final class SetAlgebra {
         }
         // Favor lookups: they are cheaper than inserts, and the first hit ends the search for a member.
         if (lookups / 2 <= members) {
-            keepMissing(sets, result, intsetEntriesMax);
+            keepMissing(sets, adder(call, result));
         } else {
-            addAll(result, first, intsetEntriesMax);
+            visitAll(first, adder(call, result));
             removeOthers(sets, result);
         }
         return result;
     }
 
     /** Adds the members of the first set that are in no other. Costs up to one lookup per member and other set. */
-    private static void keepMissing(@Nullable SetValue[] sets, SetValue result, int intsetEntriesMax) {
+    private static void keepMissing(@Nullable SetValue[] sets, MemberVisitor adder) {
         Arrays.sort(sets, 1, sets.length, BY_SIZE.reversed());
-        subtract(sets, member -> {
-            result.add(member.array(), 0, member.length(), intsetEntriesMax);
-            return true;
-        });
+        subtract(sets, adder);
     }
 
     private static boolean isInOther(@Nullable SetValue[] sets, SetValue.Members member) {
@@ -278,8 +292,16 @@ final class SetAlgebra {
 
     // ------------------------------------------------------------------ the result
 
+    private static void reply(Call call, SetValue result) {
+        if (!call.failed()) {
+            SetCommands.replyMembers(call.out(), result);
+        }
+    }
+
     private static void store(Call call, SetValue result, String event) {
-        call.storeOrRemove(1, result, NotifyClass.SET, event);
-        call.out().integer(result.size());
+        if (!call.failed()) {
+            call.storeOrRemove(1, result, NotifyClass.SET, event);
+            call.out().integer(result.size());
+        }
     }
 }

@@ -18,6 +18,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.state.instance.Settings;
@@ -432,13 +433,15 @@ final class SetCommands {
             writeMembers(out, set);
         } else {
             out.array(count);
-            writeDistinct(out, set, (int) count);
+            writeDistinct(call, set, (int) count);
         }
     }
 
     /** Writes {@code count} distinct members, chosen uniformly. {@code count} must be less than the set's size. */
-    private static void writeDistinct(Replies out, SetValue set, int count) {
-        if ((long) count * DRAW_FACTOR > set.size()) {
+    private static void writeDistinct(Call call, SetValue set, int count) {
+        Replies out = call.out();
+        if ((long) count * DRAW_FACTOR > set.size()
+                || !WorkingMemory.isAvailable(call, set.memoryBytes() / set.size() * count)) {
             writeInOnePass(out, set, count);
             return;
         }

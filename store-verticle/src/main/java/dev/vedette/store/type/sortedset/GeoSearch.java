@@ -5,6 +5,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.state.reply.Replies;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ final class GeoSearch {
     }
 
     private static final Comparator<Match> NEAREST_FIRST = Comparator.comparingDouble(Match::meters);
+
+    /** The heap size of a match, with its positions in a growing list and in the sorted copy. */
+    private static final long MATCH_BYTES = 72;
 
     /** A matching member with its position and its distance from the center. */
     private record Match(
@@ -302,6 +306,9 @@ final class GeoSearch {
 
     private void execute() {
         List<Match> places = find();
+        if (call.failed()) {
+            return;
+        }
         boolean some = count > 0 && count < places.size();
         if (ascending || descending || count > 0 && !any) {
             Comparator<Match> order = descending ? NEAREST_FIRST.reversed() : NEAREST_FIRST;
@@ -329,6 +336,7 @@ final class GeoSearch {
         if (source == null) {
             return places;
         }
+        WorkingMemory memory = new WorkingMemory(call);
         GeoShape.MatchVisitor collector = (member, placeLongitude, placeLatitude, meters) -> {
             places.add(new Match(
                     member.blob(),
@@ -338,7 +346,7 @@ final class GeoSearch {
                     placeLongitude,
                     placeLatitude,
                     meters));
-            return !any || places.size() < count;
+            return memory.fitsOnHeap(MATCH_BYTES * places.size()) && (!any || places.size() < count);
         };
         if (polygon != null) {
             polygon.search(source, collector);
@@ -375,10 +383,13 @@ final class GeoSearch {
     }
 
     private void store(List<Match> places) {
-        ScoredMembers result = new ScoredMembers(call.keyspace(), places.size());
+        ScoredMembers result = new ScoredMembers(call, places.size());
         for (Match match : places) {
             double score = storesDistance ? match.meters / metersOfUnit : match.score;
             result.add(match.blob.toArray(match.offset, match.length), match.length, score);
+        }
+        if (call.failed()) {
+            return;
         }
         Settings limits = call.settings();
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);

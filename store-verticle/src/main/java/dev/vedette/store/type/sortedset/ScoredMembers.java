@@ -1,7 +1,11 @@
 package dev.vedette.store.type.sortedset;
 
 import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.Value;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import java.util.function.DoubleBinaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Accumulates members and scores for ZUNION and related commands, and sorts them once at the end. A large result is built
@@ -12,12 +16,19 @@ final class ScoredMembers {
     private static final int HEAP_BYTES_MAX = 16 << 10;
 
     private final Keyspace keyspace;
+    private final Predicate<Value> mayGrow;
     private final SortedSetValue result = new SortedSetValue();
     private final MemberTable table;
     private boolean attached;
 
-    ScoredMembers(Keyspace keyspace, int sizeHint) {
+    /** A result that does not fit in memory fails the call, and stays incomplete. */
+    ScoredMembers(Call call, int sizeHint) {
+        this(call.keyspace(), sizeHint, new WorkingMemory(call)::fits);
+    }
+
+    ScoredMembers(Keyspace keyspace, int sizeHint, Predicate<Value> mayGrow) {
         this.keyspace = keyspace;
+        this.mayGrow = mayGrow;
         table = new MemberTable(result.blobMemory(), sizeHint);
     }
 
@@ -35,7 +46,9 @@ final class ScoredMembers {
             keyspace.attach(result);
             attached = true;
         }
-        table.add(hash, array, 0, length, score);
+        if (mayGrow.test(result)) {
+            table.add(hash, array, 0, length, score);
+        }
     }
 
     /** Adds a member, or combines its present score with the given one. */

@@ -219,7 +219,7 @@ final class SortedSetAlgebraCommands {
         ScoreSource[] sources = operands.sources;
         // This order is also the order of summation, which affects rounding.
         Arrays.sort(sources, BY_SIZE);
-        ScoredMembers result = new ScoredMembers(call.keyspace(), sources[sources.length - 1].size());
+        ScoredMembers result = new ScoredMembers(call, sources[sources.length - 1].size());
         DoubleBinaryOperator combiner = operands.aggregate::of;
         for (ScoreSource source : sources) {
             ScoreSource.Cursor cursor = source.new Cursor();
@@ -280,7 +280,7 @@ final class SortedSetAlgebraCommands {
     private static ScoredMembers intersection(Call call, Operands operands) {
         ScoreSource[] sources = operands.sources;
         Arrays.sort(sources, BY_SIZE);
-        ScoredMembers result = new ScoredMembers(call.keyspace(), 0);
+        ScoredMembers result = new ScoredMembers(call, 0);
         ScoreSource.Cursor cursor = sources[0].new Cursor();
         while (cursor.next()) {
             double score = commonScore(sources, cursor, operands.aggregate);
@@ -316,13 +316,13 @@ final class SortedSetAlgebraCommands {
     private static void zdiffstore(Call call) {
         Operands operands = new Operands(call, 2, Options.NONE);
         if (!call.failed()) {
-            SortedSetRangeCommands.store(call, difference(call, operands.sources), "zdiffstore");
+            SortedSetRangeCommands.store(call, difference(call, operands.sources), "zdiffstore", false);
         }
     }
 
     private static ScoredMembers difference(Call call, ScoreSource[] sources) {
         ScoreSource first = sources[0];
-        ScoredMembers result = new ScoredMembers(call.keyspace(), 0);
+        ScoredMembers result = new ScoredMembers(call, 0);
         if (first.size() == 0) {
             return result;
         }
@@ -383,13 +383,13 @@ final class SortedSetAlgebraCommands {
     // ------------------------------------------------------------------ the reply
 
     private static void store(Call call, Operands operands, ScoredMembers result, String event) {
-        SortedSetValue stored = SortedSetRangeCommands.store(call, result, event);
-        if (operands.aggregate == Aggregate.COUNT) {
-            ResultPropagation.propagate(call, 1, stored);
-        }
+        SortedSetRangeCommands.store(call, result, event, operands.aggregate == Aggregate.COUNT);
     }
 
     private static void reply(Call call, Operands operands, ScoredMembers result) {
+        if (call.failed()) {
+            return;
+        }
         ScoredReply reply = ScoredReply.begin(call.out(), result.size(), operands.withScores);
         for (MemberCursor all = result.sorted(); all.next(); ) {
             reply.member(all);

@@ -17,6 +17,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.state.instance.Settings;
@@ -172,6 +173,9 @@ final class SortedSetCommands {
      * set.
      */
     private static final int DRAW_FACTOR = 3;
+
+    /** The heap that remembers one drawn rank. */
+    private static final long DRAWN_BYTES = 64;
 
     private SortedSetCommands() {}
 
@@ -455,7 +459,7 @@ final class SortedSetCommands {
         } else if (count < 0) {
             replyRepeated(call.out(), set, -count, withScores);
         } else {
-            replyDistinct(call.out(), set, (int) Math.min(count, set.size()), withScores);
+            replyDistinct(call, set, (int) Math.min(count, set.size()), withScores);
         }
     }
 
@@ -468,11 +472,11 @@ final class SortedSetCommands {
     }
 
     /** Replies with {@code count} distinct members, chosen uniformly. */
-    private static void replyDistinct(Replies out, SortedSetValue set, int count, boolean withScores) {
+    private static void replyDistinct(Call call, SortedSetValue set, int count, boolean withScores) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         int size = (int) set.size();
-        ScoredReply reply = ScoredReply.begin(out, count, withScores);
-        if ((long) count * DRAW_FACTOR <= size) {
+        ScoredReply reply = ScoredReply.begin(call.out(), count, withScores);
+        if ((long) count * DRAW_FACTOR <= size && WorkingMemory.isAvailable(call, DRAWN_BYTES * count)) {
             Set<Integer> drawn = new HashSet<>();
             while (drawn.size() < count) {
                 int rank = random.nextInt(size);

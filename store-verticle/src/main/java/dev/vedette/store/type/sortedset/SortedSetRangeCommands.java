@@ -243,7 +243,7 @@ final class SortedSetRangeCommands {
             return;
         }
         int count = set == null ? 0 : selection.locate(set);
-        ScoredMembers result = new ScoredMembers(call.keyspace(), count);
+        ScoredMembers result = new ScoredMembers(call, count);
         if (set != null && count > 0) {
             MemberCursor members = selection.members(set);
             for (int i = 0; i < count && members.next(); i++) {
@@ -251,10 +251,7 @@ final class SortedSetRangeCommands {
             }
         }
         boolean unspecified = selection.by == By.NAME && set != null && hasMixedScores(set);
-        SortedSetValue stored = store(call, result, "zrangestore");
-        if (unspecified) {
-            ResultPropagation.propagate(call, 1, stored);
-        }
+        store(call, result, "zrangestore", unspecified);
     }
 
     /** If scores differ, the members in a lexicographic range depend on the encoding, and a replica could select others. */
@@ -262,13 +259,22 @@ final class SortedSetRangeCommands {
         return set.at(0).score() != set.at((int) set.size() - 1).score();
     }
 
-    /** Stores the result at the first key and replies with its size. */
-    static SortedSetValue store(Call call, ScoredMembers result, String event) {
+    /**
+     * Stores the result at the first key and replies with its size, unless the call has failed.
+     *
+     * @param propagatesResult whether replicas receive the result instead of the command
+     */
+    static void store(Call call, ScoredMembers result, String event, boolean propagatesResult) {
+        if (call.failed()) {
+            return;
+        }
         Settings limits = call.settings();
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
         call.storeOrRemove(1, value, NotifyClass.ZSET, event);
         call.out().integer(value.size());
-        return value;
+        if (propagatesResult) {
+            ResultPropagation.propagate(call, 1, value);
+        }
     }
 
     // ------------------------------------------------------------------ removing

@@ -4,6 +4,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.state.reply.Replies;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,9 @@ final class LongestCommonSubsequence {
         }
         if (cells > Integer.MAX_VALUE - 16) {
             call.fail("ERR Insufficient memory, failed allocating transient memory for LCS");
+            return;
+        }
+        if (!new WorkingMemory(call).fitsOnHeap(cells * Integer.BYTES + length(first) + length(second))) {
             return;
         }
         byte[] a = first == null ? new byte[0] : Entries.stringBytes(first);

@@ -253,7 +253,7 @@ class SortedSetValueTest {
     void sumsBecomeAValue() {
         for (int entriesMax : new int[] {128, 3}) {
             Keyspace keyspace = Keyspace.of(1);
-            ScoredMembers sums = new ScoredMembers(keyspace, 0);
+            ScoredMembers sums = new ScoredMembers(keyspace, 0, _ -> true);
             for (int i = 0; i < 100; i++) {
                 byte[] member = bytes("m" + i);
                 sums.add(member, member.length, -i);
@@ -272,7 +272,7 @@ class SortedSetValueTest {
     @Test
     void aLargeResultIsBuiltOffHeapAndFreedUnlessStored() {
         Keyspace keyspace = Keyspace.of(1);
-        ScoredMembers result = new ScoredMembers(keyspace, 0);
+        ScoredMembers result = new ScoredMembers(keyspace, 0, _ -> true);
         for (int i = 1000; i < 9000; i++) {
             result.add(bytes("m" + i), 5, i);
         }
