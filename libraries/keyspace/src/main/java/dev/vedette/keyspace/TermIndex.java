@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the keys of one database by the {@linkplain Value#indexTerms terms} of their values. A value accounts for its own entries. */
 public final class TermIndex {
@@ -16,13 +17,32 @@ public final class TermIndex {
 
     void add(Entry entry) {
         for (String term : entry.value.indexTerms()) {
-            entries.computeIfAbsent(term, _ -> new HashSet<>(2)).add(entry);
+            entries.compute(term, (_, those) -> those == null ? Set.of(entry) : with(those, entry));
         }
+    }
+
+    /** Many terms name a single host or request. An immutable set of one or two keys takes a fifth of a hash set's memory. */
+    private static Set<Entry> with(Set<Entry> those, Entry entry) {
+        if (those.contains(entry)) {
+            return those;
+        }
+        if (those.size() == 1) {
+            return Set.of(those.iterator().next(), entry);
+        }
+        Set<Entry> more = those.size() == 2 ? new HashSet<>(those) : those;
+        more.add(entry);
+        return more;
+    }
+
+    private static @Nullable Set<Entry> without(Set<Entry> those, Entry entry) {
+        Set<Entry> fewer = those.size() > 2 ? those : new HashSet<>(those);
+        fewer.remove(entry);
+        return fewer.isEmpty() ? null : fewer.size() > 2 ? fewer : Set.copyOf(fewer);
     }
 
     void remove(Entry entry) {
         for (String term : entry.value.indexTerms()) {
-            entries.computeIfPresent(term, (_, those) -> those.remove(entry) && those.isEmpty() ? null : those);
+            entries.computeIfPresent(term, (_, those) -> without(those, entry));
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.vedette.store.state.memory;
 
 import dev.vedette.machine.MemoryBounds;
+import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.store.state.instance.ServerClock;
 import java.lang.System.Logger.Level;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks how much data and clients can still grow before the process runs out of memory, independently of {@code
@@ -34,6 +36,7 @@ public final class MemoryHeadroom {
     private long leftBytes = Long.MAX_VALUE;
     private long shortageBytes;
     private int bytesUntilCheck;
+    private int bytesUntilHeapCheck;
     private long loggedMillis;
     private long nextRefusalLogMillis;
 
@@ -45,16 +48,34 @@ public final class MemoryHeadroom {
 
     /** For tests: overrides the process's memory limits. */
     public void setBounds(MemoryBounds newBounds) {
-        memory.bounds = newBounds;
+        setBounds(newBounds, null);
+    }
+
+    /** For tests: overrides the limits, and the heap that the counts are compared with. */
+    void setBounds(MemoryBounds newBounds, @Nullable JavaHeap heap) {
+        memory.setBounds(newBounds, heap);
         measure();
     }
 
-    /** Remeasures the headroom if that is due before a command of this length. Cheap while headroom is ample. */
-    public void beforeCommand(int commandBytes) {
-        bytesUntilCheck -= BYTES_OF_COMMAND + Math.min(commandBytes, CHECK_INTERVAL_BYTES_MAX);
-        if (bytesUntilCheck <= 0) {
+    /**
+     * Remeasures the headroom if that is due before a command of this length. Cheap while headroom is ample.
+     *
+     * @param writing whether the command may need memory for data
+     */
+    public void beforeCommand(int commandBytes, boolean writing) {
+        int charge = BYTES_OF_COMMAND + Math.min(commandBytes, CHECK_INTERVAL_BYTES_MAX);
+        bytesUntilCheck -= charge;
+        bytesUntilHeapCheck -= charge;
+        if (bytesUntilHeapCheck <= 0 || leftBytes <= 0) {
+            bytesUntilHeapCheck = checkInterval(memory.compareWithHeap(writing));
+            measure();
+        } else if (bytesUntilCheck <= 0) {
             measure();
         }
+    }
+
+    private static int checkInterval(long freeBytes) {
+        return Math.clamp(freeBytes / CHECK_INTERVAL_DIVISOR, CHECK_INTERVAL_BYTES_MIN, CHECK_INTERVAL_BYTES_MAX);
     }
 
     /** Returns whether commands that need memory must be rejected, as last measured. */
@@ -119,7 +140,7 @@ public final class MemoryHeadroom {
 
     /** Forces a check before the next command. Called after a slow command, which may have allocated a lot. */
     public void measureBeforeNextCommand() {
-        bytesUntilCheck = 0;
+        bytesUntilHeapCheck = 0;
     }
 
     /** Remeasures the headroom. */
@@ -128,9 +149,7 @@ public final class MemoryHeadroom {
         boolean mayBeShort = memory.isCache()
                 && leftBytes < Math.max(memory.bounds.heapReserveBytes(), memory.bounds.machineReserveBytes());
         shortageBytes = mayBeShort ? memory.shortageBytes(0, 0) : 0;
-        bytesUntilCheck = leftBytes < memory.bounds.heapBytes() / 4
-                ? 0
-                : Math.clamp(leftBytes / CHECK_INTERVAL_DIVISOR, CHECK_INTERVAL_BYTES_MIN, CHECK_INTERVAL_BYTES_MAX);
+        bytesUntilCheck = leftBytes < memory.bounds.heapBytes() / 4 ? 0 : checkInterval(leftBytes);
     }
 
     /**

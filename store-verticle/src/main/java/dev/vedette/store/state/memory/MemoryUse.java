@@ -3,6 +3,7 @@ package dev.vedette.store.state.memory;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.machine.OtherParts;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes this node's memory usage for INFO, MEMORY STATS and maxmemory, without scanning the data.
@@ -44,12 +46,30 @@ public final class MemoryUse {
     private long underestimatedBytes;
     private final MemoryBounds processBounds = MemoryBounds.ofProcess().beside(OtherParts.bytesOfProcess());
     MemoryBounds bounds = processBounds;
+    /** Null if the bounds are not those of a heap that can be measured. */
+    private @Nullable UncountedHeap uncounted;
 
     MemoryUse(Dataset dataset, ClientBytes clients, Instance instance) {
         this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
         this.config = instance.config;
+        this.uncounted = new UncountedHeap(new JavaHeap(), instance.clock, instance.log);
+    }
+
+    void setBounds(MemoryBounds newBounds, @Nullable JavaHeap heap) {
+        bounds = newBounds;
+        uncounted = heap == null ? null : new UncountedHeap(heap, instance.clock, instance.log);
+    }
+
+    /** Compares the counts with the real heap, and returns its free bytes; see {@link UncountedHeap#check}. */
+    long compareWithHeap(boolean writing) {
+        // The values of a load are live before they are counted.
+        if (uncounted == null || dataset.persistence.isLoading()) {
+            return Long.MAX_VALUE;
+        }
+        long data = countedHeapDataBytes();
+        return uncounted.check(bounds, data + heapBytesBesideData(), data, dataset.persistence.dirty(), writing);
     }
 
     /** Sets the source of Lua's native memory. It counts against the machine's limit but, as in Redis, not maxmemory. */
@@ -180,12 +200,17 @@ public final class MemoryUse {
      * @param moreOffHeap off-heap bytes that are about to be allocated
      */
     long shortageBytes(long moreOnHeap, long moreOffHeap) {
-        long onHeap = heapDataBytes() + clients.sum().onHeap() + moreOnHeap;
+        long data = heapDataBytes();
+        long onHeap = data + clients.sum().onHeap() + moreOnHeap;
         long offHeap = offHeapBytes(dataset.keyspace.offHeapBytes())
                 - notCountedBytes()
                 - clients.sum().trackedOutput()
                 + moreOffHeap;
         long ofHeap = bounds.heapReserveBytes() - bounds.heapLeftBytes(onHeap);
+        if (ofHeap > 0 && data > 0) {
+            // An evicted key also frees its share of the uncounted heap.
+            ofHeap = (long) Math.ceil(ofHeap * ((double) countedHeapDataBytes() / data));
+        }
         long ofMachine = bounds.machineReserveBytes() - bounds.machineLeftBytes(onHeap, Math.max(0, offHeap));
         return Math.max(0, Math.max(ofHeap, ofMachine));
     }
@@ -223,14 +248,22 @@ public final class MemoryUse {
 
     /** Returns the heap bytes used by data, snapshots, key views and clients. */
     long onHeapBytes() {
-        return heapDataBytes()
-                + dataset.keyspace.heapCopyOnWriteBytes()
+        return heapDataBytes() + heapBytesBesideData();
+    }
+
+    private long heapBytesBesideData() {
+        return dataset.keyspace.heapCopyOnWriteBytes()
                 + dataset.extensions.viewBytes()
                 + clients.sum().onHeap();
     }
 
-    /** Returns the heap bytes used by data, including the extensions' state and the server-wide tables. */
+    /** Returns the heap bytes used by data, including the extensions' state, the server-wide tables and {@link UncountedHeap}. */
     long heapDataBytes() {
+        long counted = countedHeapDataBytes();
+        return counted + (uncounted == null ? 0 : uncounted.bytes(counted));
+    }
+
+    private long countedHeapDataBytes() {
         return dataset.keyspace.dataBytes()
                 - dataset.keyspace.offHeapBytes()
                 + dataset.extensions.heapBytes()
