@@ -123,6 +123,11 @@ public final class DataTypes {
         return named(kind.word()).emptyPackable();
     }
 
+    /** Returns the names of the registered types, as TYPE reports them. */
+    public static Set<String> names() {
+        return Set.copyOf(BY_NAME.keySet());
+    }
+
     /** Returns true if a registered type has this name, in any case. */
     public static boolean hasType(String name) {
         return BY_NAME.keySet().stream().anyMatch(name::equalsIgnoreCase);
