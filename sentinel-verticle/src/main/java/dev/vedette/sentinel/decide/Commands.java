@@ -34,6 +34,7 @@ final class Commands {
             return;
         }
         t.warn("-monitor", master);
+        PausedPromotion.cancel(t, master);
         disconnect(t, master);
         t.state = t.state.without(master);
         Hellos.prunePeers(t);
@@ -81,15 +82,7 @@ final class Commands {
         for (String name : event.names()) {
             Master before = t.master(name);
             if (before != null) {
-                PausedPromotion.cancel(t, before);
-                disconnect(t, before);
-                Master master = Master.created(
-                                name,
-                                before.settings(),
-                                MonitoredServer.created(before.node().address(), Info.Role.MASTER, t.now()),
-                                before.configEpoch(),
-                                new Vote(null, before.vote().epoch()))
-                        .withQuorum(before.quorum());
+                Master master = reset(t, before);
                 t.warn("+reset-master", master);
                 t.put(QuorumFailover.addListed(t, master));
                 t.save();
@@ -98,6 +91,60 @@ final class Commands {
         }
         Hellos.prunePeers(t);
         t.reply(event.requestId(), new Outcome.Count(count));
+    }
+
+    /**
+     * Forgets the replicas and sentinels, which a healthy master's INFO and hello channel then reveal again. While the group is changing
+     * its master, nothing would reveal them, so only the unreachable ones are forgotten. A failover that has sent its promotion command
+     * cannot be undone, and continues.
+     */
+    private static Master reset(StepContext t, Master before) {
+        Failover.State state = before.failover().state();
+        if (state.compareTo(Failover.State.WAIT_PROMOTION) >= 0) {
+            return withoutUnreachable(t, before);
+        }
+        Master master = before.failover().inProgress() ? FailoverSteps.abort(t, before, 0, 0) : before;
+        if (isChangingMaster(master)) {
+            return withoutUnreachable(t, master);
+        }
+        disconnect(t, master);
+        return Master.created(
+                        master.name(),
+                        master.settings(),
+                        MonitoredServer.created(master.node().address(), Info.Role.MASTER, t.now()),
+                        master.configEpoch(),
+                        new Vote(null, master.vote().epoch()))
+                .withQuorum(master.quorum());
+    }
+
+    private static boolean isChangingMaster(Master master) {
+        Address deposed = master.deposed();
+        MonitoredServer former = deposed == null ? null : master.nodeAt(deposed);
+        return !FailoverSteps.isAvailable(master)
+                || master.restart() != null
+                || (former != null && !isUnreachable(former.link()));
+    }
+
+    private static Master withoutUnreachable(StepContext t, Master before) {
+        Master master = before;
+        for (Replica replica : before.replicas()) {
+            if (replica.reconf() != Replica.Reconf.PROMOTED
+                    && (replica.node().health().down() || isUnreachable(replica.node().link()))) {
+                master = Discovery.forget(t, master, replica);
+            }
+        }
+        for (KnownSentinel sentinel : before.sentinels()) {
+            Peer peer = t.state.peers().get(sentinel.runId());
+            if (peer == null || sentinel.health().down() || isUnreachable(peer.link())) {
+                master = master.with(master.sentinels().without(sentinel.runId()));
+            }
+        }
+        return master;
+    }
+
+    /** A lost connection alone proves nothing, because each role change closes it. */
+    private static boolean isUnreachable(Link link) {
+        return !link.connected() && link.refused();
     }
 
     static void removeHost(StepContext t, Event.HostRemoved event) {

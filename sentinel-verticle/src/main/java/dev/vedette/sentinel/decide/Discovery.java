@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** Processes INFO replies: discovers replicas and detects role changes, restarts and failover progress. */
 final class Discovery {
 
+    /** The time for the known replicas to report that one of them is the master's successor, perhaps under another address. */
+    private static final long SUCCESSOR_WAIT_MS = 1000;
+
     private Discovery() {}
 
     static void info(StepContext t, Event.InfoArrived event) {
@@ -56,17 +59,64 @@ final class Discovery {
         if (info.role() == Role.MASTER) {
             for (Address address : info.replicas()) {
                 master = AddressChanges.listed(t, master, address);
-                if (master.nodeAt(address) == null && master.nodeNamed(address) == null) {
-                    Replica replica = Replica.created(address, t.now());
-                    master = master.with(replica);
-                    t.note("+slave", master, replica);
-                    t.save();
-                }
+                master = add(t, master, address);
             }
+        } else {
+            master = findSuccessor(t, master);
         }
         HandoverSteps.abortIfStuck(t, master);
         // Reconcile replicas whose mismatch was seen before the master was known to be healthy.
         return t.state.tilt() ? master : Reconciliation.everyone(t, master);
+    }
+
+    private static Master add(StepContext t, Master before, Address address) {
+        if (before.nodeAt(address) != null || before.nodeNamed(address) != null) {
+            return before;
+        }
+        Replica replica = Replica.created(address, t.now());
+        Master master = before.with(replica);
+        t.note("+slave", master, replica);
+        t.save();
+        return master;
+    }
+
+    /**
+     * Follows the chain of masters from a configured master that has become a replica, and monitors the first unknown server. An
+     * election then adopts the chain's head; see {@link Selection#handedOverTo}.
+     */
+    private static Master findSuccessor(StepContext t, Master master) {
+        if (master.quorum() != null || t.at.since(master.node().roleSinceMs()) < SUCCESSOR_WAIT_MS) {
+            return master;
+        }
+        for (Replica replica : master.replicas()) {
+            MonitoredServer server = replica.node();
+            if (server.role() == Role.MASTER
+                    && server.link().connected()
+                    && server.contents().replid().equals(master.node().contents().replid())) {
+                return master;
+            }
+        }
+        Info info = master.node().info();
+        for (int hops = 0; hops <= master.replicas().size() && info != null && info.master() != null; hops++) {
+            MonitoredServer followed = master.nodeAt(info.master());
+            if (followed == null) {
+                // An address that has never worked may be a mistake. It is tried only if there is no other candidate.
+                boolean plausible = info.masterLinkUp() || master.replicas().size() == 0;
+                return plausible && !isMonitored(t, info.master()) ? add(t, master, info.master()) : master;
+            }
+            info = followed.info();
+        }
+        return master;
+    }
+
+    /** Returns true if the server belongs to any group. Two names for one master would fail it over independently. */
+    private static boolean isMonitored(StepContext t, Address address) {
+        for (Master master : t.state.masters()) {
+            if (master.nodeAt(address) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Master ofReplica(StepContext t, Master before, Replica known, Info info) {
