@@ -268,7 +268,7 @@ public final class Directives {
             yesNo("replica-ignore-maxmemory", true).alias("slave-ignore-maxmemory"),
             yesNo("replica-lazy-flush", false).alias("slave-lazy-flush"),
             yesNo("replica-announced", true),
-            yesNo("replica-refuse-empty-master", false),
+            choice("replica-refuse-empty-master", "auto", List.of("auto", "yes", "no")),
             yesNo("replica-keep-replaced-data", true),
             checkedText(
                     "repl-assumed-replica-version",

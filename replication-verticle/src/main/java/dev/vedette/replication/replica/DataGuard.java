@@ -24,7 +24,7 @@ import java.util.List;
  */
 final class DataGuard {
 
-    /** Thrown if replica-refuse-empty-master is on, the master is empty and this node has keys. */
+    /** Thrown if replica-refuse-empty-master applies, the master is empty and this node has keys. */
     static final class EmptyMasterException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -39,6 +39,8 @@ final class DataGuard {
     private String lastSaved = "";
     /** The ID of a master whose offsets have restarted. It stays suspect while they grow. */
     private String restartedReplid = "";
+
+    private long restartedMillis;
 
     DataGuard(ServerServices node) {
         this.node = node;
@@ -56,39 +58,54 @@ final class DataGuard {
         if (replid.equals(mine.replid())) {
             return Future.succeededFuture();
         }
-        if (!config.refuseEmptyMaster() && (mine.offset() == 0 || !master.savesLostWrites())) {
+        boolean neverReplicated = mine.offset() == 0 && !node.history().everOpen();
+        if (!config.refuseEmptyMaster() && (neverReplicated || !master.savesLostWrites())) {
             return keepData(false);
         }
         return MasterInfoQuery.ask(node.vertx(), config, master.host(), master.port())
-                .transform(answer -> {
-                    if (answer.failed()) {
-                        return checkWithoutInfo(config, master, replid, offset, reason(answer.cause()))
-                                .compose(_ -> protect(config, master, mine, MasterInfo.UNRELATED));
-                    }
-                    long shared = answer.result().sharedWith(mine);
-                    if (!config.refuseEmptyMaster() || !answer.result().empty() || shared != MasterInfo.UNRELATED) {
-                        return protect(config, master, mine, shared);
-                    }
-                    return refuseIfThereAreKeys(
-                                    master, "is empty (or recently started empty) and has an unrelated replication ID")
-                            .compose(_ -> protect(config, master, mine, shared));
-                });
+                .transform(answer -> answer.succeeded()
+                        ? check(config, master, mine, replid, answer.result())
+                                .compose(_ -> protect(
+                                        config, master, mine, answer.result().sharedWith(mine)))
+                        : checkWithoutInfo(config, master, replid, offset, reason(answer.cause()))
+                                .compose(_ -> protect(config, master, mine, MasterInfo.UNRELATED)));
+    }
+
+    /** In quorum mode and cluster mode, the map knows whether the master has lost data. */
+    private Future<Void> check(
+            ReplicationConfig config, Follow master, StreamIdentity mine, String replid, MasterInfo info) {
+        String finding = "is empty (or recently started empty) and lacks this replica's replication history";
+        if (!master.fenced() && info.lostDataOf(mine)) {
+            return refuseIfThereAreKeys(
+                    new ToStore.MasterLostData(master.term(), info.isYoung() ? replid : ""), master, finding);
+        }
+        return config.refuseEmptyMaster() && info.empty() && info.sharedWith(mine) == MasterInfo.UNRELATED
+                ? refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding)
+                : Future.succeededFuture();
     }
 
     /** A promoted replica continues this node's offsets, whereas a master that has lost its data starts again at 0. */
     private Future<Void> checkWithoutInfo(
             ReplicationConfig config, Follow master, String replid, long offset, String failure) {
         node.log().log(INFO, "Could not read the master's replication IDs from INFO: " + failure);
-        if (!config.refuseEmptyMaster()) {
-            return Future.succeededFuture();
-        }
         long shared = node.history().sharedOffset();
         long reached = shared < 0 ? node.history().identity().offset() : shared;
-        if (offset <= reached / 2 || replid.equals(restartedReplid)) {
+        if (offset <= reached / 2 && !replid.equals(restartedReplid)) {
             restartedReplid = replid;
-            return refuseIfThereAreKeys(
-                    master,
-                    "has restarted its offsets and may be empty, and its INFO is unavailable (masteruser needs +info)");
+            restartedMillis = node.nowMillis();
+        }
+        boolean restarted = replid.equals(restartedReplid);
+        String finding =
+                "has restarted its offsets and may be empty, and its INFO is unavailable (masteruser needs +info)";
+        if (!config.refuseEmptyMaster()) {
+            // This may be a Redis that has loaded its AOF, which the sentinels never replace.
+            boolean young = node.nowMillis() - restartedMillis < MasterInfo.YOUNG_SECONDS * 1000L;
+            return restarted && young && !master.fenced()
+                    ? refuseIfThereAreKeys(new ToStore.MasterLostData(master.term(), ""), master, finding)
+                    : Future.succeededFuture();
+        }
+        if (restarted) {
+            return refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding);
         }
         node.log().log(
                 WARNING,
@@ -97,9 +114,10 @@ final class DataGuard {
         return Future.succeededFuture();
     }
 
-    private Future<Void> refuseIfThereAreKeys(Follow master, String finding) {
+    /** @param count a request for the number of keys to protect */
+    private Future<Void> refuseIfThereAreKeys(ToStore count, Follow master, String finding) {
         return node.store()
-                .<Long>ask(new ToStore.CountKeys())
+                .<Long>ask(count)
                 .compose(keys -> keys == 0
                         ? Future.succeededFuture()
                         : Future.failedFuture(

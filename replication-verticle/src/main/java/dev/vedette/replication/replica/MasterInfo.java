@@ -2,24 +2,16 @@ package dev.vedette.replication.replica;
 
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.info.InfoFields;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * The fields of a master's INFO that {@link DataGuard} checks before a full sync.
- *
- * @param replid the master's replication ID
- * @param replid2 its previous replication ID, or 40 zeros
- * @param secondOffset the first offset that does not belong to {@code replid2}, or -1
- * @param empty true if the master has no keys, or started without data less than a minute ago
- */
-record MasterInfo(String replid, String replid2, long secondOffset, boolean empty) {
+/** A master's INFO, which {@link DataGuard} checks before a full sync. */
+record MasterInfo(InfoFields fields) {
 
     /** The result of {@link #sharedWith} if the two nodes have no replication ID in common. */
     static final long UNRELATED = -1;
 
-    /** How long a master that started without data counts as empty. This gives Sentinel time to detect the loss. */
-    private static final int YOUNG_SECONDS = 60;
+    /** How long a master that started without data counts as empty. This gives Sentinel time to replace it. */
+    static final int YOUNG_SECONDS = 60;
 
     /**
      * Parses INFO output.
@@ -28,27 +20,53 @@ record MasterInfo(String replid, String replid2, long secondOffset, boolean empt
      * @throws IllegalArgumentException if the replication IDs or the second offset are missing
      */
     static MasterInfo of(String info) {
-        Map<String, String> fields = new HashMap<>();
-        InfoFields.scan(info, fields::put);
-        boolean keys = fields.keySet().stream().anyMatch(field -> field.matches("db\\d+"));
-        String replid = fields.get("master_replid");
-        String replid2 = fields.get("master_replid2");
-        String second = fields.get("second_repl_offset");
-        if (replid == null || replid2 == null || second == null) {
+        InfoFields fields = InfoFields.parse(info);
+        if (Stream.of("master_replid", "master_replid2", "second_repl_offset")
+                .anyMatch(field -> fields.text(field).isEmpty())) {
             throw new IllegalArgumentException("the replication IDs are missing from the reply");
         }
-        return new MasterInfo(replid, replid2, Long.parseLong(second), !keys || startedEmpty(fields));
+        return new MasterInfo(fields);
     }
 
-    private static boolean startedEmpty(Map<String, String> fields) {
-        return "0".equals(fields.get("rdb_last_load_keys_loaded"))
-                && "0".equals(fields.get("aof_enabled"))
-                && Long.parseLong(fields.getOrDefault("uptime_in_seconds", String.valueOf(YOUNG_SECONDS)))
-                        < YOUNG_SECONDS;
+    /** Returns true if the master has no keys, or started without data less than a minute ago. */
+    boolean empty() {
+        return !hasKeys() || (isYoung() && loadedNothing());
+    }
+
+    /**
+     * Returns true if the master has restarted without writes that this node has, and is still empty or young. That excludes a promoted
+     * replica, and a master that has only changed its replication ID.
+     */
+    boolean lostDataOf(StreamIdentity mine) {
+        // Redis has no started_empty. It has a previous ID after a promotion, and its offset falls only at a restart.
+        boolean restarted = fields.text("started_empty").isEmpty()
+                ? fields.text("role").equals("master")
+                        && (loadedNothing() || !hasKeys())
+                        && fields.text("master_replid2").equals(StreamIdentity.NO_REPLID)
+                        && fields.number("master_repl_offset", 0) < mine.offset()
+                : fields.number("started_empty", 0) == 1;
+        return restarted && (isYoung() || !hasKeys()) && sharedWith(mine) < mine.offset();
+    }
+
+    boolean isYoung() {
+        return fields.number("uptime_in_seconds", YOUNG_SECONDS) < YOUNG_SECONDS;
+    }
+
+    private boolean hasKeys() {
+        return fields.sections().values().stream()
+                .flatMap(section -> section.keySet().stream())
+                .anyMatch(field -> field.matches("db\\d+"));
+    }
+
+    private boolean loadedNothing() {
+        return fields.number("rdb_last_load_keys_loaded", -1) == 0 && fields.number("aof_enabled", -1) == 0;
     }
 
     /** Returns the last offset that the master and the given identity have in common, or {@link #UNRELATED}. */
     long sharedWith(StreamIdentity mine) {
+        String replid = fields.text("master_replid");
+        String replid2 = fields.text("master_replid2");
+        long secondOffset = fields.number("second_repl_offset", -1);
         if (replid.equals(mine.replid())) {
             return mine.offset();
         }

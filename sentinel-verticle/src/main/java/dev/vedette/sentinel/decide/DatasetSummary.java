@@ -9,16 +9,17 @@ package dev.vedette.sentinel.decide;
  * @param offset master_repl_offset; it is not reset when the replication ID changes
  * @param keys the key count over all databases; {@link #KEYS_UNKNOWN} during loading or if INFO omits it
  * @param loadedNothing true if the node reports that it loaded no data at startup. Always false with AOF enabled,
- *     because INFO does not report how many keys the AOF contained
+ *     unless the node reports started_empty, because Redis does not report how many keys the AOF contained
+ * @param refusedReplid the replication ID of a master that this replica refuses because it has just restarted empty; otherwise empty
  */
 public record DatasetSummary(
-        String replid, String replid2, long sharedOffset, long offset, long keys, boolean loadedNothing) {
+        String replid, String replid2, long sharedOffset, long offset, long keys, boolean loadedNothing, String refusedReplid) {
 
     /** The value of {@link #keys} when the count is unknown. */
     public static final long KEYS_UNKNOWN = -1;
 
     /** The value before the node's first INFO reply. */
-    public static final DatasetSummary UNKNOWN = new DatasetSummary("", "", -1, 0, KEYS_UNKNOWN, false);
+    public static final DatasetSummary UNKNOWN = new DatasetSummary("", "", -1, 0, KEYS_UNKNOWN, false, "");
 
     /** Returns true if this replication ID is the current or the previous replication ID of the other dataset. */
     boolean isOfHistory(DatasetSummary those) {

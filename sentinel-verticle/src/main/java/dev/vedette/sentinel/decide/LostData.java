@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *       the master had no keys before the restart, a replica must also be ahead of the master's last known offset.
  * </ul>
  *
- * <p>Each sentinel decides from its own INFO replies, and the usual ODOWN quorum applies. A sentinel that started after
- * the master's restart cannot detect it.
+ * <p>Each sentinel decides from its own INFO replies, and the usual ODOWN quorum applies. A sentinel that did not know the
+ * master before its restart relies on a replica that refuses the master for that reason.
  */
 final class LostData {
 
@@ -71,7 +71,10 @@ final class LostData {
     /** Decides from the replicas' latest INFO replies whether the master lost data. */
     static Master evaluate(StepContext t, Master master) {
         MasterRestart restart = master.restart();
-        if (restart == null || restart.stage() == Stage.LOADING) {
+        if (restart == null) {
+            return reportedByReplica(t, master);
+        }
+        if (restart.stage() == Stage.LOADING) {
             return master;
         }
         if (!master.settings().failoverEmptied()) {
@@ -93,6 +96,35 @@ final class LostData {
                     + " still has the data; not starting a failover");
         }
         return master.withRestart(null);
+    }
+
+    /** Takes the lost dataset from a replica that refuses the master. A master that another replica has accepted stays. */
+    private static Master reportedByReplica(StepContext t, Master master) {
+        String replid = master.node().contents().replid();
+        Replica witness = null;
+        for (Replica replica : master.replicas()) {
+            DatasetSummary its = replica.node().contents();
+            if (its.replid().equals(replid)) {
+                return master;
+            }
+            // A server that has just joined with unrelated data refuses a new master too.
+            boolean member = replica.reported().linkDownMs() >= 0
+                    || replica.node().roleSinceMs() <= master.node().roleSinceMs();
+            if (member && its.refusedReplid().equals(replid) && (witness == null || isFurther(replica, witness))) {
+                witness = replica;
+            }
+        }
+        if (witness == null
+                || replid.isEmpty()
+                || master.node().role() != Role.MASTER
+                || !master.settings().failoverEmptied()
+                || master.quorum() != null) {
+            return master;
+        }
+        MasterRestart restart = new MasterRestart(
+                witness.node().contents(), Stage.EMPTY, master.node().roleSinceMs());
+        Replica holder = answersMissing(master, restart) ? null : holder(t, master, restart);
+        return holder == null ? master : lost(t, master, restart, holder);
     }
 
     private static Master lost(StepContext t, Master master, MasterRestart restart, Replica holder) {

@@ -41,6 +41,8 @@ final class InfoReader implements InfoFields.Visitor {
     private long keys;
     private long loadedKeys = DatasetSummary.KEYS_UNKNOWN;
     private long loadedExpired;
+    private boolean startedEmpty;
+    private String refusedReplid = "";
     private boolean appendOnly;
     private boolean asyncLoading;
     private boolean loadingIndexes;
@@ -98,7 +100,8 @@ final class InfoReader implements InfoFields.Visitor {
                 secondOffset - 1,
                 masterOffset,
                 hasKeyspaceSection && !loading ? keys : DatasetSummary.KEYS_UNKNOWN,
-                loadedKeys == 0 && loadedExpired == 0 && !appendOnly);
+                startedEmpty || (loadedKeys == 0 && loadedExpired == 0 && !appendOnly),
+                refusedReplid);
     }
 
     @Override
@@ -127,6 +130,8 @@ final class InfoReader implements InfoFields.Visitor {
             case "master_replid" -> replid = value;
             case "master_replid2" -> replid2 = value;
             case "second_repl_offset" -> secondOffset = number(value);
+            case "master_refused_replid" -> refusedReplid = value;
+            case "started_empty" -> startedEmpty = number(value) != 0;
             case "loading" -> loading = number(value) != 0;
             case "loading_indexes" -> loadingIndexes = number(value) != 0;
             case "async_loading" -> asyncLoading = number(value) != 0;

@@ -68,11 +68,15 @@ final class Cluster {
     }
 
     Cluster start() {
+        return start(25_000);
+    }
+
+    Cluster start(long discoveryMs) {
         for (SimSentinel sentinel : world.sentinels) {
             sentinel.start();
             world.run(37);
         }
-        return run(25_000);
+        return run(discoveryMs);
     }
 
     Cluster run(long ms) {

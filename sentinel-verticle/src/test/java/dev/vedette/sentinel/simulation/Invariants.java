@@ -46,6 +46,9 @@ final class Invariants {
 
     void stepped(SimSentinel sentinel, State before, Event event, Decision decision) {
         State after = decision.state();
+        if (event instanceof Event.Remove removed) {
+            saidConfigEpoch.remove(new Said(sentinel.id, removed.name()));
+        }
         epochsNeverFall(sentinel, before, after, event instanceof Event.HostMoved);
         if (decision.effects().isEmpty()) {
             return;

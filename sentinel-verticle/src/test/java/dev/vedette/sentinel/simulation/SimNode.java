@@ -101,6 +101,7 @@ final class SimNode {
     long heldDataMs = -1;
 
     private boolean loadedNothing;
+    private boolean startedEmpty;
     private long emptySinceMs;
     private int linkLife;
     private long linkDownSinceMs = -1;
@@ -283,7 +284,8 @@ final class SimNode {
                 sharedOffset,
                 offset,
                 loading ? DatasetSummary.KEYS_UNKNOWN : data == 0 ? 0 : KEYS,
-                loadedNothing);
+                loadedNothing,
+                refusedReplid());
         return new Info(
                 runId,
                 role(),
@@ -298,6 +300,13 @@ final class SimNode {
                 new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000, loadingIndexes, diskless),
                 handover.isRunning(),
                 vedette);
+    }
+
+    /** A Vedette replica reports its refusal of a master that has restarted empty. */
+    private String refusedReplid() {
+        SimNode other = master == null ? null : world.nodeAt(master);
+        boolean reports = vedette && !linkUp && !wrongPassword && other != null && other.up && other.startedEmpty;
+        return reports && other != null && refuses(other) ? Long.toHexString(other.replid) : "";
     }
 
     void flushAll() {
@@ -331,6 +340,7 @@ final class SimNode {
             branchOff();
         }
         master = newMaster;
+        startedEmpty = false;
         down();
     }
 
@@ -432,6 +442,7 @@ final class SimNode {
             world.writes.restarted(this);
         }
         loadedNothing = data == 0;
+        startedEmpty = loadedNothing && master == null;
         saveFailed = false;
         lastSaveMs = world.now();
         emptySinceMs = world.now();

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.simulation;
 
+import java.util.Objects;
 import dev.vedette.sentinel.decide.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,6 +134,21 @@ final class World {
 
     void run(long ms) {
         runTo(nowMs + ms);
+    }
+
+    /** Runs until this many actions have written to the transcript. Returns false if that takes longer than the limit. */
+    boolean runUntilLogged(int actions, long limitMs) {
+        StringBuilder log = Objects.requireNonNull(transcript);
+        long endMs = nowMs + limitMs;
+        int logged = 0;
+        while (logged < actions && nowMs < endMs) {
+            int length = log.length();
+            Due due = queue.remove();
+            nowMs = due.atMs();
+            due.what().run();
+            logged += log.length() > length ? 1 : 0;
+        }
+        return logged == actions;
     }
 
     // ------------------------------------------------------------------ network

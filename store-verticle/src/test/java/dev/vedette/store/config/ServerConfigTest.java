@@ -62,7 +62,7 @@ class ServerConfigTest {
         Map<String, String> actual = new TreeMap<>(config().get(List.of("*")));
         actual.remove("dir");
         assertEquals("0", actual.remove("repl-backlog-max-size"));
-        assertEquals("no", actual.remove("replica-refuse-empty-master"));
+        assertEquals("auto", actual.remove("replica-refuse-empty-master"));
         assertEquals("yes", actual.remove("replica-keep-replaced-data"));
         assertEquals("off", actual.remove("write-quorum"));
         assertEquals("5000", actual.remove("write-quorum-timeout"));

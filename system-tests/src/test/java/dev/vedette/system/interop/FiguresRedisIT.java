@@ -88,6 +88,7 @@ class FiguresRedisIT {
             "vertx_version",
             "java_version",
             "warm_up",
+            "started_empty",
             "mem_replication_retained",
             "mem_large_values",
             "mem_search_indexes",

@@ -107,20 +107,41 @@ class SentinelJudgementIT {
         group.first().start();
     }
 
+    /** The replicas reach the master long before the sentinels do, which have never seen it with its data. */
+    private void restartEmptyWithoutSentinels() throws IOException, InterruptedException {
+        for (Node sentinel : group.sentinels()) {
+            sentinel.signal("KILL");
+        }
+        killAndStartEmpty();
+        group.first().awaitServing();
+        assertEquals("OK", TestClient.text(group.first().port(), "SET", "early", "bird"));
+        for (Node replica : group.servers().subList(1, 3)) {
+            replica.awaitLog("Full resync refused");
+        }
+        for (Node sentinel : group.sentinels()) {
+            sentinel.start();
+        }
+        group.sentinels().forEach(Node::awaitServing);
+    }
+
     // ------------------------------------------------------------------ tests
 
-    /** The Redis replicas keep the data while the restarted master delays their sync. */
+    /** Vedette's replicas refuse the master by default, even if it has taken a write. Redis's need it to delay their sync. */
     @ParameterizedTest
     @EnumSource(Maker.class)
     void aMasterThatComesBackEmptyIsReplacedByAReplicaThatHoldsTheData(Maker maker) throws Exception {
         start(
                 maker,
                 maker == Maker.VEDETTE
-                        ? List.of("replica-refuse-empty-master yes")
+                        ? List.of("repl-diskless-sync-delay 0")
                         : List.of("repl-diskless-sync-delay 60"),
                 List.of());
         write();
-        killAndStartEmpty();
+        if (maker == Maker.VEDETTE) {
+            restartEmptyWithoutSentinels();
+        } else {
+            killAndStartEmpty();
+        }
         Node master = awaitNewMaster();
         assertEquals("OK", TestClient.text(master.port(), "CONFIG", "SET", "repl-diskless-sync-delay", "0"));
         assertEquals(Integer.toString(KEYS), TestClient.text(master.port(), "DBSIZE"));
@@ -162,7 +183,7 @@ class SentinelJudgementIT {
 
     @Test
     void aFamilyThatIsRightlyEmptyKeepsItsMaster() throws Exception {
-        start(Maker.VEDETTE, List.of("replica-refuse-empty-master yes", "repl-diskless-sync-delay 0"), List.of());
+        start(Maker.VEDETTE, List.of("repl-diskless-sync-delay 0"), List.of());
         write();
         try (TestClient client = group.first().connect()) {
             client.text("FLUSHALL");

@@ -160,6 +160,14 @@ public sealed interface ToStore {
     record CountKeys() implements ToStore {}
 
     /**
+     * Request: the master has restarted without its data. Reply: a {@link Long}, the number of keys that a full sync must not replace, or 0
+     * if the sync may start.
+     *
+     * @param replid the master's replication ID, or empty if the finding is too weak or too old to justify a failover
+     */
+    record MasterLostData(long term, String replid) implements ToStore {}
+
+    /**
      * Request: a full sync is about to replace data that the master may lack. The store replies once it has saved the data or has no need to, and fails
      * the request if the sync must wait.
      *

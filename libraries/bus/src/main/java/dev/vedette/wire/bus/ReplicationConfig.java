@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param disklessSyncDelaySeconds repl-diskless-sync-delay
  * @param disklessSyncMaxReplicas repl-diskless-sync-max-replicas; 0 means no limit
  * @param disklessLoad repl-diskless-load: disabled, on-empty-db, swapdb, flushdb or flush-before-load
- * @param refuseEmptyMaster replica-refuse-empty-master
+ * @param refuseEmptyMaster true if replica-refuse-empty-master is yes
  * @param disableTcpNodelay repl-disable-tcp-nodelay
  * @param replicaBufferHardBytes the hard client-output-buffer-limit for replicas; 0 means no limit
  * @param replicaBufferSoftBytes the soft limit; 0 means no limit

@@ -208,6 +208,7 @@ public final class InfoReport {
         }
         listeners(config);
         field("warm_up", facts.warmUp().get());
+        field("started_empty", dataset.replication.startedEmpty());
         long shutdownMillis = shutdown.millisecondsLeft();
         if (shutdownMillis >= 0) {
             field("shutdown_in_milliseconds", shutdownMillis);
@@ -586,6 +587,9 @@ public final class InfoReport {
         if (state.rejectedCommand() != null) {
             field("replica_apply_failed", true);
             field("replica_apply_failed_command", state.rejectedCommand());
+        }
+        if (!state.refusedReplid().isEmpty()) {
+            field("master_refused_replid", state.refusedReplid());
         }
         if (state.stoppedReason() != null) {
             field("replica_stopped_reason", state.stoppedReason());

@@ -43,7 +43,13 @@ final class FormerMaster implements ClientWatch {
     }
 
     boolean isMonitored() {
-        return !sentinels.isEmpty() || applications.registry().all().stream().anyMatch(Session::isSentinel);
+        return !sentinels.isEmpty() || isMonitoredNow();
+    }
+
+    /** Unlike {@link #isMonitored}, becomes false again some time after the sentinels have left. */
+    boolean isMonitoredNow() {
+        return sentinels.anySeenSince(instance.clock.nowMillis() - SWITCH_MILLIS)
+                || applications.registry().all().stream().anyMatch(Session::isSentinel);
     }
 
     void hello(byte[] message) {

@@ -116,6 +116,7 @@ public final class ReplicationReports {
             case ToStore.KeepData request -> throw notAReport(request);
             case ToStore.MayKeepWrites request -> throw notAReport(request);
             case ToStore.CountKeys request -> throw notAReport(request);
+            case ToStore.MasterLostData request -> throw notAReport(request);
             case ToStore.OpenStream request -> throw notAReport(request);
             case ToStore.SnapshotRequest request -> throw notAReport(request);
             case ToStore.SnapshotCredit credit -> throw notAReport(credit);
@@ -152,7 +153,7 @@ public final class ReplicationReports {
         failover.handover().advance();
         if (isNew) {
             pauseGuard.replicasLookedAt();
-            if (dataset.control.hasWriteQuorum() && !dataset.keyspace.isBySlot()) {
+            if (!dataset.keyspace.isBySlot()) {
                 roles.notifySentinels(); // they discover the replica in this server's INFO
             }
         }

@@ -93,7 +93,7 @@ public final class ReplicationSettings {
                 delaysSync(config, starting) ? config.getInt(SYNC_DELAY) : 0,
                 config.getInt("repl-diskless-sync-max-replicas"),
                 config.getString("repl-diskless-load"),
-                config.getBool("replica-refuse-empty-master"),
+                config.getString("replica-refuse-empty-master").equals("yes"),
                 config.getBool("repl-disable-tcp-nodelay"),
                 limit.hardBytes(),
                 limit.softBytes(),

@@ -46,6 +46,8 @@ public final class Roles {
 
     private static final byte[] SENTINELS = "__sentinel__:hello".getBytes(StandardCharsets.US_ASCII);
 
+    public final EmptyMasterPolicy emptyMaster;
+
     private final Instance instance;
     private final Dataset dataset;
     private final ClientState clients;
@@ -81,6 +83,7 @@ public final class Roles {
         this.clients = clients;
         applications = new Applications(clients.registry, dispatcher);
         formerMaster = new FormerMaster(instance, dataset, applications);
+        emptyMaster = new EmptyMasterPolicy(instance, dataset, formerMaster::isMonitoredNow, this::notifySentinels);
         clients.pubSub.onHello(formerMaster::hello);
         this.outbox = outbox;
         this.localExpiry = localExpiry;
@@ -134,6 +137,8 @@ public final class Roles {
      * @param connect false if a replica must not connect to its master yet
      */
     public void begin(boolean connect) {
+        replication().setStartedEmpty(dataset.keyspace.size() == 0);
+        emptyMaster.started();
         outbox.sendIdentity(replication().isStreamKept(), false);
         MasterAddress master = instance.config.master();
         if (master != null) {
@@ -155,6 +160,9 @@ public final class Roles {
     /** Becomes a replica of the given master, as a client has requested with REPLICAOF. */
     public void followOnRequest(String host, int port, Session requester) {
         becomeReplica(host, port, requester.isSentinel());
+        if (!requester.isSentinel()) {
+            emptyMaster.masterChosenByClient();
+        }
         outbox.tell(new ToReplication.Follow(replication().term(), host, port, false));
     }
 
@@ -315,6 +323,9 @@ public final class Roles {
             return;
         }
         state.linkReported(report, instance.clock.nowMillis());
+        if (isUp) {
+            emptyMaster.linked();
+        }
         if (wasUp != isUp) {
             feed.linked(isUp);
         }

@@ -57,6 +57,10 @@ final class SentinelViews {
         return views.isEmpty();
     }
 
+    boolean anySeenSince(long millis) {
+        return views.values().stream().anyMatch(view -> view.seenMillis >= millis);
+    }
+
     boolean disagree() {
         return views.values().stream().mapToLong(View::epoch).distinct().count() > 1;
     }

@@ -93,6 +93,7 @@ public final class ReplicationInbox {
                         .onComplete(_ -> reply(message, ""), failure -> message.fail(1, failure.getMessage()));
             case ToStore.MayKeepWrites(long bytes) ->
                 fullSync.replacedData.admitsLostWrites(bytes).onSuccess(admitted -> reply(message, admitted));
+            case ToStore.MasterLostData loss -> roles.emptyMaster.judge(loss, keys -> reply(message, keys));
             case ToStore.CountKeys count -> reply(message, dataset.keyspace.size());
             case ToStore.MasterLink link -> {
                 boolean wasUp = dataset.replication.isLinkUp();

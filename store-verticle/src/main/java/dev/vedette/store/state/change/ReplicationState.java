@@ -28,6 +28,8 @@ public final class ReplicationState {
     private long secondOffset = -1;
     private long term;
     private boolean emptied;
+    private boolean startedEmpty;
+    private String refusedReplid = "";
     private boolean streamBypassed;
     private @Nullable String masterHost;
     private int masterPort;
@@ -81,6 +83,7 @@ public final class ReplicationState {
 
     /** Switches to a new replication ID at the offset, keeping the old one as {@link #replid2}. Used on promotion. */
     public void shift(long offset, String newReplid) {
+        startedEmpty = false;
         replid2 = replid;
         secondOffset = offset + 1;
         replid = newReplid;
@@ -109,6 +112,7 @@ public final class ReplicationState {
     /** Ends the replication history, because further changes will be missing from it. */
     public void dropStream() {
         streamKept = false;
+        startedEmpty = false;
         renew();
     }
 
@@ -145,9 +149,28 @@ public final class ReplicationState {
 
     /** Restores the replication IDs from an RDB file or in a test. */
     public void restore(String newReplid, String newReplid2, long newSecondOffset) {
+        startedEmpty &= !streamKept; // until then, no other node knows the ID
         replid = newReplid;
         replid2 = newReplid2;
         secondOffset = newSecondOffset;
+    }
+
+    public void setStartedEmpty(boolean value) {
+        startedEmpty = value;
+    }
+
+    /** Returns whether this server loaded no keys at startup, and has been a master with one replication history since then. */
+    public boolean startedEmpty() {
+        return startedEmpty;
+    }
+
+    public void refuse(String masterReplid) {
+        refusedReplid = masterReplid;
+    }
+
+    /** Returns the replication ID of the master that this replica refuses because it has just restarted empty, or an empty string. */
+    public String refusedReplid() {
+        return refusedReplid;
     }
 
     // ------------------------------------------------------------------ role
@@ -186,6 +209,8 @@ public final class ReplicationState {
         masterPort = port;
         link = NO_LINK;
         stoppedReason = null;
+        startedEmpty = false;
+        refusedReplid = "";
     }
 
     /** Becomes a master and starts a new term. */
@@ -214,6 +239,9 @@ public final class ReplicationState {
             linkDownSinceMillis = 0;
         } else if (isLinkUp()) {
             linkDownSinceMillis = nowMillis;
+        }
+        if (report.state() == LinkState.SYNC || report.state() == LinkState.CONNECTED) {
+            refusedReplid = "";
         }
         link = report;
         masterSocket = report.socket();

@@ -25,6 +25,7 @@ class InfoRedisIT {
             "vertx_version",
             "java_version",
             "warm_up",
+            "started_empty",
             "aof_write_overdue",
             "mem_replication_retained",
             "mem_large_values",

@@ -1,0 +1,73 @@
+package dev.vedette.store.replication.role;
+
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+
+/**
+ * Applies replica-refuse-empty-master to a master that has restarted without its data. With {@code auto}, the replica keeps its data
+ * while sentinels monitor it, so that they can promote it. It does not if a client has just chosen that master with REPLICAOF.
+ */
+public final class EmptyMasterPolicy {
+
+    /** The time for the sentinels to reconnect to a server that has started. They try once per second. */
+    static final long RECONNECT_MILLIS = 2000;
+
+    private final Instance instance;
+    private final Dataset dataset;
+    private final BooleanSupplier monitored;
+    private final Runnable notifySentinels;
+    private long startedMillis;
+    private long chosenTerm = -1;
+
+    EmptyMasterPolicy(Instance instance, Dataset dataset, BooleanSupplier monitored, Runnable notifySentinels) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.monitored = monitored;
+        this.notifySentinels = notifySentinels;
+    }
+
+    void started() {
+        startedMillis = instance.clock.tick();
+    }
+
+    /** The choice applies until the first sync with that master, or the next change of role. */
+    void masterChosenByClient() {
+        chosenTerm = dataset.replication.term();
+    }
+
+    void linked() {
+        chosenTerm = -1;
+    }
+
+    /** Passes the number of keys to protect to {@code reply}. Soon after the start, it first waits for the sentinels to connect. */
+    public void judge(ToStore.MasterLostData loss, LongConsumer reply) {
+        long waitMillis = startedMillis + RECONNECT_MILLIS - instance.clock.nowMillis();
+        if (waitMillis > 0 && hasMode("auto") && dataset.keyspace.size() > 0 && chosenTerm != loss.term()) {
+            instance.clock.after(Math.min(waitMillis, RECONNECT_MILLIS), () -> reply.accept(protectedKeys(loss)));
+        } else {
+            reply.accept(protectedKeys(loss));
+        }
+    }
+
+    private long protectedKeys(ToStore.MasterLostData loss) {
+        ReplicationState state = dataset.replication;
+        boolean chosen = chosenTerm == loss.term();
+        boolean protects = hasMode("yes") || (hasMode("auto") && !chosen && monitored.getAsBoolean());
+        long keys = protects ? dataset.keyspace.size() : 0;
+        // The sentinels promote a replica that reports this, so data that a client has brought into the group must not count.
+        String refused = keys > 0 && !chosen ? loss.replid() : "";
+        if (state.isReplicaIn(loss.term()) && !refused.equals(state.refusedReplid())) {
+            state.refuse(refused);
+            notifySentinels.run();
+        }
+        return keys;
+    }
+
+    private boolean hasMode(String mode) {
+        return instance.config.getString("replica-refuse-empty-master").equals(mode);
+    }
+}

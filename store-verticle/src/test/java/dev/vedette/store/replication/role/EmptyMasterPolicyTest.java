@@ -1,0 +1,99 @@
+package dev.vedette.store.replication.role;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.store.MemoryClient;
+import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.change.ReplicationState;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EmptyMasterPolicyTest {
+
+    private static final String REPLID = "e".repeat(40);
+    private static final String AS_SENTINEL = "CLIENT SETNAME sentinel-0123abcd-cmd";
+    private static final String FOLLOW = "REPLICAOF 10.0.0.1 6379";
+
+    private final MemoryServer server = new MemoryServer();
+    private final ReplicationState state = server.store.dataset.replication;
+
+    private MemoryClient client(String... commands) {
+        MemoryClient client = server.client();
+        for (String command : commands) {
+            client.command(command.split(" "));
+        }
+        return client;
+    }
+
+    private void link(ToStore.LinkState next) {
+        server.store.reports.take(new ToStore.MasterLink(state.term(), next, 0, 0, 0, null));
+    }
+
+    private AtomicLong judge() {
+        AtomicLong keys = new AtomicLong(-1);
+        server.store.roles.emptyMaster.judge(new ToStore.MasterLostData(state.term(), REPLID), keys::set);
+        return keys;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "auto, true, true, 1, true",
+        "auto, true, false, 0, false",
+        "auto, false, true, 0, false",
+        "yes, false, true, 1, true",
+        "yes, true, false, 1, false",
+        "no, true, true, 0, false"
+    })
+    void aReplicaKeepsItsKeys(String mode, boolean monitored, boolean synced, long keys, boolean reported) {
+        client("CONFIG SET replica-refuse-empty-master " + mode, "SET k v", FOLLOW);
+        if (monitored) {
+            client(AS_SENTINEL);
+        }
+        if (synced) {
+            link(ToStore.LinkState.CONNECTED);
+            link(ToStore.LinkState.CONNECT);
+        }
+        server.advance(EmptyMasterPolicy.RECONNECT_MILLIS);
+        assertEquals(keys, judge().get());
+        assertEquals(reported ? REPLID : "", state.refusedReplid());
+        link(ToStore.LinkState.SYNC);
+        assertEquals("", state.refusedReplid());
+    }
+
+    @Test
+    void aReplicaThatHasJustStartedWaitsForItsSentinels() {
+        client("SET k v", AS_SENTINEL, FOLLOW).close();
+        server.store.roles.emptyMaster.started();
+        AtomicLong keys = judge();
+        server.advance(1000);
+        client(AS_SENTINEL);
+        server.advance(1001);
+        assertEquals(1, keys.get());
+    }
+
+    @Test
+    void theProtectionOutlastsARestartOfTheSentinelsButNotTheirRemoval() {
+        client("SET k v", AS_SENTINEL, FOLLOW, "PUBLISH __sentinel__:hello 10.0.0.9,1,id,0,m,10.0.0.1,6379,0")
+                .close();
+        server.advance(FormerMaster.SWITCH_MILLIS);
+        assertEquals(1, judge().get());
+        server.advance(1);
+        assertEquals(0, judge().get());
+    }
+
+    @Test
+    void onlyTheFirstHistoryCountsAsStartedEmpty() {
+        ReplicationState fresh = new ReplicationState();
+        fresh.setStartedEmpty(true);
+        fresh.renew();
+        fresh.keepStream();
+        assertTrue(fresh.startedEmpty());
+        fresh.renew();
+        assertFalse(fresh.startedEmpty());
+    }
+}
