@@ -1,5 +1,8 @@
 package dev.vedette.store.command;
 
+import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
@@ -51,6 +54,7 @@ public final class Dispatcher {
     private final BlockedClients blocked;
     private final LongRequests longRequests;
     private @Nullable ClientWatch watch;
+    private @Nullable List<Session> heldCloses;
 
     public Dispatcher(
             Instance instance,
@@ -308,10 +312,35 @@ public final class Dispatcher {
 
     /** Like {@link #closeAfterReply}, for a client that may still be sending. It has a bounded time to read its replies. */
     public void closeGracefully(Session session) {
+        if (heldCloses != null && session.isSentinel()) {
+            return; // the hold waits for its hello
+        }
         session.markClosing();
         forget(session);
+        if (heldCloses == null) {
+            halfClose(session);
+        } else {
+            session.connection().delayClose();
+            heldCloses.add(session);
+        }
+    }
+
+    private void halfClose(Session session) {
         session.connection().halfCloseAfterFlush();
         instance.clock.after(LINGER_MILLIS, session.connection()::closeNow);
+    }
+
+    /** Until {@link #releaseCloses}, {@link #closeGracefully} stops a client's commands, but does not close its connection. */
+    public void holdCloses() {
+        heldCloses = Objects.requireNonNullElseGet(heldCloses, ArrayList::new);
+    }
+
+    public void releaseCloses() {
+        List<Session> held = heldCloses;
+        heldCloses = null;
+        if (held != null) {
+            held.forEach(this::halfClose);
+        }
     }
 
     /** Disconnects another client immediately, discarding its pending input and output. */

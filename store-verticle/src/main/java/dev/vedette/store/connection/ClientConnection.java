@@ -374,6 +374,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     @Override
+    public void delayClose() {
+        output.endWith(_ -> {});
+    }
+
+    @Override
     public void closeNow() {
         if (handedOver) {
             ReplicaSocket.hangUp(socket);

@@ -1,5 +1,7 @@
 package dev.vedette.store.replication.role;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.ClientWatch;
 import dev.vedette.store.command.Command;
@@ -15,6 +17,9 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>A refused write closes its connection. Readers and subscribers cause no error, so they are closed a bounded number of times:
  * after the demotion, and after each sentinel's switch. A client that follows REDIRECT is exempt.
+ *
+ * <p>Right after the demotion, connections stay open without service until the sentinels name the successor. A client would otherwise
+ * return here and fail a second time, which some retry loops, such as kombu's, do not survive.
  */
 final class FormerMaster implements ClientWatch {
 
@@ -23,6 +28,9 @@ final class FormerMaster implements ClientWatch {
 
     /** A sentinel that has not caught up this long after the demotion may never do so. */
     static final long SWITCH_MILLIS = 15_000;
+
+    /** The longest time for which disconnections wait for a sentinel that is connected but has not switched. */
+    static final long HOLD_MILLIS = 2000;
 
     static final long ISOLATION_CHECK_MILLIS = 2000;
 
@@ -35,6 +43,8 @@ final class FormerMaster implements ClientWatch {
     private long demotedMillis;
     private long sweptMillis;
     private boolean isolated;
+    /** The epoch for which the disconnections wait, or 0. */
+    private long awaitedEpoch;
 
     FormerMaster(Instance instance, Dataset dataset, Applications applications) {
         this.instance = instance;
@@ -61,14 +71,17 @@ final class FormerMaster implements ClientWatch {
                 new String(message, StandardCharsets.ISO_8859_1), demotedMillis > 0, instance.clock.nowMillis())) {
             after(CONNECT_MILLIS, this::sweep);
         }
+        if (awaitedEpoch > 0 && !anySentinelLags()) {
+            release();
+        }
         if (first && !sentinels.isEmpty()) {
             after(ISOLATION_CHECK_MILLIS, this::checkIsolation);
         }
         updateWatch();
     }
 
-    /** Call just before a failover makes this master a replica. */
-    void demoting() {
+    /** Call just before a failover makes this master a replica of the given server. */
+    void demoting(String host, int port) {
         if (dataset.keyspace.isBySlot()) {
             // MOVED needs a key.
             applications.disconnect(
@@ -76,6 +89,7 @@ final class FormerMaster implements ClientWatch {
             return;
         }
         demotedMillis = instance.clock.nowMillis();
+        hold(sentinels.epochOf(host, port));
         applications.disconnect(client -> !client.options.has(Flag.FOLLOWS_REDIRECTS) && waitsForMaster(client));
         applications.dispatcher().setWatch(this);
         after(CONNECT_MILLIS, this::sweep);
@@ -86,7 +100,38 @@ final class FormerMaster implements ClientWatch {
         });
     }
 
+    private void hold(long epoch) {
+        awaitedEpoch = epoch;
+        if (!anySentinelLags()) {
+            release();
+            return;
+        }
+        applications.dispatcher().holdCloses();
+        long demotion = demotedMillis;
+        after(HOLD_MILLIS, () -> {
+            if (demotion == demotedMillis) {
+                release();
+            }
+        });
+    }
+
+    private boolean anySentinelLags() {
+        Set<String> connected = applications.registry().all().stream()
+                .filter(Session::isSentinel)
+                .map(sentinel -> sentinel.options.name().split("-", -1)[1]) // the start of its ID
+                .collect(Collectors.toSet());
+        return sentinels
+                .behind(awaitedEpoch, demotedMillis - SWITCH_MILLIS)
+                .anyMatch(id -> connected.stream().anyMatch(id::startsWith));
+    }
+
+    private void release() {
+        awaitedEpoch = 0;
+        applications.dispatcher().releaseCloses();
+    }
+
     void promoted() {
+        release();
         demotedMillis = 0;
         sweptMillis = 0;
         updateWatch();

@@ -193,7 +193,7 @@ public final class Roles {
     private void becomeReplica(String host, int port, boolean discoverable) {
         boolean wasMaster = !replication().isReplica();
         if (discoverable && wasMaster) {
-            formerMaster.demoting();
+            formerMaster.demoting(host, port);
         }
         applications.unblock(host, port, discoverable && (!wasMaster || dataset.keyspace.isBySlot()));
         turnTo(host, port);

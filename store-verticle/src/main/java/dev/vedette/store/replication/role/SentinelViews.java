@@ -1,5 +1,7 @@
 package dev.vedette.store.replication.role;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
@@ -8,10 +10,10 @@ import java.util.regex.Pattern;
 /** Tracks the highest configuration epoch that each sentinel has announced on the hello channel. */
 final class SentinelViews {
 
-    private record View(String id, long epoch, long seenMillis) {}
+    private record View(String id, String master, long epoch, long seenMillis) {}
 
     private static final Pattern HELLO =
-            Pattern.compile("(?<sender>[^,]+,\\d+),(?<id>[^,]+),\\d+,[^,]+,[^,]+,\\d+,(?<epoch>\\d{1,18})");
+            Pattern.compile("(?<sender>[^,]+,\\d+),(?<id>[^,]+),\\d+,[^,]+,(?<master>[^,]+,\\d+),(?<epoch>\\d{1,18})");
 
     private static final int SENTINELS_MAX = 64;
 
@@ -43,8 +45,8 @@ final class SentinelViews {
         long epoch = Long.parseLong(hello.group("epoch"));
         View before = views.remove(hello.group("sender"));
         views.values().removeIf(view -> view.id.equals(id));
-        views.put(
-                hello.group("sender"), new View(id, before == null ? epoch : Math.max(epoch, before.epoch), nowMillis));
+        long highest = before == null ? epoch : Math.max(epoch, before.epoch);
+        views.put(hello.group("sender"), new View(id, hello.group("master"), highest, nowMillis));
         if (views.size() > SENTINELS_MAX) {
             views.pollFirstEntry();
         }
@@ -59,6 +61,21 @@ final class SentinelViews {
 
     boolean anySeenSince(long millis) {
         return views.values().stream().anyMatch(view -> view.seenMillis >= millis);
+    }
+
+    /** Returns the configuration epoch in which this server is the master: the newest, or else the next one. */
+    long epochOf(String host, int port) {
+        return views.values().stream()
+                .max(Comparator.comparingLong(View::epoch))
+                .map(newest -> newest.epoch + (newest.master.equalsIgnoreCase(host + "," + port) ? 0 : 1))
+                .orElse(0L);
+    }
+
+    /** Returns the IDs of the sentinels that have sent a hello since the given time, but none with this epoch. */
+    Stream<String> behind(long epoch, long sinceMillis) {
+        return views.values().stream()
+                .filter(view -> view.epoch < epoch && view.seenMillis >= sinceMillis)
+                .map(View::id);
     }
 
     boolean disagree() {

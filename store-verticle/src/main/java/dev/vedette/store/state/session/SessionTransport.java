@@ -20,6 +20,9 @@ public interface SessionTransport {
         closeAfterFlush();
     }
 
+    /** Keeps the connection of a session that is closing open, until one of the other methods closes it. */
+    default void delayClose() {}
+
     /** Closes the connection immediately. */
     void closeNow();
 

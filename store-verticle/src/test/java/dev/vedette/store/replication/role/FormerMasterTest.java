@@ -1,5 +1,7 @@
 package dev.vedette.store.replication.role;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -36,7 +38,7 @@ class FormerMasterTest {
     }
 
     private void hello(int sentinel, int master) {
-        client("PUBLISH __sentinel__:hello 10.0.0.9,%d,id%d,1,m,10.0.0.1,%d,%d"
+        client("PUBLISH __sentinel__:hello 10.0.0.9,%d,%08d,1,m,10.0.0.1,%d,%d"
                         .formatted(sentinel, sentinel, master, master - OLD))
                 .close();
     }
@@ -107,6 +109,39 @@ class FormerMasterTest {
         endFailover();
         assertNull(idle.command("SET", "k", "v"));
         List.of(blocked, paused, idle).forEach(FormerMasterTest::assertClosedWithoutReply);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clientsAreDisconnectedOnlyOnceTheSentinelsNameTheSuccessor(boolean lastSentinelHangs) {
+        MemoryClient leader = client("CLIENT SETNAME sentinel-00000001-cmd");
+        MemoryClient other = client("CLIENT SETNAME sentinel-00000002-cmd");
+        IntStream.rangeClosed(1, 3).forEach(sentinel -> hello(sentinel, OLD)); // the third has exited
+        MemoryClient idle = client();
+        beginFailover();
+        MemoryClient paused = client("SET k v");
+        endFailover();
+        MemoryClient late = client("CLIENT SETINFO LIB-NAME redis-py");
+        assertNull(late.command("SADD", "bindings", "q"));
+        hello(1, NEW);
+        leader.command("CLIENT", "KILL", "TYPE", "normal");
+        server.advance(FormerMaster.HOLD_MILLIS - 1);
+        assertTrue(Stream.of(idle, paused, late, other).noneMatch(MemoryClient::isClosed));
+        if (lastSentinelHangs) {
+            server.advance(1);
+        } else {
+            hello(2, NEW);
+        }
+        List.of(idle, paused, late).forEach(FormerMasterTest::assertClosedWithoutReply);
+    }
+
+    @Test
+    void aMasterThatWasReplacedEarlierDisconnectsItsClientsAtOnce() {
+        MemoryClient sentinel = client("CLIENT SETNAME sentinel-00000001-cmd");
+        hello(1, NEW);
+        MemoryClient blocked = client("BLPOP q 0");
+        sentinel.command("SLAVEOF", "10.0.0.1", String.valueOf(NEW));
+        assertClosedWithoutReply(blocked);
     }
 
     @Test
