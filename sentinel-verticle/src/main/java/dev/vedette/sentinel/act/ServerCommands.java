@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.act;
 
+import java.util.regex.Pattern;
 import dev.vedette.info.InfoFields;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.LinkId;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends reconfiguration commands to servers. Most replies are ignored, because the next INFO shows the result. */
 public final class ServerCommands {
+
+    private static final Pattern BLOCKED_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* flags=\\w*b");
 
     private final Links links;
 
@@ -56,14 +59,33 @@ public final class ServerCommands {
      * @param refused receives the error text if the master replies with an error
      */
     public void handOver(Effect.Handover order, Consumer<String> refused) {
-        LinkId.ToNode link = order.link();
-        String timeoutMs = String.valueOf(order.timeoutMs());
-        if (order.holdClients()) {
-            send(link, "CLIENT", "PAUSE", timeoutMs, "WRITE");
-            send(link, "CLIENT", "KILL", "TYPE", "normal");
+        if (!order.holdClients()) {
+            sendFailover(order, refused);
+            return;
         }
+        send(order.link(), "CLIENT", "PAUSE", String.valueOf(order.timeoutMs()), "WRITE");
+        Consumer<Reply> onClients = clients -> {
+            disconnectBlocked(order.link(), clients);
+            sendFailover(order, refused);
+        };
+        links.send(order.link(), onClients, "CLIENT", "LIST", "TYPE", "normal");
+    }
+
+    /** The other clients are disconnected after the switch. Some, such as kombu, do not survive two disconnections in a row. */
+    private void disconnectBlocked(LinkId.ToNode link, Reply clients) {
+        if (clients instanceof Reply.Error) {
+            send(link, "CLIENT", "KILL", "TYPE", "normal");
+            return;
+        }
+        BLOCKED_CLIENT
+                .matcher(String.valueOf(clients.byteText()))
+                .results()
+                .forEach(client -> send(link, "CLIENT", "KILL", "ID", client.group(1)));
+    }
+
+    private void sendFailover(Effect.Handover order, Consumer<String> refused) {
         links.send(
-                link,
+                order.link(),
                 reply -> {
                     if (reply instanceof Reply.Error error) {
                         refused.accept(error.value());
@@ -74,7 +96,7 @@ public final class ServerCommands {
                 order.replica().host(),
                 String.valueOf(order.replica().port()),
                 "TIMEOUT",
-                timeoutMs);
+                String.valueOf(order.timeoutMs()));
     }
 
     /** Pauses a master's writes. Then passes its replication offset to {@code paused}, or an error to {@code refused}. */

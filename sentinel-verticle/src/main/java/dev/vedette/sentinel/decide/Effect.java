@@ -150,8 +150,8 @@ public sealed interface Effect {
      * and swaps roles with it. An error reply arrives as {@link Event.HandoverRefused}.
      *
      * @param replica the address as the master lists it, because the master compares hosts as text
-     * @param holdClients whether to pause writes and disconnect the clients first. Redis would otherwise reply UNBLOCKED
-     *     to blocked clients, and READONLY to those that reconnect. The pause ends with {@link Unpause} or the timeout
+     * @param holdClients whether to pause writes and disconnect the blocked clients first. Redis would otherwise reply UNBLOCKED
+     *     to them, and READONLY to those that reconnect. The pause ends with {@link Unpause} or the timeout
      */
     record Handover(LinkId.ToNode link, Address replica, long timeoutMs, boolean holdClients) implements Effect {}
 
