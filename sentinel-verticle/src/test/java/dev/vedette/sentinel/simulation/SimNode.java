@@ -103,6 +103,7 @@ final class SimNode {
     private boolean loadedNothing;
     private boolean startedEmpty;
     private long emptySinceMs;
+    private long failedMs = Long.MIN_VALUE;
     private int linkLife;
     private long linkDownSinceMs = -1;
     private long lastContactMs;
@@ -144,6 +145,9 @@ final class SimNode {
 
     /** Called every 100 ms. */
     void replicate() {
+        if (isFailing()) {
+            failedMs = world.now();
+        }
         if (!up || paused) {
             return;
         }
@@ -191,6 +195,19 @@ final class SimNode {
             linkLife = other.lives;
             copy(other);
         }
+    }
+
+    private boolean isFailing() {
+        return !up
+                || paused
+                || pong() != Event.Pong.PONG
+                || world.loss > 0
+                || world.sentinels.stream().anyMatch(sentinel -> !world.reachBothWays(host, sentinel.host));
+    }
+
+    /** Returns true if some sentinel could not get a PONG from it during this time, or lost packets delayed them. */
+    boolean failedWithin(long ms) {
+        return isFailing() || failedMs >= world.now() - ms;
     }
 
     boolean acceptsWrites() {
@@ -411,6 +428,7 @@ final class SimNode {
         }
         world.say(name(), "crashes");
         up = false;
+        failedMs = world.now();
         handover.machine.end();
         paused = false;
         backlog.clear();

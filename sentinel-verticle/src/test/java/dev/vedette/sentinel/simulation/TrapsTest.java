@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.simulation;
 
+import dev.vedette.sentinel.decide.Moment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -801,10 +802,16 @@ class TrapsTest {
     void aPauseOfTheSentinelIsNotTheSilenceOfTheMaster() {
         // Each pause is below the TILT threshold, but longer than down-after.
         Cluster cluster = Cluster.of(1, 1, 1, 1000).start();
+        SimNode master = cluster.node(6379);
         for (int i = 0; i < 20; i++) {
+            // A PING is unanswered when the pause begins, and its reply arrives only after the sentinel's next tick.
+            master.pause();
+            cluster.run(300);
+            assertNotEquals(Moment.NEVER, cluster.master(1).node().link().unansweredPingMs());
             cluster.sentinel(1).pause();
             cluster.run(1700);
             cluster.sentinel(1).resume();
+            master.resume();
             cluster.run(331);
         }
         assertFalse(cluster.world.transcript().contains("+sdown"));
