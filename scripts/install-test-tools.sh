@@ -72,8 +72,7 @@ from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
 from_conda helm kubernetes-helm helm
 [ "${1:-}" != gradle ] || from_conda gradle gradle=9 gradle
-# Older and newer versions have faults in their reconnection; see docs/getting-started/clients.md.
-if [ "${1:-}" = celery ] && lacks celery && conda_install celery=5.4 kombu=5.4 redis-py=5; then
+if [ "${1:-}" = celery ] && lacks celery && conda_install celery redis-py; then
   ln -sf "$prefix/bin/python" "$VEDETTE_TOOLS/bin/celery-python"
 fi
 for linter in flake8 mypy shellcheck actionlint; do

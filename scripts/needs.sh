@@ -59,8 +59,8 @@ probe() {
       remedy="$1. $tools"
       "$1" --version ;;
     celery)
-      remedy="Celery 5.4. Install micromamba, and run scripts/install-test-tools.sh celery."
-      celery-python -c 'import celery, redis' ;;
+      remedy="Celery 5.6 or later. Install micromamba, and run scripts/install-test-tools.sh celery."
+      celery-python -c 'import celery, redis; assert celery.VERSION[:2] >= (5, 6)' ;;
     gradle)
       remedy="Gradle 9.1 or later. Install it, or put micromamba on PATH."
       on_path gradle ;;
