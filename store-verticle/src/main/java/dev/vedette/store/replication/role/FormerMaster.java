@@ -32,6 +32,9 @@ final class FormerMaster implements ClientWatch {
     /** The longest time for which disconnections wait for a sentinel that is connected but has not switched. */
     static final long HOLD_MILLIS = 2000;
 
+    /** Sentinels that have been gone for less than this may be restarting. */
+    static final long ABSENCE_MILLIS = 60_000;
+
     static final long ISOLATION_CHECK_MILLIS = 2000;
 
     private static final int HELLO_BYTES_MAX = 4096;
@@ -58,7 +61,7 @@ final class FormerMaster implements ClientWatch {
 
     /** Unlike {@link #isMonitored}, becomes false again some time after the sentinels have left. */
     boolean isMonitoredNow() {
-        return sentinels.anySeenSince(instance.clock.nowMillis() - SWITCH_MILLIS)
+        return sentinels.anySeenSince(instance.clock.nowMillis() - ABSENCE_MILLIS)
                 || applications.registry().all().stream().anyMatch(Session::isSentinel);
     }
 

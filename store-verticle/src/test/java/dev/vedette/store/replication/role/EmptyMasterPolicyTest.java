@@ -80,7 +80,7 @@ class EmptyMasterPolicyTest {
     void theProtectionOutlastsARestartOfTheSentinelsButNotTheirRemoval() {
         client("SET k v", AS_SENTINEL, FOLLOW, "PUBLISH __sentinel__:hello 10.0.0.9,1,id,0,m,10.0.0.1,6379,0")
                 .close();
-        server.advance(FormerMaster.SWITCH_MILLIS);
+        server.advance(FormerMaster.ABSENCE_MILLIS);
         assertEquals(1, judge().get());
         server.advance(1);
         assertEquals(0, judge().get());
