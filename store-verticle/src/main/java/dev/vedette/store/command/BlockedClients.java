@@ -75,6 +75,7 @@ public final class BlockedClients {
     private final IdentityHashMap<Session.Wait, Timers.Timer> retries = new IdentityHashMap<>();
     private boolean serving;
     private boolean resuming;
+    private boolean servingScheduled;
 
     BlockedClients(
             ServerClock clock,
@@ -98,6 +99,18 @@ public final class BlockedClients {
         this.runner = runner;
         this.recorder = recorder;
         this.scripts = scripts;
+        keyWaits.onReady(this::serveSoon);
+    }
+
+    /** Keys also change outside commands, as by expiry, eviction or a full sync, and no command need follow. */
+    private void serveSoon() {
+        if (!runner.isRunning() && !serving && !servingScheduled) {
+            servingScheduled = true;
+            clock.after(1, () -> {
+                servingScheduled = false;
+                afterCommand();
+            });
+        }
     }
 
     /** Blocks the client and starts its timeout. */

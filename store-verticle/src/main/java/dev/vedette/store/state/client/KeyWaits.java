@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks clients that are blocked on keys by BLPOP and related commands.
  *
  * <p>A key that receives a value of the awaited type is marked as ready. After the command or transaction that wrote
- * it, the dispatcher retries the blocked clients in the order in which they blocked.
+ * it, the dispatcher retries the blocked clients in the order in which they blocked. For a change outside a command, a timer does.
  */
 public final class KeyWaits {
 
@@ -44,6 +44,12 @@ public final class KeyWaits {
     private final LinkedHashMap<WatchedKey, Boolean> ready = new LinkedHashMap<>();
 
     private int waitsThatFailOnDelete;
+    private Runnable onReady = () -> {};
+
+    /** Sets the listener that runs whenever a key is marked as ready. */
+    public void onReady(Runnable listener) {
+        onReady = listener;
+    }
 
     /** Registers the wait under each of its keys. */
     public void add(KeyWait wait) {
@@ -92,7 +98,7 @@ public final class KeyWaits {
         }
         WatchedKey place = new WatchedKey(database, new ByteKey(key));
         if (waiting.containsKey(place)) {
-            ready.put(place, true);
+            markReady(place, true);
         }
     }
 
@@ -100,7 +106,7 @@ public final class KeyWaits {
     public void databaseChanged(int database) {
         for (WatchedKey place : waiting.keySet()) {
             if (place.database() == database) {
-                ready.put(place, true);
+                markReady(place, true);
             }
         }
     }
@@ -114,7 +120,7 @@ public final class KeyWaits {
     public void keyTouched(int database, byte[] key) {
         WatchedKey place = new WatchedKey(database, new ByteKey(key));
         if (waiting.containsKey(place)) {
-            ready.putIfAbsent(place, false);
+            markReady(place, false);
         }
     }
 
@@ -122,9 +128,14 @@ public final class KeyWaits {
     public void databaseEmptied(int database) {
         for (WatchedKey place : waiting.keySet()) {
             if (place.database() == database) {
-                ready.putIfAbsent(place, false);
+                markReady(place, false);
             }
         }
+    }
+
+    private void markReady(WatchedKey place, boolean mayServe) {
+        ready.merge(place, mayServe, Boolean::logicalOr);
+        onReady.run();
     }
 
     /** Returns whether any key is ready. */
