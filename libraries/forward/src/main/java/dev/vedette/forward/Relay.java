@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** One client's connection and, once it is admitted, its connection to the master. */
 final class Relay {
 
-    /** Until then, a FIN is taken for a half-close after the last command, as netcat sends it. */
-    private static final long HALF_CLOSE_MILLIS = 500;
-
     private final long acceptedNanos = System.nanoTime();
     private final RelayEnd client;
     private final Promise<Void> closed = Promise.promise();
@@ -40,9 +37,9 @@ final class Relay {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acceptedNanos);
     }
 
-    /** Returns whether a waiting client has given up. Its commands must not run long after its timeout. */
+    /** Returns whether a waiting client has given up. Its commands must not run, because it may retry them. */
     boolean isAbandoned() {
-        return client.channel().isInputShutdown() && ageMillis() > HALF_CLOSE_MILLIS;
+        return client.channel().isInputShutdown();
     }
 
     private void passOnEnd() {

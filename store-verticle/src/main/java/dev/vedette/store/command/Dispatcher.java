@@ -298,6 +298,11 @@ public final class Dispatcher {
         session.replies().queued();
     }
 
+    /** See {@link ClientState#withdrawsOnClose}. */
+    public boolean withdrawsOnClose(Session session) {
+        return clients.withdrawsOnClose(session);
+    }
+
     /** Discards the client's queued transaction and its watched keys. */
     public void discard(Session session) {
         clients.watches.endTransaction(session);

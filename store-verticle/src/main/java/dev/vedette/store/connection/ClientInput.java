@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * blocked one, are copied to an array from {@link InputArrays}. A long argument goes from the socket's buffer straight to
  * its {@link PagedArgument}.
  *
- * <p>Invariant: every complete command that arrived before the end of input runs, unless it follows a blocked command.
+ * <p>Invariant: every complete command that arrived before the end of input runs, up to the first that is blocked or paused.
  */
 final class ClientInput {
 
@@ -523,7 +523,7 @@ final class ClientInput {
     }
 
     private void finishUnlessPending(boolean pending) {
-        if (!ended && (client.isClosing() || client.withdrawsOnClose() || !(pending || client.isBlocked()))) {
+        if (!ended && (client.isClosing() || clients.dispatcher.withdrawsOnClose(client) || !(pending || client.isBlocked()))) {
             connection.finish();
         }
     }

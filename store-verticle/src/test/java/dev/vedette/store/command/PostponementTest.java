@@ -3,20 +3,16 @@ package dev.vedette.store.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses.Purpose;
 import dev.vedette.store.state.extension.ProbeExtension;
 import dev.vedette.store.state.session.ClientOptions.Flag;
-import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.resp.Reply;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -135,30 +131,6 @@ class PostponementTest {
                 new ProbeExtension(server).backedUp = true;
                 send(server.client(), "PROBE.WATCH k");
             }
-        }
-    }
-
-    /** Serves every key, and puts only {@code k} in slot 0. */
-    private static final class OneSlot implements Routing {
-        @Override
-        public @Nullable String refusal(Session session, Command command, Args args, long flags) {
-            List<Args> all = args.is(0, "exec") && session.transaction() != null
-                    ? session.transaction().queued()
-                    : List.of(args);
-            boolean held = all.stream()
-                    .anyMatch(each -> IntStream.range(1, each.count()).anyMatch(i -> each.is(i, "k")));
-            session.routeTo(held ? 0 : 1);
-            return null;
-        }
-
-        @Override
-        public @Nullable String scriptRefusal(Session caller, Command command, Args args, boolean crossSlot) {
-            return null;
-        }
-
-        @Override
-        public boolean movesKeyByKey(int slot) {
-            return false;
         }
     }
 }

@@ -7,19 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
+import dev.vedette.store.command.OneSlot;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.client.Pauses.Purpose;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every complete command that arrived before the end of a connection runs, whatever it had to wait for. */
+/** Every complete command that arrived before the end of a connection runs, up to the first that is blocked or paused. */
 class EndOfInputTest {
 
     enum End {
@@ -30,7 +35,10 @@ class EndOfInputTest {
         CLOSE
     }
 
+    private static final List<byte[]> HELD_KEYS = List.of(new byte[] {'n'});
+
     private final GatedServer server = new GatedServer();
+    private final ClientState state = server.store.clients;
     private final List<String> received = new ArrayList<>();
     private final List<String> adminReceived = new ArrayList<>();
     private final GatedServer.Peer client = server.new Peer(received::add);
@@ -62,12 +70,80 @@ class EndOfInputTest {
 
     @ParameterizedTest
     @EnumSource
-    void postponedCommandsRun(End end) {
+    void aPausedWriteIsDroppedWithItsSuccessors(End end) {
         admin.send("CLIENT PAUSE 100000 WRITE");
+        client.send("EXISTS n", "INCR n", "INCR n");
+        client.send("INCR n");
+        end(end);
+        assertFalse(client.channel.isOpen());
+        query("CLIENT UNPAUSE");
+        assertEquals(":0", query("EXISTS n"));
+        assertEquals(List.of(":0"), received);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyAPauseForTheServersOwnWorkKeepsACommand(Purpose purpose) {
+        state.pauses.begin(purpose, Long.MAX_VALUE, false);
+        client.send("INCR n", "INCR n");
+        end(End.FIN);
+        state.pauses.end(purpose);
+        boolean kept = Set.of(Purpose.FIRST_FILE, Purpose.RELOAD, Purpose.REPLICA_LAG, Purpose.PROCESS_PAUSE)
+                .contains(purpose);
+        assertEquals(kept ? ":3" : ":1", query("INCR n"));
+        assertEquals(kept ? List.of(":1", ":2") : List.of(), received);
+    }
+
+    @Test
+    void aWriteThatWaitsForAPromotionIsDropped() {
+        state.pauses.setPromoting(true);
+        client.send("INCR n");
+        end(End.FIN);
+        state.pauses.setPromoting(false);
+        assertEquals(":0", query("EXISTS n"));
+    }
+
+    @Test
+    void aWriteThatWaitsForItsSlotIsDropped() {
+        server.store.dispatcher.setRouting(new OneSlot());
+        state.heldSlots.set(BitSet.valueOf(new long[] {1}), new BitSet());
+        client.send("INCR k");
+        end(End.FIN);
+        state.heldSlots.set(new BitSet(), new BitSet());
+        state.heldSlots.resumeClients();
+        assertEquals(":0", query("EXISTS k"));
+    }
+
+    @Test
+    void aPausedTransactionIsDropped() {
+        client.send("MULTI", "INCR n");
+        admin.send("CLIENT PAUSE 100000 WRITE");
+        client.send("EXEC");
+        end(End.FIN);
+        query("CLIENT UNPAUSE");
+        assertEquals(":0", query("EXISTS n"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWriteThatIsPausedAfterTheEndIsDropped(End end) {
+        holdWrites();
+        client.send("INCR n");
+        end(end);
+        admin.send("CLIENT PAUSE 100000 WRITE");
+        releaseWrites();
+        query("CLIENT UNPAUSE");
+        assertEquals(":0", query("EXISTS n"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void commandsThatWaitForMigrateRun(End end) {
+        holdWrites();
         client.send("INCR n", "INCR n");
         end(end);
         assertEquals(":0", query("EXISTS n"));
-        query("CLIENT UNPAUSE");
+        releaseWrites();
         assertEquals("2", query("GET n"));
     }
 
@@ -110,21 +186,21 @@ class EndOfInputTest {
     @ParameterizedTest
     @EnumSource
     void anIncompleteCommandOrTransactionDoesNotRun(End end) {
-        admin.send("CLIENT PAUSE 100000 WRITE");
+        holdWrites();
         client.send("INCR n", "MULTI", "INCR n");
         client.channel.writeInbound(Unpooled.copiedBuffer("*1\r\n$4\r\nEXEC", US_ASCII));
         end(end);
-        query("CLIENT UNPAUSE");
+        releaseWrites();
         assertEquals("1", query("GET n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"BLPOP jobs 0", "WAIT 1 0", "XREAD BLOCK 0 STREAMS s $"})
     void aCommandThatBlocksAfterTheEndIsCancelledWithItsSuccessors(String blocking) {
-        admin.send("CLIENT PAUSE 100000 WRITE");
+        holdWrites();
         client.send("INCR n", blocking, "INCR n");
         end(End.FIN);
-        query("CLIENT UNPAUSE");
+        releaseWrites();
         query("RPUSH jobs x");
         assertEquals(List.of("1", ":1"), List.of(query("GET n"), query("LLEN jobs")));
         assertEquals(List.of(":1"), received);
@@ -133,36 +209,44 @@ class EndOfInputTest {
     @ParameterizedTest
     @EnumSource
     void aPausedWorkerThatHasGoneTakesNoJob(End end) {
-        admin.send("RPUSH jobs x", "CLIENT PAUSE 100000 WRITE");
+        admin.send("RPUSH jobs x");
+        state.pauses.pausePops(Purpose.FAILOVER, true);
         client.send("BLPOP jobs 0");
         end(end);
-        query("CLIENT UNPAUSE");
+        state.pauses.pausePops(Purpose.FAILOVER, false);
         assertEquals(":1", query("LLEN jobs"));
     }
 
+    /** The same pause keeps an application's command. */
     @Test
     void aSentinelWithdrawsAPostponedCommand() {
-        admin.send("CLIENT PAUSE 100000 WRITE");
+        admin.send("SUBSCRIBE __sentinel__:hello");
+        state.pauses.begin(Purpose.PROCESS_PAUSE, Long.MAX_VALUE, false);
         client.send("CLIENT SETNAME sentinel-01234567-cmd", "PUBLISH __sentinel__:hello outdated");
+        assertTrue(client.connection.session().isPostponed());
         end(End.FIN);
+        state.pauses.end(Purpose.PROCESS_PAUSE);
+        server.runTasks();
+        assertEquals(List.of("subscribe", "__sentinel__:hello", ":1"), adminReceived);
+        assertEquals(List.of("+OK"), received);
     }
 
     @Test
     void aReplicaThatHasGoneIsNotHandedOver() {
-        admin.send("CLIENT PAUSE 100000 WRITE");
+        holdWrites();
         client.send("INCR n", "PSYNC ? -1");
         end(End.FIN);
-        query("CLIENT UNPAUSE");
+        releaseWrites();
         assertFalse(client.connection.isHandedOver());
     }
 
     @Test
     void aLongBacklogLetsOtherClientsRun() {
-        admin.send("CLIENT PAUSE 100000 WRITE");
+        holdWrites();
         client.send("CLIENT REPLY OFF", "INCR n");
         client.send("INCR n\r\n".repeat(99_999) + "INCR n");
         end(End.FIN);
-        admin.send("CLIENT UNPAUSE");
+        releaseWrites();
         server.runTask();
         admin.send("GET n");
         assertTrue(Integer.parseInt(adminReceived.getLast()) < 50_000, adminReceived.getLast());
@@ -171,23 +255,33 @@ class EndOfInputTest {
 
     @Test
     void theIdleTimeoutSparesAPostponedClient() {
-        admin.send("CONFIG SET timeout 1", "CLIENT PAUSE 100000 WRITE");
+        admin.send("CONFIG SET timeout 1");
+        holdWrites();
         client.send("INCR n");
         end(End.FIN);
         server.advance(5000);
         server.clients.check(client.connection.session());
-        query("CLIENT UNPAUSE");
+        releaseWrites();
         assertEquals(List.of(":1"), received);
     }
 
     @Test
     void nothingRunsOnceTheServerHasClosedTheSocket() {
-        admin.send("CLIENT PAUSE 100000 WRITE");
+        holdWrites();
         client.send("INCR n");
         server.clients.stop();
         end(End.CLOSE);
-        query("CLIENT UNPAUSE");
+        releaseWrites();
         assertEquals(":0", query("EXISTS n"));
+    }
+
+    /** Postpones the writes to {@code n}, as MIGRATE does. */
+    private void holdWrites() {
+        state.migrations.begin(0, HELD_KEYS);
+    }
+
+    private void releaseWrites() {
+        state.migrations.end(0, HELD_KEYS);
     }
 
     private void end(End end) {

@@ -167,7 +167,6 @@ class LongStringTest {
         send(request.substring(0, request.length() - 1000));
         assertTrue(allocatedBytes() >= 2_500_000);
         client.channel.close();
-        // A complete command keeps its argument until it has run.
         server.new Peer(_ -> {}).send("CLIENT UNPAUSE");
     }
 

@@ -15,6 +15,7 @@ import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -157,21 +158,45 @@ class EndOfInputIT {
         }
     }
 
-    @Test
-    void disconnectedClientsWithPausedCommandsDoNotExhaustMaxclients() throws IOException {
-        try (Node server = InProcess.server(Maker.VEDETTE, directory, "maxclients 5");
+    @ParameterizedTest(name = "{0}, half-close: {1}")
+    @CsvSource({"VEDETTE, false", "VEDETTE, true", "REDIS, false", "REDIS, true"})
+    void aPausedWriteEndsWithItsConnection(Maker maker, boolean halfClose) throws IOException {
+        try (Node server = InProcess.server(maker, directory);
                 TestClient admin = server.connect()) {
             admin.text("CLIENT", "PAUSE", "600000", "WRITE");
+            try (TestClient impatient = server.connect()) {
+                impatient.write("PING\r\nINCR n\r\nINCR n\r\n".getBytes(US_ASCII));
+                Eventually.equal("postponed clients", "1", () -> admin.info("clients", "blocked_clients"));
+                if (halfClose) {
+                    impatient.endOutput();
+                    assertEquals("+PONG\r\n", impatient.readToEnd());
+                }
+            }
+            Eventually.equal("postponed clients", "0", () -> admin.info("clients", "blocked_clients"));
+            admin.text("CLIENT", "UNPAUSE");
+            assertEquals("1", admin.text("INCR", "n"));
+        }
+    }
+
+    @Test
+    void disconnectedClientsWithWaitingCommandsDoNotExhaustMaxclients() throws IOException {
+        try (Node server = InProcess.server(Maker.VEDETTE, directory, "maxclients 6");
+                ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                TestClient mover = server.connect();
+                TestClient admin = server.connect()) {
+            admin.text("SET", "n", "0");
+            mover.send("MIGRATE", "127.0.0.1", Integer.toString(target.getLocalPort()), "n", "0", "600000");
+            Socket unresponsive = target.accept();
             for (int i = 0; i < 8; i++) {
                 try (TestClient impatient = server.connect()) {
                     impatient.text("PING");
                     impatient.send("INCR", "n");
                 }
-                String waiting = Integer.toString(Math.min(i + 1, 4));
+                String waiting = Integer.toString(1 + Math.min(i + 1, 4));
                 Eventually.equal("postponed clients", waiting, () -> admin.info("clients", "blocked_clients"));
             }
             server.awaitLog("Discarding the pending commands of the disconnected client");
-            admin.text("CLIENT", "UNPAUSE");
+            unresponsive.close();
             Eventually.equal("the last four writes", "4", () -> admin.text("GET", "n"));
         }
     }

@@ -30,7 +30,15 @@ public final class Pauses {
         /** A full sync cannot keep up with the writes. */
         REPLICA_LAG,
         /** The server was a master, and waits for the map to give it a role. */
-        NO_ROLE
+        NO_ROLE;
+
+        /** Returns whether the server only catches up with its own work. Redis would be slow instead, and run every command. */
+        private boolean isOwnWork() {
+            return switch (this) {
+                case PROCESS_PAUSE, FIRST_FILE, RELOAD, REPLICA_LAG -> true;
+                case CLIENT_COMMAND, SHUTDOWN, FAILOVER, NO_ROLE -> false;
+            };
+        }
     }
 
     private record Pause(long untilMillis, boolean all) {}
@@ -86,6 +94,11 @@ public final class Pauses {
         } else if (popsPaused.remove(purpose)) {
             resumeClients();
         }
+    }
+
+    /** Returns whether a postponed command is dropped when its client disconnects, because the client may retry it. */
+    boolean dropsAbandonedCommands() {
+        return promoting || !pauses.keySet().stream().allMatch(Purpose::isOwnWork);
     }
 
     /** Returns whether this is the only reason for the current pause. */

@@ -161,14 +161,6 @@ public final class Session implements ReplyRounds.Output {
         return waiting != null && !waiting.isForOwnWork();
     }
 
-    /** Returns whether the end of the client's input cancels its current command, and thereby all later ones. */
-    public boolean withdrawsOnClose() {
-        // A postponed BLPOP would take an element for a worker that has gone.
-        boolean blocked = isWaitingForOthers() || (postponed && lastCommandHas(CommandFlag.BLOCKING_POP));
-        // Sentinels and voters close a link when its request has timed out, and then decide without it.
-        return blocked || ((postponed || waiting != null) && (isSentinel() || options.has(ClientOptions.Flag.VOTER)));
-    }
-
     /** Returns the authenticated user's name, or {@code (superuser)} for an unrestricted session. */
     public String userName() {
         User user = account;
