@@ -26,6 +26,11 @@ final class VectorSetType implements ModuleType<VectorSet> {
     }
 
     @Override
+    public boolean redisCanCopy() {
+        return false;
+    }
+
+    @Override
     public int version() {
         return 0;
     }

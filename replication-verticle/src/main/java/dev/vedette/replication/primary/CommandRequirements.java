@@ -42,6 +42,7 @@ final class CommandRequirements {
 
     private static final Set<String> WITH_NEWER_ARGUMENTS = Set.of(
             "SET",
+            "COPY",
             "XADD",
             "XTRIM",
             "BITOP",
@@ -89,6 +90,12 @@ final class CommandRequirements {
         }
         switch (name) {
             case "SET" -> set(args, found);
+            case "COPY" -> {
+                // The store repeats REPLACE to mark a type that Redis cannot copy.
+                if (upper(args, 5).equals("REPLACE") && upper(args, 6).equals("REPLACE")) {
+                    found.add(new Requirement("COPY of a large value of this type", null, null));
+                }
+            }
             case "XADD", "XTRIM" -> streamOptions(args, found);
             case "BITOP" -> {
                 if (!Set.of("AND", "OR", "XOR", "NOT").contains(upper(args, 1))) {

@@ -74,6 +74,8 @@ class StreamScannerTest {
                 "bf.add k item | redis-8.2 redis-8.8",
                 "JSON.SET k $ 1 | redis-8.2 redis-8.8",
                 "SET bf.add json.set PXAT 5 | all",
+                "COPY replace replace DB 1 REPLACE | all",
+                "COPY a b DB 0 REPLACE REPLACE | ''",
                 "BITOP xor d a | all",
                 "BITOP DIFF d a b | redis-8.2 redis-8.8",
                 "ZUNIONSTORE d 2 aggregate count AGGREGATE MAX | all",

@@ -44,6 +44,11 @@ public interface ModuleType<V extends Value> {
         return value;
     }
 
+    /** Returns false if Redis's module refuses COPY for this type. A Redis replica then receives the new value instead. */
+    default boolean redisCanCopy() {
+        return true;
+    }
+
     /** Lets a writable value update the keys that refer to it, before RENAME moves it. */
     default void beforeRename(V value, byte[] newKey, OtherKeys keys) {}
 

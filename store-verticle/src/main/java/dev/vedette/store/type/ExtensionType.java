@@ -47,6 +47,11 @@ record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V>
     }
 
     @Override
+    public boolean redisCanCopy() {
+        return type.redisCanCopy();
+    }
+
+    @Override
     public void beforeRename(V value, byte[] newKey, OtherKeys keys) {
         type.beforeRename(value, newKey, keys);
     }

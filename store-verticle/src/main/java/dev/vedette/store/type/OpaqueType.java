@@ -23,6 +23,11 @@ final class OpaqueType implements DataType<OpaqueValue> {
     }
 
     @Override
+    public boolean redisCanCopy() {
+        return false;
+    }
+
+    @Override
     public void write(OpaqueValue value, RdbWriter out) throws IOException {
         out.opaque(value.rdbType(), RdbPieces.of(value.views()));
     }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,7 +108,12 @@ class NewerTypesLive {
             try (TestClient writer = master.connect();
                     TestClient reader = replica.connect()) {
                 for (int step = 0; step < 2000; step++) {
-                    writer.call(workload.write(vedetteLeads));
+                    writer.call(
+                            vedetteLeads && step % 10 == 0 ? workload.writeForVedette() : workload.write(vedetteLeads));
+                    if (step > 500 && step % 100 == 0) {
+                        replica.awaitSynced(master);
+                        assertEquals(contents(writer), contents(reader), "seed " + SEED + ", step " + step);
+                    }
                     if (step == 500) {
                         replica.follow(master);
                         replica.awaitSynced(master);
@@ -116,6 +122,32 @@ class NewerTypesLive {
                 replica.awaitSynced(master);
                 assertEquals(contents(writer), contents(reader), "seed " + SEED);
                 assertEquals("1", master.info("stats", "sync_full"));
+                assertEquals("0", replica.info("stats", "unexpected_error_replies"), replica.log());
+            }
+        }
+    }
+
+    @Test
+    void aRedisReplicaGetsACopyWithItsTtlAndALargeOneByAFullSync() throws IOException {
+        try (Servers servers = InProcess.servers(directory)) {
+            Node replica = servers.start(Peer.REDIS8);
+            Node master = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+            replica.follow(master);
+            replica.awaitSynced(master);
+            try (TestClient writer = master.connect();
+                    TestClient reader = replica.connect()) {
+                reader.text("SELECT", "1");
+                for (int count : List.of(1, 25)) {
+                    for (int i = 0; i < count; i++) {
+                        writer.text("VADD", "k", "FP32", "abcd".repeat(50_000), "e" + i, "NOQUANT");
+                    }
+                    writer.text("PEXPIREAT", "k", "99999999999999");
+                    assertEquals("1", writer.text("COPY", "k", "copy", "DB", "1", "REPLACE"));
+                    assertEquals("1", writer.text("WAIT", "1", "60000"));
+                    assertEquals(Integer.toString(count), reader.text("VCARD", "copy"));
+                    assertEquals("99999999999999", reader.text("PEXPIRETIME", "copy"));
+                    assertEquals(count == 1 ? "1" : "2", master.info("stats", "sync_full"));
+                }
             }
         }
     }

@@ -69,6 +69,17 @@ final class NewerTypesWorkload {
         };
     }
 
+    /** Returns a write that a Redis master refuses or applies differently, or that moves a whole value. */
+    String[] writeForVedette() {
+        return expand(pick(List.of(
+                "COPY S S REPLACE",
+                "COPY S S",
+                "COPY A A REPLACE",
+                "RENAME S S",
+                "DEL S",
+                "VADD q VALUES 3 C C C E SETATTR |")));
+    }
+
     /** Returns the words that writes with this command use. */
     static Set<String> wordsWith(String command) {
         NewerTypesWorkload workload = new NewerTypesWorkload(1);

@@ -37,6 +37,11 @@ public abstract class SketchType implements ModuleType<SketchValue> {
     }
 
     @Override
+    public final boolean redisCanCopy() {
+        return false;
+    }
+
+    @Override
     public final int version() {
         return version;
     }

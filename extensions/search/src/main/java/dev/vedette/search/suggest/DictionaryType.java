@@ -26,6 +26,11 @@ public record DictionaryType(List<ModuleCommand> commands) implements ModuleType
     }
 
     @Override
+    public boolean redisCanCopy() {
+        return false;
+    }
+
+    @Override
     public int version() {
         return 1;
     }

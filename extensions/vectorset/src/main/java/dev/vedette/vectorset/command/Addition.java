@@ -2,6 +2,7 @@ package dev.vedette.vectorset.command;
 
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.extension.ModuleCall;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.vectorset.set.Embedding;
 import dev.vedette.vectorset.set.Placement;
 import dev.vedette.vectorset.set.Quantization;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** One VADD command. */
 final class Addition {
 
+    private static final byte[] VSETATTR = ByteText.bytes("VSETATTR");
+
     private final ModuleCall call;
     private final int reducedDimensions;
     private final float[] input;
     private final byte[] name;
-    /** The positions of CAS, which has no effect. Redis cannot load an AOF that contains it. */
+    /** The arguments that are not propagated. Redis cannot load an AOF with CAS, and would store an empty SETATTR. */
     private final BitSet omitted = new BitSet(0);
 
     private Quantization quantization = Quantization.INT8;
@@ -61,6 +64,7 @@ final class Addition {
             m = (int) in.integer(Shape.M_MIN, Shape.M_MAX, "ERR invalid M");
         } else if (in.takeOption("setattr")) {
             attributes = in.bytes();
+            omitted.set(in.position() - 2, in.position(), attributes.length == 0);
         } else {
             throw new Refusal("ERR invalid option after element");
         }
@@ -95,6 +99,9 @@ final class Addition {
                     .filter(i -> !omitted.get(i))
                     .mapToObj(call.args()::bytes)
                     .toArray(byte[][]::new));
+        }
+        if (attributes != null && attributes.length == 0) {
+            call.propagate(VSETATTR, call.args().bytes(1), name, attributes);
         }
     }
 

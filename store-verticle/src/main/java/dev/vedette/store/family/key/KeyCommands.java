@@ -335,7 +335,12 @@ public final class KeyCommands {
         if (value == null) {
             put(call, target, 2, entry);
         } else {
-            target.put(args.array(2), args.offset(2), args.length(2), value.copy(), Entries.expireAt(entry));
+            long expireAt = Entries.expireAt(entry);
+            Value copy = value.copy();
+            target.put(args.array(2), args.offset(2), args.length(2), copy, expireAt);
+            if (!DataTypes.of(copy).redisCanCopy()) {
+                CopyPropagation.rewrite(call, copy, expireAt, target.number());
+            }
         }
         call.modified(target.number(), call.bytes(2), NotifyClass.GENERIC, "copy_to");
         call.out().integer(1);

@@ -23,7 +23,7 @@ public final class EntryPayloads {
         this(config.getBool("rdbcompression"), nowMillis);
     }
 
-    EntryPayloads(boolean compression, long nowMillis) {
+    public EntryPayloads(boolean compression, long nowMillis) {
         this.compression = compression;
         this.nowMillis = nowMillis;
     }

@@ -45,6 +45,11 @@ public interface DataType<V extends Value> {
         return value;
     }
 
+    /** Returns false if Redis refuses COPY for this type. */
+    default boolean redisCanCopy() {
+        return true;
+    }
+
     /** Called before RENAME moves a module value. */
     default void beforeRename(V value, byte[] newKey, OtherKeys keys) {}
 
