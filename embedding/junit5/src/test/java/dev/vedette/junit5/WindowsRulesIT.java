@@ -10,7 +10,7 @@ import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
-import dev.vedette.testkit.windows.WindowsRules;
+import dev.vedette.testkit.filesystem.WindowsRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,9 @@
 package dev.vedette.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.regex.Pattern;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -10,27 +12,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * Reads and crash-safely rewrites a configuration file.
  *
- * <p>{@link #write} replaces the file with an atomic rename. If that fails, it falls back to {@link InPlaceWrite}: a
- * file that is bind-mounted into a container cannot be replaced (EBUSY), and the directory may not be writable. Both
- * methods preserve mode, owner, group and symbolic links.
+ * <p>{@link #write} uses {@link AtomicFile}, and falls back to {@link InPlaceWrite}: a file that is bind-mounted into a container
+ * cannot be replaced (EBUSY), the directory may not be writable, and a full disk may have no room for a second file. Both
+ * methods preserve owner, group and symbolic links.
  *
  * @param path the file; may be a symbolic link
  */
 public record ConfigurationFile(Path path) {
 
-    private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> OF_NEW_FILE = PosixFilePermissions.fromString("rw-r--r--");
-    private static final String OWNER = "unix:uid";
-    private static final String GROUP = "unix:gid";
+    /** Matches a directive with a password, such as requirepass or auth-pass, and a user with a password or its hash. */
+    private static final Pattern PASSWORD = Pattern.compile(
+            "(?im)^\\h*(?:(?:sentinel\\h+)?[\\w-]*(?:pass|auth|password|secret)\\h+(?!\"\")\\S|user\\h.*\\h[\"']?[>#]\\S)");
 
     /**
      * Returns the contents. After an interrupted write, these are either the complete old or the complete new contents.
@@ -57,87 +53,51 @@ public record ConfigurationFile(Path path) {
     }
 
     /**
-     * Replaces the contents. The file and its directory entry are fsynced when this returns.
+     * Replaces the contents, and makes the file {@linkplain PrivateFiles private}. The file and its directory entry are fsynced when this
+     * returns.
      *
-     * @throws IOException if the write fails; the old contents are preserved. {@link #reason} formats the cause
+     * @throws IOException if the write fails; {@link #read} then returns the complete old or new contents. {@link #reason} formats the cause
      */
     public void write(byte[] contents) throws IOException {
+        write(contents, true);
+    }
+
+    /** Like {@link #write}, for an operator's file of directives. It keeps its permissions unless it holds a password. */
+    public void rewrite(byte[] directives) throws IOException {
+        write(directives, PASSWORD.matcher(new String(directives, ISO_8859_1)).find());
+    }
+
+    private void write(byte[] contents, boolean secret) throws IOException {
         if (Files.isDirectory(path)) {
             throw new FileSystemException(path.toString(), null, "Is a directory");
         }
         if (!Files.exists(path)) {
-            replace(path.toAbsolutePath(), contents);
+            AtomicFile.write(path, contents);
             return;
         }
         // Fail if the file is not writable. The directory may still allow a rename, but the file's permissions must be
         // respected.
         FileChannel.open(path, StandardOpenOption.WRITE).close();
         Path file = path.toRealPath();
+        Path directory = Fsync.parent(file);
+        if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
+            overwrite(file, contents, secret); // An unreadable directory could not be fsynced after a rename.
+            return;
+        }
         try {
-            replace(file, contents);
+            AtomicFile.replace(file, contents, secret);
         } catch (IOException notReplaceable) {
-            try {
-                InPlaceWrite.write(file, Files.readAllBytes(file), contents);
-            } catch (IOException notWritable) {
-                notWritable.addSuppressed(notReplaceable);
-                throw notWritable;
-            }
+            overwrite(file, contents, secret);
         }
-    }
-
-    private static void replace(Path file, byte[] contents) throws IOException {
-        Path directory = file.getParent();
-        if (directory == null || !Files.isReadable(directory)) {
-            // An unreadable directory cannot be fsynced after the rename.
-            throw new AccessDeniedException(String.valueOf(directory));
-        }
-        // Use time and pid for the name. A random name could block on seeding the random generator, and the first
-        // rewrite is often part of a failover. The file's own name may not be encodable in the current locale.
-        Path temp = directory.resolve(
-                "vedette-" + System.nanoTime() + "-" + ProcessHandle.current().pid() + ".tmp");
-        try {
-            try (FileChannel channel = FileChannel.open(
-                    temp, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode(temp))) {
-                ByteBuffer bytes = ByteBuffer.wrap(contents);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                copyPermissions(file, temp);
-                channel.force(true);
-            }
-            PortableFiles.replace(temp, file);
-        } finally {
-            Files.deleteIfExists(temp);
-        }
+        // Also after a write in place, because the fsync after an earlier rename may have failed.
         Fsync.path(directory);
     }
 
-    /** Makes the temporary file private until it gets the old file's permissions, because it may contain passwords. */
-    private static FileAttribute<?>[] mode(Path temp) {
-        return PortableFiles.isUnix(temp)
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PRIVATE)}
-                : new FileAttribute<?>[0];
-    }
-
-    /**
-     * Copies owner, group and mode to the temporary file. Throws if chown is not permitted; the caller then writes in
-     * place.
-     */
-    private static void copyPermissions(Path file, Path temp) throws IOException {
-        if (!PortableFiles.isUnix(temp)) {
-            return;
+    private static void overwrite(Path file, byte[] contents, boolean secret) throws IOException {
+        if (secret) {
+            PrivateFiles.restrict(file);
         }
-        if (!Files.exists(file)) {
-            Files.setPosixFilePermissions(temp, OF_NEW_FILE);
-            return;
-        }
-        Map<String, Object> old = Files.readAttributes(file, "unix:uid,gid");
-        Map<String, Object> fresh = Files.readAttributes(temp, "unix:uid,gid");
-        if (!old.equals(fresh)) {
-            Files.setAttribute(temp, OWNER, old.get("uid"));
-            Files.setAttribute(temp, GROUP, old.get("gid"));
-        }
-        Files.setPosixFilePermissions(temp, Files.getPosixFilePermissions(file));
+        InPlaceWrite.write(file, Files.readAllBytes(file), contents);
     }
 
     /** Returns the cause as C's {@code strerror} would, if it is a known one, so that messages match Redis's. */

@@ -16,7 +16,7 @@ public interface Disk {
     @Nullable
     String read(Path file) throws IOException;
 
-    /** Overwrites the file in place and fsyncs it. A crash can leave it incomplete. */
+    /** Overwrites the file in place and fsyncs it. A crash or an I/O error can leave it incomplete. */
     void write(Path file, String text) throws IOException;
 
     /** Replaces the file atomically and fsyncs it. */

@@ -16,6 +16,10 @@ public final class Fsync {
 
     /** Fsyncs the directory that contains the file. Without this, a power loss can undo a create, rename or delete. */
     public static void parentOf(Path file) throws IOException {
-        path(Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file));
+        path(parent(file));
+    }
+
+    static Path parent(Path file) {
+        return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
     }
 }

@@ -2,6 +2,8 @@ package dev.vedette.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +15,19 @@ import org.jspecify.annotations.Nullable;
 public record LocalDisk(Executor workers, Executor loop) implements Disk {
     @Override
     public @Nullable String read(Path file) throws IOException {
+        if (Files.isRegularFile(file)) {
+            PrivateFiles.restrict(file);
+        }
         return Files.exists(file) ? new String(new ConfigurationFile(file).read(), UTF_8) : null;
     }
 
     @Override
     public void write(Path file, String text) throws IOException {
-        Files.writeString(file, text);
-        Fsync.path(file);
+        // Truncating first would give up the file's blocks, which a full disk might not return.
+        try (FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            AtomicFile.writeFully(channel, UTF_8.encode(text));
+            channel.truncate(channel.position()).force(true);
+        }
         Fsync.parentOf(file);
     }
 
@@ -30,19 +38,15 @@ public record LocalDisk(Executor workers, Executor loop) implements Disk {
 
     @Override
     public void delete(Path file) throws IOException {
-        if (Files.deleteIfExists(file)) {
+        // A missing file may have been deleted by a call whose fsync failed.
+        if (Files.deleteIfExists(file) || Files.isDirectory(Fsync.parent(file))) {
             Fsync.parentOf(file);
         }
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        Path parent = directory.toAbsolutePath().getParent();
-        if (parent != null && !Files.isDirectory(directory)) {
-            createDirectories(parent);
-            Files.createDirectories(directory);
-            Fsync.path(parent);
-        }
+        PrivateFiles.restrict(PrivateFiles.createDirectories(directory));
     }
 
     @Override

@@ -1,7 +1,7 @@
 /**
- * Crash-safe rewriting of redis.conf, sentinel.conf and ACL files, and access to bundled resources.
+ * Crash-safe writes of stored files, their permissions, and access to bundled resources.
  *
- * <p>Input: a file's complete new contents. Output: the fsynced file, or an exception with the old contents preserved.
+ * <p>Input: a file's complete new contents. Output: the fsynced file, or an exception that leaves the complete old or new contents.
  * All calls block, and calls for the same file must not overlap.
  */
 @ApiStatus.Internal

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,32 @@ class ConfigurationFileTest {
         assertArrayEquals(NEXT, Files.readAllBytes(path));
         assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
         assertOnlyFile();
+    }
+
+    @Test
+    void aFileOfDirectivesBecomesPrivateOnlyWithAPassword() throws IOException {
+        for (String line : List.of(
+                "requirepass x",
+                "  MASTERAUTH \"a b\"",
+                "primaryauth x",
+                "tls-key-file-pass x",
+                "sentinel auth-pass group x",
+                "sentinel sentinel-pass x",
+                "user ann on #5e88 ~*",
+                "user ann on >x")) {
+            assertEquals("rw-------", modeAfterRewriting(line), line);
+        }
+        for (String line : List.of(
+                "# requirepass x", "requirepass \"\"", "tls-auth-clients no", "user default on nopass ~* &* +@all")) {
+            assertEquals("rw-r--r--", modeAfterRewriting(line), line);
+        }
+    }
+
+    private String modeAfterRewriting(String line) throws IOException {
+        Path path = Files.write(folder.resolve("redis.conf"), OLD);
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-r--r--"));
+        new ConfigurationFile(path).rewrite(("port 2\n" + line + "\n").getBytes(StandardCharsets.US_ASCII));
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

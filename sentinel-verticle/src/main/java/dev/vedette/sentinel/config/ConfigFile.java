@@ -26,7 +26,7 @@ public record ConfigFile(Path path) {
     /**
      * Rewrites the file to match {@code config} and fsyncs it. A crash during the call preserves the old contents.
      *
-     * @throws IOException if the write fails; the old contents are preserved
+     * @throws IOException if the write fails; the file then has the complete old or new contents
      */
     public void rewrite(SentinelConfig config) throws IOException {
         ConfigurationFile file = new ConfigurationFile(path);
@@ -36,6 +36,6 @@ public record ConfigFile(Path path) {
         } catch (NoSuchFileException gone) {
             old = new byte[0];
         }
-        file.write(ByteText.bytes(ConfigRewrite.rewrite(ByteText.of(old), config)));
+        file.rewrite(ByteText.bytes(ConfigRewrite.rewrite(ByteText.of(old), config)));
     }
 }

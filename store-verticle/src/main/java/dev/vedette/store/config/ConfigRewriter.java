@@ -51,7 +51,7 @@ public final class ConfigRewriter {
         }
         ConfigurationFile file = new ConfigurationFile(path);
         String old = Files.exists(path) ? new String(file.read(), StandardCharsets.ISO_8859_1) : "";
-        file.write(rewritten(old, config, accounts, forcing).getBytes(StandardCharsets.ISO_8859_1));
+        file.rewrite(rewritten(old, config, accounts, forcing).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Returns the rewritten content for a configuration file that contains {@code oldText}. */

@@ -10,7 +10,7 @@ import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.PathGlob;
 import dev.vedette.testkit.RecordingLog;
-import dev.vedette.testkit.windows.WindowsRules;
+import dev.vedette.testkit.filesystem.WindowsRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

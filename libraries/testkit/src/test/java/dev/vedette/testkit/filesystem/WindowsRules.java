@@ -1,18 +1,15 @@
-package dev.vedette.testkit.windows;
+package dev.vedette.testkit.filesystem;
 
-import static dev.vedette.testkit.windows.WrappedPath.unwrap;
+import static dev.vedette.testkit.filesystem.WrappedPath.unwrap;
 
+import java.nio.file.InvalidPathException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.Channel;
 import java.nio.channels.FileChannel;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.AccessMode;
 import java.nio.file.CopyOption;
-import java.nio.file.DirectoryStream;
-import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -25,12 +22,9 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,13 +38,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>A directory with an open file can be neither renamed nor deleted.
  * </ul>
  */
-public final class WindowsRules extends FileSystemProvider {
+public final class WindowsRules extends ForwardingProvider {
     /** Applies the rules to a JVM's default file system. Ratis and Vert.x can use no other. */
     public static final String JVM_OPTION =
-            "-Djava.nio.file.spi.DefaultFileSystemProvider=dev.vedette.testkit.windows.WindowsRules";
+            "-Djava.nio.file.spi.DefaultFileSystemProvider=dev.vedette.testkit.filesystem.WindowsRules";
 
-    private final FileSystemProvider delegate;
-    private final WrappedFileSystem system;
     private final Map<Channel, Path> openFiles = new HashMap<>();
 
     /** Called by the JVM for {@link #JVM_OPTION}. */
@@ -59,13 +51,26 @@ public final class WindowsRules extends FileSystemProvider {
     }
 
     private WindowsRules(FileSystem wrapped) {
-        delegate = wrapped.provider();
-        system = new WrappedFileSystem(this, wrapped);
+        super(wrapped);
     }
 
     /** Returns a view of the file system that follows the rules. */
     public static FileSystem applyTo(FileSystem wrapped) {
         return new WindowsRules(wrapped).system;
+    }
+
+    @Override
+    Set<String> views(Set<String> wrapped) {
+        return Set.of("basic");
+    }
+
+    @Override
+    void checkPath(Path path) {
+        for (Path name : path) {
+            if (name.toString().matches(".*[<>:\"|?*].*")) {
+                throw new InvalidPathException(path.toString(), "Illegal character");
+            }
+        }
     }
 
     /** Returns whether the file, or any file under the directory, is open. */
@@ -118,12 +123,6 @@ public final class WindowsRules extends FileSystemProvider {
     }
 
     @Override
-    public SeekableByteChannel newByteChannel(
-            Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
-        return newFileChannel(path, options, attributes);
-    }
-
-    @Override
     public synchronized void move(Path source, Path target, CopyOption... options) throws IOException {
         denyIf(isInUse(target) || (Files.isDirectory(source) && isInUse(source)), target);
         delegate.move(unwrap(source), unwrap(target), options);
@@ -171,66 +170,5 @@ public final class WindowsRules extends FileSystemProvider {
     public void setAttribute(Path path, String name, Object value, LinkOption... options) throws IOException {
         checkAttribute(name);
         delegate.setAttribute(unwrap(path), name, value, options);
-    }
-
-    @Override
-    public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
-            throws IOException {
-        try (DirectoryStream<Path> entries =
-                delegate.newDirectoryStream(unwrap(path), entry -> filter.accept(system.wrap(entry)))) {
-            return new Listing(StreamSupport.stream(entries.spliterator(), false)
-                    .map(system::wrap)
-                    .toList());
-        }
-    }
-
-    @Override
-    public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        delegate.checkAccess(unwrap(path), modes);
-    }
-
-    @Override
-    public boolean isSameFile(Path first, Path second) throws IOException {
-        return delegate.isSameFile(unwrap(first), unwrap(second));
-    }
-
-    @Override
-    public boolean isHidden(Path path) throws IOException {
-        return delegate.isHidden(unwrap(path));
-    }
-
-    @Override
-    public FileStore getFileStore(Path path) throws IOException {
-        return delegate.getFileStore(unwrap(path));
-    }
-
-    @Override
-    public String getScheme() {
-        return delegate.getScheme();
-    }
-
-    @Override
-    public FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public FileSystem getFileSystem(URI uri) {
-        return system;
-    }
-
-    @Override
-    public Path getPath(URI uri) {
-        return system.wrap(delegate.getPath(uri));
-    }
-
-    private record Listing(List<Path> entries) implements DirectoryStream<Path> {
-        @Override
-        public Iterator<Path> iterator() {
-            return entries.iterator();
-        }
-
-        @Override
-        public void close() {}
     }
 }

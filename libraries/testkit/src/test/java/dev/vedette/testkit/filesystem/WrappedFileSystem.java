@@ -1,9 +1,8 @@
-package dev.vedette.testkit.windows;
+package dev.vedette.testkit.filesystem;
 
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.nio.file.WatchService;
@@ -12,12 +11,12 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 
-/** The file system of {@link WindowsRules}. It has no POSIX attributes, and rejects the characters that Windows reserves. */
+/** The file system of a {@link ForwardingProvider}. */
 final class WrappedFileSystem extends FileSystem {
-    private final FileSystemProvider provider;
+    private final ForwardingProvider provider;
     private final FileSystem delegate;
 
-    WrappedFileSystem(FileSystemProvider provider, FileSystem delegate) {
+    WrappedFileSystem(ForwardingProvider provider, FileSystem delegate) {
         this.provider = provider;
         this.delegate = delegate;
     }
@@ -29,17 +28,13 @@ final class WrappedFileSystem extends FileSystem {
     @Override
     public Path getPath(String first, String... more) {
         Path path = delegate.getPath(first, more);
-        for (Path name : path) {
-            if (name.toString().matches(".*[<>:\"|?*].*")) {
-                throw new InvalidPathException(path.toString(), "Illegal character");
-            }
-        }
+        provider.checkPath(path);
         return wrap(path);
     }
 
     @Override
     public Set<String> supportedFileAttributeViews() {
-        return Set.of("basic");
+        return provider.views(delegate.supportedFileAttributeViews());
     }
 
     @Override

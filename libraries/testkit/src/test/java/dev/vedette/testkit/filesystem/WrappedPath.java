@@ -1,4 +1,4 @@
-package dev.vedette.testkit.windows;
+package dev.vedette.testkit.filesystem;
 
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +10,7 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import org.jspecify.annotations.Nullable;
 
-/** A path whose file operations go through {@link WindowsRules}. */
+/** A path whose file operations go through a {@link ForwardingProvider}. */
 record WrappedPath(WrappedFileSystem system, Path delegate) implements Path {
     static Path unwrap(Path path) {
         return path instanceof WrappedPath wrapped ? wrapped.delegate : path;
