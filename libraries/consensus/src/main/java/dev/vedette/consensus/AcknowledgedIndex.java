@@ -1,6 +1,6 @@
 package dev.vedette.consensus;
 
-import dev.vedette.file.Fsync;
+import dev.vedette.file.AtomicFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -28,9 +28,9 @@ final class AcknowledgedIndex implements Closeable {
         file = new RandomAccessFile(path.toFile(), "rw");
     }
 
-    /** Creates the file for an empty log. */
+    /** Creates the file for an empty log. The caller fsyncs the directory. */
     static void create(Path path) throws IOException {
-        Fsync.path(Files.write(path, encode(-1)));
+        AtomicFile.replace(path, encode(-1));
     }
 
     private static byte[] encode(long value) {

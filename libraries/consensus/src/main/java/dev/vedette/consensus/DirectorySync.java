@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import dev.vedette.file.Directories;
+import dev.vedette.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +50,7 @@ final class DirectorySync {
     synchronized void sync() throws IOException {
         RaftStorageMetadata vote = vote();
         List<Path> segments = segments();
+        PrivateFiles.restrict(directory);
         call.fsync(directory);
         durableVote = vote;
         durableSegments = segments;
@@ -58,7 +61,7 @@ final class DirectorySync {
     }
 
     private List<Path> segments() throws IOException {
-        return RaftFiles.list(directory).stream()
+        return Directories.list(directory).stream()
                 .filter(file -> String.valueOf(file.getFileName()).startsWith("log_"))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import java.io.UncheckedIOException;
 import dev.vedette.controller.Verdict;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -40,7 +41,7 @@ final class MapStateMachine extends BaseStateMachine {
     }
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
-    private final Path groupDirectory;
+    private final MembershipFile membershipFile;
     private final CommitListener commits;
     private final Runnable changed;
     private final DirectorySync.Call fsync;
@@ -52,9 +53,9 @@ final class MapStateMachine extends BaseStateMachine {
 
     /** @param changed called when the map, the leader or the role may have changed */
     MapStateMachine(
-            ClusterMap first, Path groupDirectory, DirectorySync.Call fsync, CommitListener commits, Runnable changed) {
+            ClusterMap first, MembershipFile membershipFile, DirectorySync.Call fsync, CommitListener commits, Runnable changed) {
         this.fsync = fsync;
-        this.groupDirectory = groupDirectory;
+        this.membershipFile = membershipFile;
         this.map = first;
         this.commits = commits;
         this.changed = changed;
@@ -70,6 +71,13 @@ final class MapStateMachine extends BaseStateMachine {
         return failure;
     }
 
+    /** Throws if this voter has failed. Ratis may then hold a term, a vote or a membership that is not on disk. */
+    void requireWorking() throws IOException {
+        if (failure != null) {
+            throw new IOException("the voter has failed", failure);
+        }
+    }
+
     /** Stops this voter, and returns the cause. */
     IOException fail(IOException cause) {
         failure = cause;
@@ -81,17 +89,17 @@ final class MapStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto membership) {
         try {
-            if (RaftFiles.membershipIndex(groupDirectory) < index) {
-                throw new IOException("raft-meta.conf could not be written");
-            }
+            membershipFile.confirm(index);
         } catch (IOException unsaved) {
-            var _ = fail(unsaved);
+            // Throwing stops Ratis, which would otherwise write the next membership while there is no copy.
+            throw new UncheckedIOException(fail(unsaved));
         }
     }
 
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(server, groupId, raftStorage);
+        VoteFile.install(raftStorage, this::fail);
         storage.init(raftStorage);
         directory = new DirectorySync(raftStorage, this::fsyncOrFail);
         load(storage.getLatestSnapshot());
@@ -187,9 +195,7 @@ final class MapStateMachine extends BaseStateMachine {
 
     @Override
     public long takeSnapshot() throws IOException {
-        if (failure != null) {
-            throw new IOException("the voter has failed", failure);
-        }
+        requireWorking();
         TermIndex last = getLastAppliedTermIndex();
         Path file = storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
         try {

@@ -1,7 +1,8 @@
 package dev.vedette.consensus;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.vedette.file.PrivateFiles;
+import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,14 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * Checks a group's directory before Ratis opens it. Ratis would recreate missing files and shorten
@@ -31,8 +29,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 final class RaftFiles {
 
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-\\d+)?");
-    private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
-    private static final Pattern VOTED_FOR = Pattern.compile("(?m)^votedFor=[\\w-]*\\R");
 
     private static final int HEADER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 4;
@@ -67,19 +63,22 @@ final class RaftFiles {
         if (!Files.isDirectory(current)) {
             throw new DamagedFileException(current, "it is missing");
         }
+        undoSnapshotInstallation(directory);
         verifySnapshot();
-        if (lastIndex >= 0 || Files.exists(current.resolve("raft-meta.conf"))) {
-            var _ = membershipIndex(directory);
-        }
+        MembershipFile membership = new MembershipFile(directory);
+        // Only releases that kept no copy of the membership let a failed write empty the vote file.
+        boolean voteMayBeEmptied = !membership.hasCopy();
+        membership.verify(lastIndex >= 0);
         acknowledged = AcknowledgedIndex.read(acknowledgedIndex(directory));
         Path newest = verifyLog(current);
         if (lastIndex < acknowledged) {
             throw new DamagedFileException(
                     newest, "the log ends at entry " + lastIndex + ", but entry " + acknowledged + " was acknowledged");
         }
-        verifyVote(current.resolve("raft-meta"));
+        VoteFile.verify(directory, lastTerm, voteMayBeEmptied);
+        membership.updateCopy();
         for (Path snapshot : unfinishedSnapshots) {
-            Files.delete(snapshot); // Ratis would load it if there is no other
+            SnapshotFile.delete(snapshot); // Ratis would load it if there is no other
         }
         if (torn) {
             try (FileChannel segment = FileChannel.open(newest, StandardOpenOption.WRITE)) {
@@ -88,18 +87,33 @@ final class RaftFiles {
         }
     }
 
+    /**
+     * Removes the remains of a snapshot from the leader. Ratis receives it in {@code tmp}, renames
+     * {@code sm} to {@code sm.tmpTIME}, and renames the received directory to {@code sm}.
+     */
+    private static void undoSnapshotInstallation(Path groupDirectory) throws IOException {
+        Path snapshots = groupDirectory.resolve("sm");
+        for (Path entry : Directories.list(groupDirectory).reversed()) {
+            if (String.valueOf(entry.getFileName()).startsWith("sm.tmp") && !Files.exists(snapshots)) {
+                Files.move(entry, snapshots);
+            }
+        }
+        Directories.delete(groupDirectory.resolve("tmp"));
+    }
+
     static void fsyncSnapshots(Path groupDirectory) throws IOException {
-        for (Path file : list(groupDirectory.resolve("sm"))) {
+        for (Path file : Directories.list(groupDirectory.resolve("sm"))) {
             if (SnapshotFile.isComplete(file)) {
                 SnapshotFile.fsync(file);
             }
         }
+        PrivateFiles.restrict(groupDirectory);
         Fsync.path(groupDirectory);
     }
 
     private void verifySnapshot() throws IOException {
         Path newest = null;
-        for (Path file : list(directory.resolve("sm"))) {
+        for (Path file : Directories.list(directory.resolve("sm"))) {
             Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
             // A snapshot without its checksum file is incomplete, and the log has not been purged for it.
             if (name.matches() && !SnapshotFile.isComplete(file)) {
@@ -115,27 +129,10 @@ final class RaftFiles {
         }
     }
 
-    /** Returns the log index of the stored membership. */
-    static long membershipIndex(Path groupDirectory) throws IOException {
-        Path file = groupDirectory.resolve("current/raft-meta.conf");
-        if (!Files.exists(file)) {
-            throw new DamagedFileException(file, "it is missing");
-        }
-        try {
-            LogEntryProto entry = LogEntryProto.parseFrom(Files.readAllBytes(file));
-            if (entry.getConfigurationEntry().getPeersCount() == 0) {
-                throw new DamagedFileException(file, "it lists no voters");
-            }
-            return entry.getIndex();
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new DamagedFileException(file, "it cannot be parsed");
-        }
-    }
-
     /** Reads all segments. Returns the newest one, or the directory if there is none. */
     private Path verifyLog(Path current) throws IOException {
         TreeMap<Long, Path> segments = new TreeMap<>();
-        for (Path file : list(current)) {
+        for (Path file : Directories.list(current)) {
             Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
             if (name.matches()) {
                 segments.put(Long.parseLong(name.group(1)), file);
@@ -193,30 +190,6 @@ final class RaftFiles {
             return true;
         } catch (IOException | RuntimeException corrupt) {
             return false;
-        }
-    }
-
-    private void verifyVote(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            throw new DamagedFileException(file, "it is missing");
-        }
-        String text = Files.readString(file, ISO_8859_1);
-        Matcher term = TERM.matcher(text);
-        if (!term.find() || !VOTED_FOR.matcher(text).find()) {
-            throw new DamagedFileException(file, "it lacks the term or the vote");
-        }
-        if (Long.parseLong(term.group(1)) < lastTerm) {
-            throw new DamagedFileException(file, "it is older than the log");
-        }
-    }
-
-    /** Returns the entries, or none if the directory does not exist. */
-    static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import java.io.UncheckedIOException;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.file.FileErrors;
@@ -8,7 +10,6 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,6 +57,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
     private final RaftServer.Division division;
     private final MapStateMachine machine;
     private final AcknowledgedIndex acknowledged;
+    private final MembershipFile membershipFile;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final Object logUpdates = new Object();
@@ -80,7 +82,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
         String groupId = founding.groupId();
         groupDirectory = directory.resolve(groupId);
         if (fresh) {
-            AcknowledgedIndex.create(RaftFiles.acknowledgedIndex(Files.createDirectories(groupDirectory)));
+            AcknowledgedIndex.create(RaftFiles.acknowledgedIndex(PrivateFiles.createDirectories(groupDirectory)));
         } else {
             RaftFiles.verify(groupDirectory);
         }
@@ -89,7 +91,8 @@ final class RaftReplica implements CarrierRpc.Candidate {
         guard = new ElectionGuard(timeout, clockMs);
         acknowledged = new AcknowledgedIndex(RaftFiles.acknowledgedIndex(groupDirectory));
         transport = new CarrierRpc(sender, timeout, guard, this);
-        machine = new MapStateMachine(founding.map(), groupDirectory, fsync, this::committed, changed);
+        membershipFile = new MembershipFile(groupDirectory);
+        machine = new MapStateMachine(founding.map(), membershipFile, fsync, this::committed, changed);
         // A voter that is added later starts without a membership, so it cannot campaign before the leader sends one.
         boolean founder = founding.voters().containsKey(selfId);
         group = RaftGroupId.valueOf(UUID.fromString(groupId));
@@ -112,6 +115,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
                     () -> isCampaigning() ? Math.max(ElectionGuard.CAMPAIGN_MS, timeout.millis()) : timeout.millis(),
                     alone);
             machine.directory().sync();
+            PrivateFiles.restrict(groupDirectory);
             Fsync.path(groupDirectory);
         } catch (IOException | RuntimeException failure) {
             server.close();
@@ -132,6 +136,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
 
     @Override
     public void syncVote() throws IOException {
+        machine.requireWorking();
         machine.directory().syncVote();
     }
 
@@ -199,6 +204,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
 
     /** Handles a request from another voter's {@link CarrierRpc}. */
     Buffer handle(Envelope.Kind kind, Buffer payload) throws IOException {
+        machine.requireWorking();
         byte[] bytes = payload.getBytes();
         if (kind == Envelope.Kind.REQUEST_VOTE
                 && RequestVoteRequestProto.parseFrom(bytes).getPreVote()) {
@@ -218,14 +224,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
         MessageLite reply = switch (kind) {
             case REQUEST_VOTE -> server.requestVote(RequestVoteRequestProto.parseFrom(bytes));
             case APPEND_ENTRIES -> append(AppendEntriesRequestProto.parseFrom(bytes));
-            case INSTALL_SNAPSHOT -> {
-                synchronized (logUpdates) {
-                    MessageLite installed = server.installSnapshot(InstallSnapshotRequestProto.parseFrom(bytes));
-                    RaftFiles.fsyncSnapshots(groupDirectory); // Ratis would acknowledge without
-                    machine.directory().sync();
-                    yield installed;
-                }
-            }
+            case INSTALL_SNAPSHOT -> install(InstallSnapshotRequestProto.parseFrom(bytes));
             case START_ELECTION -> {
                 guard.mayCampaignAfter(division.getInfo().getCurrentTerm());
                 yield server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
@@ -233,6 +232,26 @@ final class RaftReplica implements CarrierRpc.Candidate {
             default -> throw new IllegalArgumentException("not a Ratis request: " + kind);
         };
         return Buffer.buffer(reply.toByteArray());
+    }
+
+    private MessageLite install(InstallSnapshotRequestProto request) throws IOException {
+        synchronized (logUpdates) {
+            try {
+                // Ratis writes it after the snapshot, which a failure in between would leave with an outdated membership.
+                if (request.hasLastRaftConfigurationLogEntryProto()
+                        && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+                    membershipFile.write(request.getLastRaftConfigurationLogEntryProto());
+                }
+                MessageLite installed = server.installSnapshot(request);
+                RaftFiles.fsyncSnapshots(groupDirectory); // Ratis would acknowledge without
+                machine.directory().sync();
+                return installed;
+            } catch (IOException unsaved) {
+                throw machine.fail(unsaved);
+            } catch (UncheckedIOException unsaved) {
+                throw machine.fail(new IOException(rootMessage(unsaved), unsaved));
+            }
+        }
     }
 
     /** Appends one request at a time, as Ratis's own transports do; a carrier may deliver duplicates concurrently. */

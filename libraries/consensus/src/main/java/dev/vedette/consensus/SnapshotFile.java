@@ -1,6 +1,7 @@
 package dev.vedette.consensus;
 
-import dev.vedette.file.ConfigurationFile;
+import java.nio.charset.StandardCharsets;
+import dev.vedette.file.AtomicFile;
 import dev.vedette.file.Fsync;
 import dev.vedette.topology.ClusterMap;
 import io.vertx.core.buffer.Buffer;
@@ -18,10 +19,9 @@ final class SnapshotFile {
     /** Writes and fsyncs both files. */
     static MD5Hash write(Path file, ClusterMap map) throws IOException {
         byte[] bytes = Payloads.write(map).getBytes();
-        new ConfigurationFile(file).write(bytes);
+        AtomicFile.write(file, bytes);
         MD5Hash digest = digest(bytes);
-        MD5FileUtil.saveMD5File(file.toFile(), digest);
-        fsync(file);
+        AtomicFile.write(digestFile(file), (digest + " *" + file.getFileName() + "\n").getBytes(StandardCharsets.UTF_8));
         return digest;
     }
 
@@ -31,8 +31,14 @@ final class SnapshotFile {
         Fsync.parentOf(file);
     }
 
-    static boolean isComplete(Path file) {
-        return Files.exists(digestFile(file));
+    /** Earlier releases left an empty MD5 file on a full disk. */
+    static boolean isComplete(Path file) throws IOException {
+        return Files.exists(digestFile(file)) && Files.size(digestFile(file)) > 0;
+    }
+
+    static void delete(Path file) throws IOException {
+        Files.deleteIfExists(digestFile(file));
+        Files.delete(file);
     }
 
     static ClusterMap read(Path file) throws IOException {

@@ -1,7 +1,8 @@
 package dev.vedette.consensus;
 
+import dev.vedette.file.Directories;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.file.Fsync;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapJson;
 import io.vertx.core.buffer.Buffer;
@@ -51,6 +52,7 @@ final class VoterDirectory {
 
     /** Reads {@code voter.json}, or creates it with a new id in an empty directory. */
     Stored load() throws IOException {
+        PrivateFiles.restrict(path);
         if (!Files.exists(file)) {
             if (!groupDirectories().isEmpty()) {
                 throw new DamagedFileException(file, "it is missing");
@@ -72,8 +74,7 @@ final class VoterDirectory {
     }
 
     void save(Stored stored) throws IOException {
-        Files.createDirectories(path);
-        Fsync.parentOf(path);
+        PrivateFiles.createDirectories(path);
         Founding group = stored.founding();
         String founding = group == null ? "" : MapJson.write(group);
         Contents contents = new Contents(1, stored.id(), founding, checksum(stored.id(), founding));
@@ -95,7 +96,7 @@ final class VoterDirectory {
 
     /** Moves {@code voter.json} and all Raft files into a new subdirectory. */
     void setAside() throws IOException {
-        Files.createDirectories(path);
+        PrivateFiles.createDirectories(path);
         Path kept = Files.createTempDirectory(path, KEPT_PREFIX);
         if (Files.exists(file)) {
             Files.move(file, kept.resolve(VOTER_FILE));
@@ -106,7 +107,7 @@ final class VoterDirectory {
     }
 
     private List<Path> groupDirectories() throws IOException {
-        return RaftFiles.list(path).stream()
+        return Directories.list(path).stream()
                 .filter(entry -> String.valueOf(entry.getFileName()).matches("[0-9a-f-]{36}"))
                 .toList();
     }

@@ -36,15 +36,21 @@ class DamagedFilesIT {
             Voter voter = group.self("a");
             group.stop("a");
             List<Path> files = files(group.directory("a"));
-            assertEquals(7, files.size());
+            assertEquals(8, files.size());
             for (Path file : files) {
                 byte[] intact = Files.readAllBytes(file);
                 if (file.toString().contains("log_")) {
                     // The snapshot taken at the stop covers the log; the test below has a log that is needed.
                     continue;
                 }
+                if (file.toString().contains("raft-meta.conf")) {
+                    continue; // The file and its copy stand in for each other; see the next test.
+                }
                 for (byte[] damaged :
                         List.of(new byte[0], Arrays.copyOf(intact, intact.length / 3), new byte[intact.length])) {
+                    if (damaged.length == 0 && file.toString().endsWith(".md5")) {
+                        continue; // an unfinished snapshot, as in theRemainsOfInterruptedWritesAreRemoved
+                    }
                     Files.write(file, damaged);
                     assertReported(group, file, voter);
                     assertArrayEquals(damaged, Files.readAllBytes(file));
@@ -58,6 +64,32 @@ class DamagedFilesIT {
             group.start("a");
             assertEquals(voter, group.self("a"));
             group.awaitSlots("a", SlotSet.of(0, 0));
+        }
+    }
+
+    @Test
+    void aDamagedMembershipIsReportedUnlessItsCopyIsIntact(@TempDir Path home) throws IOException {
+        try (TestGroup group = new TestGroup(home)) {
+            Path current = group.directory("a").resolve(group.found("a").groupId()).resolve("current");
+            Path file = current.resolve("raft-meta.conf");
+            Path copy = current.resolve("raft-meta.conf.copy");
+            Voter voter = group.self("a");
+            group.stop("a");
+            byte[] intact = Files.readAllBytes(file);
+            for (byte[] damaged : List.of(new byte[0], Arrays.copyOf(intact, intact.length / 3), new byte[intact.length])) {
+                Files.write(file, damaged);
+                Files.write(copy, damaged);
+                assertReported(group, file, voter);
+                assertArrayEquals(damaged, Files.readAllBytes(file));
+            }
+            Files.delete(file);
+            assertReported(group, file, voter);
+
+            Files.write(file, new byte[0]);
+            Files.write(copy, intact);
+            group.start("a");
+            assertEquals(voter, group.self("a"), group.status("a").error());
+            group.commit("a", addSlot(0));
         }
     }
 
@@ -107,7 +139,9 @@ class DamagedFilesIT {
             group.commit("a", addSlot(0));
             group.stop("a");
             for (Path file : files(group.directory("a"))) {
-                if (file.toString().endsWith(".md5")) {
+                if (file.toString().endsWith(".md5") && round < 2) {
+                    Files.write(file, new byte[0]);
+                } else if (file.toString().endsWith(".md5")) {
                     Files.delete(file);
                 } else if (file.toString().contains("snapshot")) {
                     Files.writeString(file, "{");

@@ -2,6 +2,9 @@ package dev.vedette.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.vedette.file.Directories;
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
 import java.io.IOException;
@@ -10,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Replays Raft logs that were recorded at commit 44afb3a, and compares the result with the map that its servers had. The logs
@@ -18,19 +20,25 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReleasedLogsIT {
     @ParameterizedTest
-    @ValueSource(strings = {"group", "cluster"})
-    void aLevelZeroLogGivesTheSameMap(String mode, @TempDir Path home) throws IOException {
+    @CsvSource({"group, false", "cluster, false", "group, true"})
+    void aLevelZeroLogGivesTheSameMap(String mode, boolean votesEmptiedByFullDisks, @TempDir Path home) throws IOException {
         Path recorded = Path.of("src/test/resources/level-0", mode);
         ClusterMap expected = MapJson.read(Files.readString(recorded.resolve("map.json")), ClusterMap.class);
         List<String> majority = expected.voters().subList(0, 2);
         try (TestGroup group = new TestGroup(home)) {
             for (int i = 0; i < majority.size(); i++) {
                 TestGroup.copy(recorded.resolve("voter" + (i + 1)), group.directory(majority.get(i)));
+                Path directory = group.directory(majority.get(i));
+                if (votesEmptiedByFullDisks) {
+                    Files.write(Directories.list(directory).getFirst().resolve("current/raft-meta"), new byte[0]);
+                }
                 group.start(majority.get(i));
             }
             String leader = group.leader(majority.toArray(String[]::new));
             assertEquals(expected, group.map(leader));
             assertEquals(0, expected.featureLevel());
+            group.stop(leader);
+            assertEquals(List.of(), StoredFileContract.exposed(group.directory(leader)));
         }
     }
 }

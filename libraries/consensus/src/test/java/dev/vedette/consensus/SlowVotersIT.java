@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.file.Directories;
 import dev.vedette.topology.Founding;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -127,7 +128,7 @@ class SlowVotersIT {
 
     private static String voteAndSegments(Path directory) throws IOException {
         return Files.readString(directory.resolve("raft-meta"))
-                + RaftFiles.list(directory).stream()
+                + Directories.list(directory).stream()
                         .map(file -> String.valueOf(file.getFileName()))
                         .filter(name -> name.startsWith("log_"))
                         .sorted()

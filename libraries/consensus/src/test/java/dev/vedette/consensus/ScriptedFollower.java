@@ -1,0 +1,220 @@
+package dev.vedette.consensus;
+
+import static dev.vedette.consensus.TestGroup.addSlot;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.topology.Founding;
+import dev.vedette.file.Disk;
+import dev.vedette.file.Fsync;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapRules;
+import io.vertx.core.buffer.Buffer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.MD5FileUtil;
+
+/** A real voter whose peers are a script. The script makes it write each of its files, without a timer or an election. */
+final class ScriptedFollower implements Closeable {
+
+    private static final long NEVER_MS = 3_600_000;
+    private static final String ID = "self";
+
+    private final Path directory;
+    private final Lifecycle lifecycle;
+    private final Founding founding = new Founding(Map.of("a", "a", "b", "b", ID, ID), TestGroup.firstMap("cluster"));
+    private boolean votedForA;
+    private int acknowledgedVoters = 3;
+
+    ScriptedFollower(Path directory) throws IOException {
+        this.directory = directory;
+        new VoterDirectory(directory).save(new VoterDirectory.Stored(ID, null));
+        lifecycle = new Lifecycle(
+                directory,
+                NEVER_MS,
+                _ -> (_, _, _, _, _) -> CompletableFuture.failedFuture(new IOException("unreachable")),
+                Fsync::path,
+                () -> {});
+        lifecycle.open();
+    }
+
+    /** Returns the steps. One that throws can be repeated after a {@link #restart}. */
+    List<Disk.Task> script() {
+        return List.of(
+                () -> lifecycle.enter(founding, ID),
+                () -> {
+                    assertTrue(grantsVote("a", 1));
+                    votedForA = true;
+                },
+                () -> append(1, at(0, 0), 0, membership(1, 0, "a", "b"), change(1, 1, 0)),
+                () -> append(2, at(1, 1), 1, membership(2, 2, "a", "b", "c"), change(2, 3, 1)),
+                this::restart, // takes a snapshot and closes the log segment
+                () -> install(at(2, 10), 2, membership(2, 9, "a", "b", "c", "d")),
+                () -> append(2, at(2, 10), 3, change(2, 11, 3)));
+    }
+
+    Path file(String name) {
+        return directory.resolve(founding.groupId()).resolve(name);
+    }
+
+    Lifecycle.State state() {
+        return lifecycle.state();
+    }
+
+    void restart() throws IOException {
+        lifecycle.open();
+        if (state().error() != null) {
+            throw new IOException(state().error());
+        }
+    }
+
+    /** Asserts that the voter runs under its id, and remembers its vote and the memberships that it has acknowledged. */
+    void assertPromisesKept() throws IOException {
+        assertNull(state().error());
+        assertEquals(ID, state().id());
+        if (votedForA) {
+            assertFalse(grantsVote("b", 1), "a second vote in term 1");
+            assertTrue(replica().status().voters().size() >= acknowledgedVoters, "an older membership");
+        }
+    }
+
+    boolean grantsVote(String candidate, long term) throws IOException {
+        var request = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header(candidate))
+                .setCandidateTerm(term)
+                .setCandidateLastEntry(at(term, 100));
+        return RequestVoteReplyProto.parseFrom(send(Envelope.Kind.REQUEST_VOTE, request.build()))
+                .getServerReply()
+                .getSuccess();
+    }
+
+    private void append(long term, TermIndexProto previous, int lastSlot, LogEntryProto... entries) throws IOException {
+        var request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header("a"))
+                .setLeaderTerm(term)
+                .addAllEntries(List.of(entries))
+                .setLeaderCommit(entries[entries.length - 1].getIndex());
+        if (previous.getTerm() > 0) {
+            request.setPreviousLog(previous);
+        }
+        var reply = AppendEntriesReplyProto.parseFrom(send(Envelope.Kind.APPEND_ENTRIES, request.build()));
+        // After a restart, the voter's own snapshot may cover the entries.
+        assertEquals(request.getLeaderCommit() + 1, reply.getNextIndex(), reply::toString);
+        acknowledge(entries[0]);
+        awaitMap(lastSlot);
+    }
+
+    private void install(TermIndexProto last, int lastSlot, LogEntryProto membership) throws IOException {
+        byte[] map = Payloads.write(map(lastSlot)).getBytes();
+        var chunk = InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setTermIndex(last)
+                .setDone(true)
+                .addFileChunks(FileChunkProto.newBuilder()
+                        .setFilename("sm/snapshot." + last.getTerm() + "_" + last.getIndex())
+                        .setData(ByteString.copyFrom(map))
+                        .setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(map)))
+                        .setDone(true));
+        var request = InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(header("a"))
+                .setLeaderTerm(last.getTerm())
+                .setSnapshotChunk(chunk)
+                .setLastRaftConfigurationLogEntryProto(membership);
+        var _ = send(Envelope.Kind.INSTALL_SNAPSHOT, request.build());
+        acknowledge(membership);
+        awaitMap(lastSlot);
+    }
+
+    private void acknowledge(LogEntryProto entry) {
+        acknowledgedVoters =
+                Math.max(acknowledgedVoters, entry.getConfigurationEntry().getPeersCount());
+    }
+
+    private void awaitMap(int lastSlot) throws IOException {
+        RaftReplica replica = replica();
+        ClusterMap expected = map(lastSlot);
+        Eventually.equal("slot " + lastSlot + " is applied", true, () -> !replica.isRunning() || replica.map().equals(expected));
+        if (!replica.isRunning()) {
+            throw new IOException(replica.failure());
+        }
+    }
+
+    private ClusterMap map(int lastSlot) {
+        return lastSlot < 0
+                ? founding.map()
+                : MapRules.apply(map(lastSlot - 1), addSlot(lastSlot)).map();
+    }
+
+    private RaftReplica replica() throws IOException {
+        RaftReplica replica = state().replica();
+        if (replica == null) {
+            throw new IOException(state().error());
+        }
+        return replica;
+    }
+
+    private byte[] send(Envelope.Kind kind, MessageLite request) throws IOException {
+        return replica().handle(kind, Buffer.buffer(request.toByteArray())).getBytes();
+    }
+
+    private RaftRpcRequestProto.Builder header(String from) {
+        ByteString group = RaftGroupId.valueOf(UUID.fromString(founding.groupId())).toByteString();
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(from))
+                .setReplyId(ByteString.copyFromUtf8(ID))
+                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group));
+    }
+
+    private static TermIndexProto at(long term, long index) {
+        return TermIndexProto.newBuilder().setTerm(term).setIndex(index).build();
+    }
+
+    private static LogEntryProto membership(long term, long index, String... others) {
+        var voters = RaftConfigurationProto.newBuilder();
+        Stream.concat(Stream.of(ID), Stream.of(others))
+                .forEach(id -> voters.addPeers(RaftPeerProto.newBuilder()
+                        .setId(ByteString.copyFromUtf8(id))
+                        .setAddress(id)
+                        .setStartupRole(RaftPeerRole.FOLLOWER)));
+        return LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(voters).build();
+    }
+
+    private static LogEntryProto change(long term, long index, int slot) {
+        var change = StateMachineLogEntryProto.newBuilder()
+                .setClientId(ClientId.randomId().toByteString())
+                .setLogData(ByteString.copyFrom(Payloads.write(addSlot(slot)).getBytes()));
+        return LogEntryProto.newBuilder().setTerm(term).setIndex(index).setStateMachineLogEntry(change).build();
+    }
+
+    @Override
+    public void close() throws IOException {
+        lifecycle.close();
+    }
+}
