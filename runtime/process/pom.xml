@@ -19,6 +19,7 @@
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-machine</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

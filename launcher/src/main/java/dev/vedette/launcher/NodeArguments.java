@@ -1,12 +1,12 @@
 package dev.vedette.launcher;
 
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.node.NodeOptions;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.TlsSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -86,7 +86,8 @@ final class NodeArguments {
     void completeConsole(ServerConfig config, NodeOptions node) throws IOException {
         Predicate<String> given = consoleParser.getParseResult()::hasMatchedOption;
         if (!given.test("--dir")) {
-            console.files.directory = Files.createDirectories(config.directory().resolve("console"));
+            console.files.directory = PrivateFiles.createDirectories(config.directory().resolve("console"));
+            PrivateFiles.restrict(console.files.directory);
         }
         if (!given.test("--host") && node.peers().ownAddress().isLoopbackAddress()) {
             console.web.host = node.peers().ownAddress().getHostAddress();

@@ -1,6 +1,7 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.file.PortableFiles;
+import dev.vedette.file.PrivateFiles;
+import dev.vedette.file.AtomicFile;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
@@ -9,7 +10,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class LostWritesFile {
     }
 
     /**
-     * Writes and fsyncs the file, then renames it into place. Creates no file if the lost stream contains no writes.
+     * Writes the file atomically and durably. Creates no file if the lost stream contains no writes.
      *
      * @param file the target; a file left by an earlier sync attempt is replaced
      * @param before the preceding stream, used only to find the selected database; complete commands
@@ -60,25 +60,23 @@ final class LostWritesFile {
      */
     static long write(Path file, List<Buffer> before, List<Buffer> lost) throws IOException {
         Path temporary = file.resolveSibling("temp-" + ProcessHandle.current().pid() + "-" + file.getFileName());
-        long writes;
-        try (FileChannel channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            LostWritesFile content = new LostWritesFile(new BufferedOutputStream(Channels.newOutputStream(channel)));
-            content.commands(before, false);
-            content.commands(lost, true);
-            content.out.flush();
-            channel.force(true);
-            writes = content.writes;
-        } catch (IOException | RespFormatException bad) {
+        try {
+            LostWritesFile content;
+            try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.open(
+                    temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)))) {
+                content = new LostWritesFile(out);
+                content.commands(before, false);
+                content.commands(lost, true);
+            }
+            if (content.writes > 0) {
+                AtomicFile.publish(temporary, file);
+            }
+            return content.writes;
+        } catch (RespFormatException bad) {
+            throw new IOException(bad);
+        } finally {
             Files.deleteIfExists(temporary);
-            throw bad instanceof IOException disk ? disk : new IOException(bad);
         }
-        if (writes == 0) {
-            Files.delete(temporary);
-        } else {
-            PortableFiles.replace(temporary, file);
-        }
-        return writes;
     }
 
     /** Deletes and returns the files in the directory of {@code newest} that exceed {@link #FILES_MAX}, the oldest ones. */

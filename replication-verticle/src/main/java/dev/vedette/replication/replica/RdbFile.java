@@ -1,5 +1,6 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.PortableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -70,7 +71,7 @@ final class RdbFile {
         OpenOptions options =
                 new OpenOptions().setRead(false).setWrite(true).setCreate(true).setTruncateExisting(true);
         if (PortableFiles.isUnix(Path.of(path))) {
-            options.setPerms("rw-r--r--");
+            options.setPerms(PrivateFiles.newFileMode());
         }
         vertx.fileSystem().open(path, options).onComplete(opened -> {
             if (opened.failed()) {

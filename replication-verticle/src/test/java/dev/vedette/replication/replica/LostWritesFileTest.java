@@ -3,6 +3,7 @@ package dev.vedette.replication.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -82,6 +83,14 @@ class LostWritesFileTest {
         assertEquals(
                 text("SELECT 3", "SET a 1", "MULTI", "SET b 2", "DEL a", "EXEC", "SELECT 7", "RPUSH list x"),
                 Files.readString(file, StandardCharsets.ISO_8859_1));
+    }
+
+    @Test
+    void aDiskFaultIsReportedAndKeepsTheEarlierFile() throws IOException {
+        StoredFileContract.check(
+                folder,
+                (directory, version) -> LostWritesFile.write(directory.resolve("lost"), List.of(), List.of(commands("SET a " + version))),
+                directory -> StoredFileContract.text(directory.resolve("lost")));
     }
 
     @Test

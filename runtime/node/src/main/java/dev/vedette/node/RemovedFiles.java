@@ -1,5 +1,8 @@
 package dev.vedette.node;
 
+import dev.vedette.file.AtomicFile;
+import dev.vedette.file.Fsync;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +41,7 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
                 || !files.readSettings().removals().containsKey(sentinelId)) {
             return null;
         }
-        Path target = Files.createDirectories(files.sentinelFile().resolveSibling("removed-" + sentinelId));
+        Path target = PrivateFiles.createDirectories(files.sentinelFile().resolveSibling("removed-" + sentinelId));
         try (Stream<Path> entries = Files.list(files.directory())) {
             for (Path entry : entries.toList()) {
                 if (!STAYS.matcher(entry.getFileName().toString()).matches()) {
@@ -46,9 +49,11 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
                 }
             }
         }
+        Fsync.path(target);
+        Fsync.path(files.directory());
         // Last, so that the next start finishes an interrupted move.
-        Files.move(files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
-        NodeFiles.createPrivate(files.sentinelFile());
+        AtomicFile.publish(files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
+        PrivateFiles.createFile(files.sentinelFile());
         return target;
     }
 

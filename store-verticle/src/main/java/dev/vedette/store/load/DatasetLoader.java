@@ -1,5 +1,7 @@
 package dev.vedette.store.load;
 
+import dev.vedette.store.persistence.snapshot.ExposedFiles;
+import java.util.List;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
@@ -83,9 +85,11 @@ public final class DatasetLoader {
         done = onDone;
         Path dump = instance.config.getPath("dbfilename");
         Path aofDirectory = instance.config.getPath("appenddirname");
+        List<Path> named = List.of(dump, aofDirectory, instance.config.getPath("aclfile"));
         environment.workers().execute(() -> {
             LeftoverFiles.delete(Objects.requireNonNull(dump.getParent()), dump, instance.log);
             LeftoverFiles.delete(aofDirectory, dump, instance.log);
+            ExposedFiles.restrict(dump.getParent(), named, instance.log);
         });
         if (!instance.config.getBool("appendonly")) {
             loadDump();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
@@ -60,6 +61,7 @@ class NodeOperationsIT {
             replaceHost(client, NodeGroup.nodesWhere(status, "role", "replica").getFirst());
             growAndShrink(client);
             assertDriftIsReported();
+            assertFilesArePrivate();
         }
     }
 
@@ -82,6 +84,15 @@ class NodeOperationsIT {
             assertHasSettings(2);
             assertHasSettings(4);
             client.assertWrote("replacing the master's host in a group with a witness");
+        }
+    }
+
+    private void assertFilesArePrivate() {
+        for (int node : group.members()) {
+            Eventually.equal(
+                    "the files of node " + node + " that every account can read",
+                    List.of(),
+                    () -> StoredFileContract.exposed(group.home(node)));
         }
     }
 

@@ -4,6 +4,9 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.vedette.file.Directories;
+import dev.vedette.file.PrivateFiles;
+import dev.vedette.file.AtomicFile;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.command.ToolException;
 import java.io.EOFException;
@@ -26,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** File operations whose results survive a power loss. */
 public final class DurableFiles {
@@ -46,12 +48,7 @@ public final class DurableFiles {
 
     /** The entries of a directory, sorted; none if it does not exist. */
     public static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
+        return Directories.list(directory);
     }
 
     /** Returns whether the directory is writable, or could be created. */
@@ -95,9 +92,7 @@ public final class DurableFiles {
     }
 
     public static void write(FileChannel file, ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            file.write(bytes);
-        }
+        AtomicFile.writeFully(file, bytes);
     }
 
     /** Copies a byte range to a new file, which is not fsynced. */
@@ -116,9 +111,7 @@ public final class DurableFiles {
 
     /** Fsyncs a finished file and renames it atomically, replacing any file of that name. */
     public static void publish(Path finished, Path target) throws IOException {
-        Fsync.path(finished);
-        Files.move(finished, target, ATOMIC_MOVE);
-        Fsync.parentOf(target);
+        AtomicFile.publish(finished, target);
     }
 
     /** Moves a file. Across file systems, the original is deleted only after the copy is fsynced. */
@@ -136,7 +129,7 @@ public final class DurableFiles {
     }
 
     /**
-     * Gives a new file or directory the permissions of the model, without execute permission for a file. When root runs the
+     * Gives a new file or directory the permissions of the model, as far as they are private, and without execute permission for a file. When root runs the
      * tool, also sets the model's owner and group, so that the server's user can use the result.
      */
     public static void matchAccess(Path created, Path model) throws IOException {
@@ -150,6 +143,7 @@ public final class DurableFiles {
         if (!permissions.equals(present.permissions())) {
             view.setPermissions(permissions);
         }
+        PrivateFiles.restrict(created);
         boolean differs =
                 !wanted.owner().equals(present.owner()) || !wanted.group().equals(present.group());
         if (differs && Files.getAttribute(created, "unix:uid").equals(0)) {

@@ -1,7 +1,8 @@
 package dev.vedette.console.access;
 
+import java.util.Objects;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.console.api.Role;
-import dev.vedette.console.disk.JsonLines;
 import dev.vedette.console.text.Message;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.syntax.ByteText;
@@ -107,7 +108,7 @@ public final class UsersFile {
         }
         if (file != null) {
             try {
-                JsonLines.createPrivate(file);
+                PrivateFiles.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
                 new ConfigurationFile(file).write((String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new IOException("cannot write " + file + ": " + ConfigurationFile.reason(e), e);

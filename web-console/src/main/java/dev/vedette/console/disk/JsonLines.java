@@ -1,5 +1,6 @@
 package dev.vedette.console.disk;
 
+import dev.vedette.file.PrivateFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -19,21 +18,13 @@ import java.util.function.Consumer;
  */
 public record JsonLines(Path path) {
 
-    /** Creates the file with mode 0600, and its parent directories, unless the file exists. */
-    public static void createPrivate(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-    }
-
     /**
      * Appends a line. Reopens the file each time, so it can be rotated by renaming.
      *
      * @param sync whether to wait until the line is on disk
      */
     public void append(JsonObject entry, boolean sync) throws IOException {
-        createPrivate(path);
+        PrivateFiles.createFile(path);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), sync ? "rwd" : "rw")) {
             file.seek(Math.max(0, file.length() - 1));
             boolean torn = file.length() > 0 && file.read() != '\n';
@@ -51,6 +42,7 @@ public record JsonLines(Path path) {
         if (!Files.isRegularFile(path)) {
             return 0;
         }
+        PrivateFiles.restrict(path);
         int damaged = 0;
         try (InputStream in = Files.newInputStream(path);
                 BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {

@@ -1,8 +1,9 @@
 package dev.vedette.console.observe;
 
+import java.nio.file.Path;
+import dev.vedette.file.PrivateFiles;
+import dev.vedette.file.AtomicFile;
 import io.vertx.core.Vertx;
-import io.vertx.core.file.CopyOptions;
-import io.vertx.core.file.FileSystem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  */
 public final class FailoverFile {
 
-    private final FileSystem files;
+    private final Vertx vertx;
     private final String path;
     private final System.Logger log;
     private List<FailoverRecord> kept = List.of();
@@ -26,7 +27,7 @@ public final class FailoverFile {
      * @param path empty to disable persistence
      */
     public FailoverFile(Vertx vertx, String path, System.Logger log) {
-        this.files = vertx.fileSystem();
+        this.vertx = vertx;
         this.path = path;
         this.log = log;
     }
@@ -37,11 +38,12 @@ public final class FailoverFile {
      */
     public List<FailoverRecord> read() {
         try {
-            if (!path.isEmpty() && files.existsBlocking(path)) {
-                kept = new JsonArray(files.readFileBlocking(path))
+            if (!path.isEmpty() && vertx.fileSystem().existsBlocking(path)) {
+                kept = new JsonArray(vertx.fileSystem().readFileBlocking(path))
                         .stream()
                                 .map(each -> FailoverJson.read((JsonObject) each))
                                 .toList();
+                PrivateFiles.restrict(Path.of(path));
             }
         } catch (RuntimeException unreadable) {
             warnOnce("read", unreadable);
@@ -61,10 +63,10 @@ public final class FailoverFile {
         kept = over;
         JsonArray json = new JsonArray();
         over.forEach(failover -> json.add(FailoverJson.of(failover)));
-        String fresh = path + ".new";
-        files.writeFile(fresh, json.toBuffer())
-                .compose(written -> files.move(
-                        fresh, path, new CopyOptions().setReplaceExisting(true).setAtomicMove(true)))
+        vertx.executeBlocking(() -> {
+                    AtomicFile.write(Path.of(path), json.toBuffer().getBytes());
+                    return true;
+                })
                 .onFailure(cause -> warnOnce("write", cause))
                 .onComplete(done -> busy = false);
     }

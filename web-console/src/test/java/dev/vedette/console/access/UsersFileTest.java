@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.console.api.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,18 @@ class UsersFileTest {
 
         assertEquals(
                 List.of("ann administrator " + HASH, "# night shift", "小明 operator " + HASH), Files.readAllLines(file));
+    }
+
+    @Test
+    void aDiskFaultIsReportedAndKeepsTheUsers() throws IOException {
+        StoredFileContract.check(
+                directory,
+                (disk, version) -> new UsersFile(disk.resolve("new/users")).put(new Account("user" + version, Role.ADMINISTRATOR, HASH)),
+                disk -> {
+                    UsersFile users = new UsersFile(disk.resolve("new/users"));
+                    users.reload();
+                    return List.copyOf(users.all());
+                });
     }
 
     @Test

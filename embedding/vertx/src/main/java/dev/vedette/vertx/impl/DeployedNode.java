@@ -1,5 +1,10 @@
 package dev.vedette.vertx.impl;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
+import dev.vedette.file.AtomicFile;
+import dev.vedette.file.PrivateFiles;
+import java.nio.charset.StandardCharsets;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.NodeProcess;
 import dev.vedette.net.NodeProcess.Program;
@@ -73,7 +78,10 @@ final class DeployedNode {
 
     void writeConfig(String text) throws IOException {
         Files.createDirectories(directory);
-        Files.writeString(configFile(), text);
+        try (FileChannel file = PrivateFiles.open(
+                configFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            AtomicFile.writeFully(file, StandardCharsets.UTF_8.encode(text));
+        }
     }
 
     /** Deletes the snapshots that FLUSHALL leaves without save points, so that a restart cannot load old keys. */

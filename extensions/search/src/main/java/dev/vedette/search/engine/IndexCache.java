@@ -1,5 +1,7 @@
 package dev.vedette.search.engine;
 
+import dev.vedette.file.PrivateFiles;
+import dev.vedette.file.AtomicFile;
 import dev.vedette.search.engine.storage.SegmentFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -56,11 +58,12 @@ public final class IndexCache {
 
     /** Adds the cached documents to an empty writer. */
     void load(IndexWriter writer, long bytesMax) {
-        if (loadSkipped || !Files.isDirectory(source)) {
+        Path copy = Files.isDirectory(source) ? source : previous(source);
+        if (loadSkipped || !Files.isDirectory(copy)) {
             return;
         }
         try {
-            SegmentFiles.read(source, writer, bytesMax);
+            SegmentFiles.read(copy, writer, bytesMax);
             try (DirectoryReader reader = DirectoryReader.open(writer)) {
                 saved = documentsBySegment(reader);
                 log.log(Level.INFO, "Loaded " + reader.numDocs() + " documents from the search cache " + source);
@@ -107,13 +110,15 @@ public final class IndexCache {
         lastAttemptMillis = nowMillis;
         Path target = directory.resolve(fileName());
         try (Closeable _ = reader::decRef) {
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectory(directory);
-            }
+            PrivateFiles.createDirectories(directory);
             Path temporary = Files.createTempDirectory(directory, "index-temp-");
             SegmentFiles.write(reader, temporary, Files.getFileStore(directory).getUsableSpace() - reservedBytes);
-            IOUtils.rm(target);
-            Files.move(temporary, target);
+            if (Files.exists(target)) {
+                IOUtils.rm(previous(target));
+                Files.move(target, previous(target));
+            }
+            AtomicFile.publish(temporary, target);
+            IOUtils.rm(previous(target));
             saved = documentsBySegment(reader);
             failed = false;
         } catch (IOException | RuntimeException e) {
@@ -126,6 +131,11 @@ public final class IndexCache {
         }
     }
 
+    /** A rename cannot replace a directory, so a copy has this name until its successor is in place. */
+    private static Path previous(Path copy) {
+        return copy.resolveSibling(copy.getFileName() + ".previous");
+    }
+
     /** Deletes the directory's temporary and unwanted copies. */
     public static void deleteOthers(Path directory, Set<Path> wanted, System.Logger log) {
         if (!Files.isDirectory(directory)) {
@@ -133,7 +143,7 @@ public final class IndexCache {
         }
         try (DirectoryStream<Path> copies = Files.newDirectoryStream(directory, "index-*")) {
             for (Path copy : copies) {
-                if (!wanted.contains(copy.getFileName())) {
+                if (wanted.stream().noneMatch(name -> copy.endsWith(name) || copy.endsWith(previous(name)))) {
                     IOUtils.rm(copy);
                 }
             }

@@ -1,5 +1,6 @@
 package dev.vedette.process.system;
 
+import dev.vedette.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ public final class StateFileLock {
 
     /** Takes the lock until the process ends. Returns false if another process holds it. */
     public static boolean acquire(Path stateFile) throws IOException {
-        FileChannel channel = FileChannel.open(
+        FileChannel channel = PrivateFiles.open(
                 stateFile.resolveSibling(stateFile.getFileName() + ".lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);

@@ -1,5 +1,11 @@
 package dev.vedette.store.persistence.aof;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.vedette.file.AtomicFile;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.Fsync;
 import dev.vedette.file.PortableFiles;
@@ -9,11 +15,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.util.Set;
 
 /** A {@link AofDisk} backed by a real directory. Every exception names the affected path. */
 final class DirectoryDisk implements AofDisk {
@@ -30,9 +34,7 @@ final class DirectoryDisk implements AofDisk {
 
     @Override
     public void createDirectory() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        PrivateFiles.createDirectories(directory);
     }
 
     @Override
@@ -60,10 +62,9 @@ final class DirectoryDisk implements AofDisk {
 
     @Override
     public File open(String name, boolean empty) throws IOException {
-        Set<OpenOption> options = empty
-                ? Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)
-                : Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileChannel channel = FileChannel.open(path(name), options);
+        FileChannel channel = empty
+                ? PrivateFiles.open(path(name), CREATE, WRITE, TRUNCATE_EXISTING)
+                : PrivateFiles.open(path(name), CREATE, WRITE);
         channel.position(channel.size());
         return new OpenFile(path(name), channel);
     }
@@ -72,9 +73,7 @@ final class DirectoryDisk implements AofDisk {
         @Override
         public void append(ByteBuffer bytes) throws IOException {
             try {
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
+                AtomicFile.writeFully(channel, bytes);
             } catch (IOException e) {
                 throw FileErrors.at(path, e);
             }

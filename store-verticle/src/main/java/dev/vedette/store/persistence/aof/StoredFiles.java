@@ -3,6 +3,7 @@ package dev.vedette.store.persistence.aof;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.file.AtomicFile;
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.PortableFiles;
 import dev.vedette.syntax.ByteText;
@@ -12,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,11 +103,7 @@ public final class StoredFiles {
         }
         try {
             Files.copy(disk.path(base), disk.path(temporary));
-            try (AofDisk.File copy = disk.open(temporary, false)) {
-                copy.force();
-            }
-            disk.rename(temporary, base);
-            disk.forceDirectory();
+            AtomicFile.publish(disk.path(temporary), disk.path(base));
             log.log(INFO, "Replaced the hard-linked AOF base file " + base + " with a copy");
         } catch (IOException e) {
             log.log(
@@ -145,8 +141,7 @@ public final class StoredFiles {
         Manifest manifest = Manifest.EMPTY.rebased(name, 0);
         disk.createDirectory();
         manifest.write(disk, name);
-        Files.move(old, disk.path(name), StandardCopyOption.ATOMIC_MOVE);
-        disk.forceDirectory();
+        AtomicFile.publish(old, disk.path(name));
         return manifest;
     }
 

@@ -1,10 +1,10 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.disk.PersistenceState;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.zip.Checksum;
@@ -60,7 +60,7 @@ public final class BaseFile implements SnapshotSink {
     public void open() throws IOException {
         Path folder = file.path().getParent();
         if (folder != null) {
-            Files.createDirectories(folder);
+            PrivateFiles.createDirectories(folder);
         }
         file.open();
     }

@@ -1,5 +1,7 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.file.AtomicFile;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -38,7 +40,7 @@ final class TemporaryFile {
     }
 
     void open() throws IOException {
-        channel = FileChannel.open(
+        channel = PrivateFiles.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
         UnfinishedFiles.add(file);
     }
@@ -49,10 +51,7 @@ final class TemporaryFile {
 
     void write(byte[] array, int offset, int length) throws IOException {
         FileChannel to = opened();
-        ByteBuffer bytes = ByteBuffer.wrap(array, offset, length);
-        while (bytes.hasRemaining()) {
-            to.write(bytes);
-        }
+        AtomicFile.writeFully(to, ByteBuffer.wrap(array, offset, length));
         unsyncedBytes += length;
         if (syncOften && unsyncedBytes >= SYNC_BYTES) {
             unsyncedBytes = 0;

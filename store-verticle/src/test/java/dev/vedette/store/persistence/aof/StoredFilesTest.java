@@ -3,6 +3,10 @@ package dev.vedette.store.persistence.aof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import dev.vedette.testkit.RecordingLog;
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.net.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +40,37 @@ class StoredFilesTest {
     @CsvSource({"'', true", "junk, true", "*1, false"})
     void anRdbBaseWithoutItsMagicIsNotLoadedAsEmpty(String head, boolean isDump) throws IOException {
         assertEquals(isDump, StoredFiles.isDump(Files.writeString(folder.resolve("a.aof.1.base.rdb"), head)));
+    }
+
+    @Test
+    void aDiskFaultInARewriteIsReportedAndKeepsTheData() throws IOException {
+        StoredFileContract.check(folder, StoredFilesTest::rewrite, directory -> {
+            StringBuilder data = new StringBuilder();
+            for (StoredFiles.Part part : StoredFiles.in(directory.resolve("aof"), "a", directory.resolve("a"), new RecordingLog()).parts()) {
+                data.append(Files.readString(part.file()));
+            }
+            return data.toString();
+        });
+    }
+
+    /** Writes a base file, an incremental file, checkpoints and a manifest. */
+    private static void rewrite(Path directory, int version) throws IOException {
+        DirectoryDisk disk = new DirectoryDisk(directory.resolve("aof"));
+        AofFiles files = new AofFiles(disk, "a", new RecordingLog());
+        try {
+            files.rotate(version, new byte[0], true, new AofHistory("f".repeat(40), false, List.of()), 0);
+            files.append(StandardCharsets.UTF_8.encode("*incremental " + version));
+            try (AofDisk.File base = disk.open("temp", true)) {
+                base.append(StandardCharsets.UTF_8.encode("*base " + version));
+                base.force();
+            }
+            files.install(version, "temp", 0, false);
+            files.append(ByteBuffer.allocate(0));
+            files.deleteReplaced();
+            files.close();
+        } finally {
+            files.suspend();
+        }
     }
 
     @Test
