@@ -2,16 +2,13 @@ package dev.vedette.launcher;
 
 import dev.vedette.console.AccessOptions;
 import dev.vedette.console.api.Role;
-import dev.vedette.file.ConfigurationFile;
-import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.ConfigLines;
+import dev.vedette.file.FileErrors;
+import dev.vedette.syntax.SecretFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -75,19 +72,11 @@ final class ConsoleSsoFlags {
             roles.put(grant.substring(0, equals), Role.of(grant.substring(equals + 1)));
         }
         try {
-            String secret = secretFile == null ? "" : readSecret(secretFile);
+            String secret = secretFile == null ? "" : SecretFile.text(secretFile).strip();
             return new AccessOptions.OpenId(
                     issuer, clientId, secret, redirectUrl, List.of(scopes.split(",")), roleClaim, roles);
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + secretFile + ": " + ConfigurationFile.reason(e), e);
+            throw new IllegalArgumentException("cannot use --oidc-client-secret-file: " + FileErrors.describe(e), e);
         }
-    }
-
-    /** Ignores a byte-order mark and surrounding whitespace, and refuses UTF-16. */
-    private static String readSecret(Path file) throws IOException {
-        return ByteText.decode(ConfigLines.of(ByteText.of(Files.readAllBytes(file)), 1).stream()
-                        .map(ConfigLines.Line::text)
-                        .collect(Collectors.joining("\n")))
-                .strip();
     }
 }

@@ -5,8 +5,8 @@ import dev.vedette.node.NodeOptions;
 import dev.vedette.node.Peers;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.SecretFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +92,7 @@ final class NodeFlags {
     @Option(
             names = "--requirepass-file",
             paramLabel = "FILE",
-            description = "File whose first line is the value of requirepass. It overrides that directive.")
+            description = "File whose first line is the value of requirepass. It overrides that directive, and is not copied to any file.")
     @Nullable
     Path requirepassFile;
 
@@ -108,19 +108,20 @@ final class NodeFlags {
     @Option(names = "--no-console", description = "Do not serve the web console.")
     boolean noConsole;
 
-    /** Returns the server's arguments that these flags stand for, one byte per char. */
-    List<String> serverArguments() throws IOException {
+    /** Returns the password of {@code --requirepass-file} with one byte per char, or null without that flag. */
+    @Nullable
+    String password(System.Logger log) throws IOException {
         if (requirepassFile == null) {
-            return List.of();
+            return null;
         }
-        String password = ByteText.of(Files.readAllBytes(requirepassFile))
-                .lines()
-                .findFirst()
-                .orElse("");
+        String password = SecretFile.password(requirepassFile);
+        String flaw = SecretFile.flaw(password, requirepassFile);
         if (password.isEmpty()) {
             throw new IOException("--requirepass-file " + requirepassFile + " has no password on its first line.");
+        } else if (flaw != null) {
+            log.log(System.Logger.Level.WARNING, "WARNING: " + flaw + ".");
         }
-        return List.of("--requirepass", password);
+        return ByteText.encode(password);
     }
 
     /** Validates the flags. The exception's message is for the operator. */

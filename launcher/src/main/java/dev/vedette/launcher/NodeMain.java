@@ -81,9 +81,13 @@ public final class NodeMain {
             Path absolute = BytePath.resolve(BytePath.workingDirectory(), arguments.ofServer.get(directory));
             arguments.ofServer.set(directory, BytePath.text(Files.createDirectories(absolute)));
         }
-        arguments.ofServer.addAll(arguments.flags.serverArguments());
+        String password = arguments.flags.password(log);
         CommandLine commandLine = CommandLine.ofBytes(arguments.ofServer);
         ServerConfig config = server.prepare(commandLine, true);
+        if (password != null) {
+            config.assign("requirepass", password);
+            config.withhold("requirepass", password::equals);
+        }
         NodeOptions options = arguments.flags.options(config.bindAddresses());
         HazelcastFile cluster = clusterFile(commandLine, options);
         Consumer<List<String>> onHosts = commandLine.clusterConfig() == null ? cluster::setHosts : _ -> {};

@@ -48,11 +48,14 @@ class NodeArgumentsTest {
     void aPasswordFileMustHaveAPassword(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("password");
         NodeFlags flags = parse("--requirepass-file " + file).flags;
-        assertThrows(IOException.class, flags::serverArguments);
-        Files.writeString(file, "\nsecond");
-        assertThrows(IOException.class, flags::serverArguments);
-        Files.writeString(file, "a 'b' #\n");
-        assertEquals(List.of("--requirepass", "a 'b' #"), flags.serverArguments());
+        System.Logger log = System.getLogger("node");
+        assertThrows(IOException.class, () -> flags.password(log));
+        for (String text : List.of("\nsecond", "", "\ufeff\r\n")) {
+            Files.writeString(file, text);
+            assertThrows(IOException.class, () -> flags.password(log));
+        }
+        Files.writeString(file, "\ufeffa 'b' #\u00e9\r\n");
+        assertEquals("a 'b' #\u00c3\u00a9", flags.password(log));
     }
 
     @Test

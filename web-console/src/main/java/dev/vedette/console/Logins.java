@@ -2,12 +2,12 @@ package dev.vedette.console;
 
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
-import dev.vedette.syntax.UnreadableTextException;
+import dev.vedette.syntax.SecretFile;
 import dev.vedette.syntax.Words;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -63,9 +63,9 @@ public record Logins(Login servers, Login sentinels, Map<String, Login> nodes) i
         Map<String, Login> read = new HashMap<>();
         List<ConfigLines.Line> lines;
         try {
-            lines = ConfigLines.of(ByteText.of(Files.readAllBytes(file)), 1);
-        } catch (UnreadableTextException e) {
-            throw new IOException(file + ", " + e.getMessage(), e);
+            lines = ConfigLines.of(SecretFile.bytes(file), 1);
+        } catch (IOException e) {
+            throw new IOException("cannot use the logins in " + file + ": " + ConfigurationFile.reason(e), e);
         }
         for (ConfigLines.Line line : lines) {
             if (!line.isDirective()) {

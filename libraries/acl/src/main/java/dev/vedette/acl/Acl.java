@@ -63,7 +63,7 @@ public final class Acl {
      * Applies requirepass, then loads the users from {@code user} directives or the ACL file. Call this after all
      * commands are declared.
      *
-     * @param passwordIncluded whether requirepass comes from an included file
+     * @param passwordIncluded whether requirepass comes from another file, such as an included one
      */
     public void load(List<UserLine> declared, boolean passwordIncluded) throws AclException {
         applyRequirepass();
@@ -124,9 +124,11 @@ public final class Acl {
                 .toList();
     }
 
-    /** Like {@link #describe()}, for the users that belong in the configuration file: none if an ACL file is used. */
+    /** Like {@link #describe()}, for the users that belong in the configuration file: none if an ACL file is used, and no unchanged {@link ManagedUsers}. */
     public List<String> describeForRewrite() {
-        return hasFile() ? List.of() : lines.describe(users);
+        List<String> described = new ArrayList<>(hasFile() ? List.of() : lines.describe(users));
+        managedRules.forEach((name, rules) -> described.remove(name + " " + rules));
+        return described;
     }
 
     // ------------------------------------------------------------------ authentication and denials

@@ -67,6 +67,11 @@ public final class ConfigEditor {
         return unused.computeIfAbsent(option, _ -> new ArrayDeque<>());
     }
 
+    /** Returns whether a rewrite has appended lines to the text. */
+    public boolean isSigned() {
+        return signed;
+    }
+
     /** Returns whether the option has an old line that has not been replaced. */
     public boolean has(String option) {
         return !unusedLines(option).isEmpty();

@@ -16,6 +16,7 @@ import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.server.HostedServer;
 import dev.vedette.server.MonitoringPort;
 import dev.vedette.server.PidFile;
+import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.config.ServerConfig;
@@ -79,11 +80,13 @@ public final class GroupNode {
         this.exit = exit;
         this.onHosts = onHosts;
         pidFile = PidFile.of(config);
-        ServerDefaults.apply(config, options.peers());
+        ServerDefaults.apply(config, options.peers(), memberPasswords);
         access = new NodeAccess(config, memberPasswords);
         files = new NodeFiles(config, options, access);
         files.open();
-        Path former = new RemovedFiles(files, options.instanceId()).setAside();
+        RemovedFiles removed = new RemovedFiles(files, options.instanceId());
+        Path former = removed.setAside();
+        removed.deletePasswords();
         if (former != null) {
             log.log(Level.WARNING, "Joining as a new node. The files of the removed one are now in " + former);
         }
@@ -334,7 +337,9 @@ public final class GroupNode {
             Endpoint.@Nullable Tcp master,
             SentinelControl control,
             PeerExchange exchange,
-            Future<HazelcastMember> member) {
+            Future<HazelcastMember> member)
+            throws IOException {
+        boolean hasStoredPassword = ConfigRewriter.hasStoredWithheld(config);
         config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
         HostedServer node = settings.attach(
                 config,
@@ -350,6 +355,10 @@ public final class GroupNode {
                 .onFailure(_ -> node.store().setLeaving(false));
         NodeHealth health = new NodeHealth(options.masterName(), control, forwarder, node.store());
         return node.start(forwarder::info, health.checks()).onSuccess(_ -> {
+            if (hasStoredPassword) {
+                // The server logs a failure.
+                var _ = node.store().administer(List.of(List.of("CONFIG", "REWRITE")));
+            }
             WarmUpSwitch.install(config, node, log);
             member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));
         });

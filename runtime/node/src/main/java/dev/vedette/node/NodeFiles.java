@@ -183,12 +183,12 @@ final class NodeFiles {
         write(sentinelFile, lines);
     }
 
-    /** Renews the derived lines, and returns the result. The sentinel must be stopped. */
+    /** Renews the derived lines, and returns the result together with the passwords. The sentinel must be stopped. */
     SentinelConfig configureSentinel() throws IOException {
         String login = "sentinel auth-(user|pass) " + Pattern.quote(options.masterName());
         String kept =
                 new ConfigFile(sentinelFile).read().replaceAll("(?dim)^(" + DERIVED + "|" + login + ") .*\n?", "");
-        List<String> lines = new ArrayList<>(List.of(kept.strip()));
+        List<String> lines = new ArrayList<>();
         for (String name : SHARED) {
             String value = String.valueOf(server.show(name));
             if (!value.isEmpty()) {
@@ -218,8 +218,36 @@ final class NodeFiles {
             Optional.ofNullable(options.downAfterMillis())
                     .ifPresent(millis -> lines.add(ofMaster("down-after-milliseconds", millis)));
         }
+        List<String> passwords = lines.stream().filter(passwordLine().asPredicate()).toList();
+        lines.removeAll(passwords);
+        lines.addFirst(kept.strip());
         write(sentinelFile, lines);
-        return SentinelConfigReader.load(sentinelFile, "", server.directory());
+        return SentinelConfigReader.load(sentinelFile, String.join("\n", passwords), server.directory())
+                .withholding(passwordOptions());
+    }
+
+    /** Returns the starts of the lines that hold passwords. The sentinel gets them at each start, and never stores them. */
+    private List<String> passwordOptions() {
+        return List.of(
+                "requirepass",
+                "tls-key-file-pass",
+                "tls-client-key-file-pass",
+                "sentinel sentinel-pass",
+                "sentinel auth-pass " + options.masterName());
+    }
+
+    private Pattern passwordLine() {
+        return Pattern.compile(
+                passwordOptions().stream().map(Pattern::quote).collect(Collectors.joining("|", "(?dim)^(", ") .*\n?")));
+    }
+
+    /** Deletes any passwords from the sentinel.conf of a removed node, which no start renews. */
+    void deletePasswords(Path file) throws IOException {
+        String text = new ConfigFile(file).read();
+        String rest = passwordLine().matcher(text).replaceAll("");
+        if (!rest.equals(text)) {
+            write(file, List.of(rest.strip()));
+        }
     }
 
     private String ofMaster(String option, Object... values) {

@@ -6,6 +6,7 @@ import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -55,6 +56,18 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
         AtomicFile.publish(files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
         PrivateFiles.createFile(files.sentinelFile());
         return target;
+    }
+
+    /** Deletes the passwords that an earlier release has left in the files that were set aside. */
+    void deletePasswords() throws IOException {
+        try (DirectoryStream<Path> removed = Files.newDirectoryStream(files.directory(), "removed-*")) {
+            for (Path directory : removed) {
+                Path file = directory.resolve(files.sentinelFile().getFileName());
+                if (Files.isWritable(file)) {
+                    files.deletePasswords(file);
+                }
+            }
+        }
     }
 
     private boolean isRecorded(String id) throws IOException {

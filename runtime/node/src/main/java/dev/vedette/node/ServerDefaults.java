@@ -1,8 +1,10 @@
 package dev.vedette.node;
 
+import dev.vedette.acl.ManagedUsers;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.topology.WriteQuorum;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** Adapts a server's configuration to its place in a node. */
@@ -13,8 +15,12 @@ final class ServerDefaults {
 
     private ServerDefaults() {}
 
-    /** Throws if the nodes could not work together with this configuration. */
-    static void apply(ServerConfig config, Peers peers) throws IOException {
+    /**
+     * Throws if the nodes could not work together with this configuration.
+     *
+     * @param memberPasswords one for each cluster secret, the current one first
+     */
+    static void apply(ServerConfig config, Peers peers, List<String> memberPasswords) throws IOException {
         DEFAULTS.forEach(config::changeDefault);
         // No failover is possible until a replica has synced, and an emptied master does not start.
         config.changeDefault("repl-diskless-sync-delay", "0");
@@ -24,10 +30,7 @@ final class ServerDefaults {
         // CONFIG REWRITE stores the derived values, so the file's may be outdated, or from another host.
         config.assign("replica-announce-ip", peers.self());
         config.assign("replica-announce-port", "0");
-        if (config.getString("masteruser").isEmpty()
-                && !config.getString("requirepass").isEmpty()) {
-            config.assign("masterauth", config.getString("requirepass"));
-        }
+        deriveMasterauth(config, memberPasswords);
         if (config.getBool("cluster-enabled")) {
             throw new IOException("A node belongs to one replication group. For cluster-enabled, use vedette-server.");
         } else if (config.getInt(config.getBool("tls-replication") ? "tls-port" : "port") == 0) {
@@ -38,6 +41,21 @@ final class ServerDefaults {
                 && !peers.ownAddress().isLoopbackAddress()) {
             throw new IOException(
                     "Without a password, protected mode would refuse the other nodes. Set requirepass, or masterauth with ACL users, or protected-mode no.");
+        }
+    }
+
+    /** CONFIG REWRITE stores neither a password that derives from the cluster secret, nor a copy of one from another file. */
+    private static void deriveMasterauth(ServerConfig config, List<String> memberPasswords) {
+        String user = config.getString("masteruser");
+        String password = config.getString("requirepass");
+        config.withhold("masterauth", memberPasswords::contains);
+        if (user.equals(ManagedUsers.MEMBER) && !memberPasswords.isEmpty()) {
+            config.assign("masterauth", memberPasswords.getFirst());
+        } else if (!password.isEmpty() && (user.isEmpty() || config.getString("masterauth").isEmpty())) {
+            config.assign("masterauth", password);
+            if (config.isExternal("requirepass")) {
+                config.withhold("masterauth", password::equals);
+            }
         }
     }
 

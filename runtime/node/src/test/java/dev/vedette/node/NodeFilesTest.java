@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.net.HostPort;
+import dev.vedette.sentinel.config.ConfigFile;
+import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
@@ -67,6 +69,30 @@ class NodeFilesTest {
         assertFalse(Files.readString(file).contains("former-password"));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         assertThrows(IOException.class, files("renamed")::hasJoined);
+    }
+
+    @Test
+    void theSentinelGetsItsPasswordsButStoresNone() throws Exception {
+        NodeFiles files = files("m", "requirepass hush-1", "masterauth hush-1", "tls-key-file-pass hush-2");
+        Files.writeString(files.sentinelFile(), "requirepass hush-0\nsentinel sentinel-pass hush-0\n");
+        files.join(GROUP);
+        SentinelConfig config = files.configureSentinel();
+        assertEquals("hush-1", config.requirepass().orElseThrow());
+        assertEquals("hush-2", config.show("tls-key-file-pass"));
+        assertEquals("hush-1", config.settings().masters().getFirst().options().authPass());
+        assertFalse(Files.readString(files.sentinelFile()).contains("hush"));
+
+        new ConfigFile(files.sentinelFile())
+                .rewrite(config.with(config.settings().with("sentinel-pass", "hush-3"), List.of()));
+        assertFalse(Files.readString(files.sentinelFile()).contains("hush"));
+    }
+
+    @Test
+    void theFilesOfARemovedNodeLoseTheirPasswords() throws Exception {
+        Path file = Files.createDirectory(directory.resolve("removed-abc")).resolve("sentinel.conf");
+        Files.writeString(file, "requirepass hush\nsentinel myid abc\nsentinel auth-pass m hush\n");
+        new RemovedFiles(files("m"), null).deletePasswords();
+        assertEquals("sentinel myid abc\n", Files.readString(file));
     }
 
     @Test

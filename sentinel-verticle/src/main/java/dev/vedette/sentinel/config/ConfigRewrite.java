@@ -11,6 +11,7 @@ import dev.vedette.syntax.UnreadableTextException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the new contents of a sentinel's config file with a {@link ConfigEditor}. */
@@ -19,8 +20,10 @@ final class ConfigRewrite {
     private static final Set<String> KEPT_WHERE_GIVEN = Set.of("save", "client-output-buffer-limit");
 
     private final ConfigEditor editor;
+    private final Set<String> omitted;
 
-    private ConfigRewrite(String old) throws UnreadableTextException {
+    private ConfigRewrite(String old, Set<String> omitted) throws UnreadableTextException {
+        this.omitted = omitted;
         editor = new ConfigEditor(old, false);
     }
 
@@ -31,7 +34,7 @@ final class ConfigRewrite {
      * @param config the configuration to write
      */
     public static String rewrite(String old, SentinelConfig config) throws UnreadableTextException {
-        ConfigRewrite rewrite = new ConfigRewrite(old);
+        ConfigRewrite rewrite = new ConfigRewrite(old, config.included());
         rewrite.writeDirectives(config);
         rewrite.writeUsers(config);
         rewrite.editor.remove("user");
@@ -137,19 +140,22 @@ final class ConfigRewrite {
     }
 
     private void sentinelIf(@Nullable String value, String option) {
-        if (value == null) {
-            editor.remove("sentinel " + option);
-        } else {
+        if (value != null) {
             sentinel(true, option, value);
         }
+        editor.remove("sentinel " + option);
     }
 
     private void sentinel(boolean evenIfNew, String option, String... values) {
-        StringBuilder line = new StringBuilder("sentinel ").append(option);
-        for (String value : values) {
-            line.append(' ').append(Quoting.word(value));
+        String line = line(option, List.of(values));
+        if (omitted.stream().noneMatch(start -> (line + " ").startsWith(start + " "))) {
+            editor.put("sentinel " + option, line, evenIfNew);
         }
-        editor.put("sentinel " + option, line.toString(), evenIfNew);
+    }
+
+    /** Returns a {@code sentinel} line as a rewrite spells it. */
+    static String line(String option, List<String> values) {
+        return values.stream().map(Quoting::word).collect(Collectors.joining(" ", "sentinel " + option + " ", ""));
     }
 
     private static String yesNo(boolean value) {

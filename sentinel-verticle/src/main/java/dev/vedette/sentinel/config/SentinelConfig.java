@@ -6,6 +6,7 @@ import dev.vedette.config.ParsedValue;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.tls.TlsSettings;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The validated configuration from sentinel.conf and the command line. It is also the input of a config rewrite.
  *
  * @param directives the last values given for each ordinary directive, by canonical name
- * @param included the directives whose value comes from an included file; a rewrite omits them
+ * @param included the settings that come from outside the main file, which a rewrite omits: a directive's name, or the first words of a
+ *     {@code sentinel} line
  * @param directory the absolute path of {@code dir}, the base for all relative paths
  * @param users the effective declaration of each user: the name, then the rules
  * @param includedUsers the user declarations from included files, even if the main file overrides them
@@ -63,6 +65,14 @@ public record SentinelConfig(
         Set<String> stillIncluded = new HashSet<>(included);
         stillIncluded.remove(directive);
         return new SentinelConfig(changed, stillIncluded, directory, users, includedUsers, renamedCommands, settings);
+    }
+
+    /** Returns a copy whose rewrite omits the lines that start with these words, because each start supplies them again. */
+    @ApiStatus.Internal
+    public SentinelConfig withholding(Collection<String> starts) {
+        Set<String> omitted = new HashSet<>(included);
+        omitted.addAll(starts);
+        return new SentinelConfig(directives, omitted, directory, users, includedUsers, renamedCommands, settings);
     }
 
     /** Returns the plain TCP port; 0 disables it. */

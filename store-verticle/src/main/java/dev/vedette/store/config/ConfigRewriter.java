@@ -5,6 +5,7 @@ import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.config.Syntax.RewriteLine;
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.UnreadableTextException;
 import java.io.IOException;
@@ -54,13 +55,26 @@ public final class ConfigRewriter {
         file.rewrite(rewritten(old, config, accounts, forcing).getBytes(StandardCharsets.ISO_8859_1));
     }
 
+    /** Returns whether an earlier rewrite may have stored a value that is now {@linkplain ServerConfig#withhold withheld}. Blocks. */
+    public static boolean hasStoredWithheld(ServerConfig config) throws IOException {
+        Path path = config.file();
+        if (path == null || !Files.isRegularFile(path)) {
+            return false;
+        }
+        ConfigEditor editor = new ConfigEditor(ByteText.of(new ConfigurationFile(path).read()), true);
+        return editor.isSigned()
+                && Directives.ALL.stream().anyMatch(directive -> config.isWithheld(directive) && editor.has(directive.name()));
+    }
+
     /** Returns the rewritten content for a configuration file that contains {@code oldText}. */
     static String rewritten(String oldText, ServerConfig config, List<String> accounts, boolean forcing)
             throws UnreadableTextException {
         ConfigRewriter rewriter = new ConfigRewriter(oldText, forcing);
         ServerConfig restarted = rewriter.editor.has("include") ? readAgain(config) : null;
         for (Directive directive : Directives.ALL) {
-            if (restarted != null && restarted.isIncluded(directive)) {
+            if (config.isWithheld(directive)) {
+                rewriter.editor.remove(directive.name());
+            } else if (restarted != null && restarted.isIncluded(directive)) {
                 rewriter.rewriteIncluded(directive, config, restarted);
             } else {
                 rewriter.rewriteDirective(directive, config);

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,7 @@ public final class ServerConfig {
     private final Set<Directive> included = new HashSet<>();
     private final Set<Directive> given = new HashSet<>();
     private final Set<Directive> otherDefaults = new HashSet<>();
+    private final Map<Directive, Predicate<String>> withheld = new HashMap<>();
     private final Path workingDirectory;
     private @Nullable Path file;
     private boolean sentinel;
@@ -138,6 +140,7 @@ public final class ServerConfig {
         copy.included.addAll(included);
         copy.given.addAll(given);
         copy.otherDefaults.addAll(otherDefaults);
+        copy.withheld.putAll(withheld);
         copy.file = file;
         copy.sentinel = sentinel;
         copy.savePointsRead = savePointsRead;
@@ -490,6 +493,26 @@ public final class ServerConfig {
         if (!isGiven(name)) {
             assign(name, value);
         }
+    }
+
+    /**
+     * Keeps these values of a directive out of the configuration file, because each start supplies them again. While the directive has such a
+     * value, CONFIG REWRITE deletes its line.
+     */
+    @ApiStatus.Internal
+    public void withhold(String name, Predicate<String> values) {
+        withheld.merge(directive(name), values, Predicate::or);
+    }
+
+    /** Returns whether the directive's value comes from outside the configuration file: it is included or {@linkplain #withhold withheld}. */
+    @ApiStatus.Internal
+    public boolean isExternal(String name) {
+        return isIncluded(name) || isWithheld(directive(name));
+    }
+
+    boolean isWithheld(Directive directive) {
+        Predicate<String> values = withheld.get(directive);
+        return values != null && values.test(show(directive));
     }
 
     boolean hasOtherDefault(Directive directive) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class NodeGroup implements AutoCloseable {
 
     /** On every node's command line, even after the group has retired it. */
-    public static final String FIRST_PASSWORD = "first";
+    public static final String FIRST_PASSWORD = "first-password";
 
     final int serverPort = Ports.reserve();
     final int sentinelPort = Ports.reserve();

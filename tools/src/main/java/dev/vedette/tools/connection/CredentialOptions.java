@@ -1,13 +1,13 @@
 package dev.vedette.tools.connection;
 
 import dev.vedette.client.Login;
+import dev.vedette.syntax.SecretFile;
+import dev.vedette.syntax.UnreadableTextException;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,6 @@ import picocli.CommandLine.Option;
 
 /** The credentials, TLS settings and timeout for connecting to a server. Names follow redis-cli. */
 public final class CredentialOptions {
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     @Option(
             names = "--user",
@@ -152,26 +150,7 @@ public final class CredentialOptions {
     public static Login login(@Nullable String user, @Nullable String argument, @Nullable Path file)
             throws ToolException {
         String secret = secret(argument, file);
-        return Login.ofText(user, secret).withDoubt(flaw(secret, file));
-    }
-
-    /** Such a password may be right, so it is used as it is, and mentioned only if it fails. */
-    private static @Nullable String flaw(@Nullable String secret, @Nullable Path file) {
-        if (file == null || secret == null) {
-            return null;
-        } else if (secret.isEmpty()) {
-            return "the password file " + file + " is empty";
-        } else if (isSpace(secret.charAt(secret.length() - 1))) {
-            return "the password file " + file + " has trailing spaces, which count as part of the password";
-        } else if (isSpace(secret.charAt(0))) {
-            return "the password file " + file + " has leading spaces, which count as part of the password";
-        }
-        return null;
-    }
-
-    /** Includes tabs, and the no-break space of text that was copied from a web page. */
-    private static boolean isSpace(char character) {
-        return Character.isWhitespace(character) || Character.isSpaceChar(character);
+        return Login.ofText(user, secret).withDoubt(file == null || secret == null ? null : SecretFile.flaw(secret, file));
     }
 
     /** Appends any flaw of the key's password file to the message about a failed TLS setup. */
@@ -190,21 +169,12 @@ public final class CredentialOptions {
         }
         require(argument == null, "specify a password or a password file, not both");
         try {
-            String first = Files.readString(file).lines().findFirst().orElse("");
-            require(first.indexOf('\0') < 0, notText(file));
-            require(
-                    !first.isEmpty() || Files.readString(file).isBlank(),
-                    "the password must be on the first line of " + file);
-            return first.startsWith(BYTE_ORDER_MARK) ? first.substring(1) : first;
-        } catch (CharacterCodingException invalid) {
-            throw ToolException.usage(notText(file));
+            return SecretFile.password(file);
+        } catch (UnreadableTextException invalid) {
+            throw ToolException.usage("the password file " + invalid.getMessage());
         } catch (IOException failure) {
             throw ToolException.failed("cannot read the password file " + file, failure);
         }
-    }
-
-    private static String notText(Path file) {
-        return "the password file " + file + " is not UTF-8 text; save it as UTF-8";
     }
 
     public @Nullable Path caFile() {

@@ -1,21 +1,19 @@
 package dev.vedette.bus.seal;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The shared secret of the Hazelcast cluster's members. The file has one line, or two during a rotation. The first
@@ -29,11 +27,6 @@ public final class MemberSecret {
     private static final int SECRETS_MAX = 2;
     private static final int DERIVED_BYTES = 32;
 
-    private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
-
-    /** A run of alternating NUL bytes. A single NUL or a byte-order mark proves nothing, because a secret may be binary. */
-    private static final Pattern UTF_16 = Pattern.compile("(?s)(\\xff\\xfe|\\xfe\\xff)?((.\\x00){3}|(\\x00.){3})");
-
     private final List<String> secrets;
 
     private MemberSecret(List<String> secrets) {
@@ -46,27 +39,16 @@ public final class MemberSecret {
      * @throws IOException if the file has no usable secret; the one-line message names the file but never the secret
      */
     public static MemberSecret read(Path file) throws IOException {
-        byte[] text;
         try {
-            if (Files.isDirectory(file)) {
-                throw unusable(file, "it is a directory", null);
-            }
-            text = Files.readAllBytes(file);
-        } catch (NoSuchFileException e) {
-            throw unusable(file, "there is no such file", e);
-        } catch (AccessDeniedException e) {
-            throw unusable(file, "permission denied", e);
-        }
-        String content = new String(text, StandardCharsets.ISO_8859_1);
-        if (UTF_16.matcher(content).lookingAt()) {
-            throw unusable(file, "it looks like UTF-16; save the file as UTF-8", null);
-        }
-        try {
-            return of(content.substring(content.startsWith(UTF_8_BOM) ? UTF_8_BOM.length() : 0)
+            return of(SecretFile.bytes(file)
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                     .toList());
+        } catch (NoSuchFileException e) {
+            throw unusable(file, "there is no such file", e);
+        } catch (IOException e) {
+            throw unusable(file, ConfigurationFile.reason(e), e);
         } catch (IllegalArgumentException e) {
             throw unusable(file, String.valueOf(e.getMessage()), e);
         }
@@ -88,7 +70,7 @@ public final class MemberSecret {
         return new MemberSecret(secrets);
     }
 
-    private static IOException unusable(Path file, String reason, @Nullable Throwable cause) {
+    private static IOException unusable(Path file, String reason, Throwable cause) {
         return new IOException(
                 "Cannot use the cluster secret in " + ByteText.decode(BytePath.text(file)) + ": " + reason, cause);
     }

@@ -64,7 +64,7 @@ public final class Users implements AccessControl {
             declared.add(new UserLine(line.words().subList(1, line.words().size()), line.included()));
         }
         try {
-            acl.load(declared, config.isIncluded("requirepass"));
+            acl.load(declared, config.isExternal("requirepass"));
         } catch (AclException invalid) {
             throw invalid.line() < 0
                     ? FatalConfigException.logged(invalid.text())
