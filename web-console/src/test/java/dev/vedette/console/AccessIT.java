@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.api.Role;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
 import dev.vedette.wire.bus.NodeAddresses;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests authorization over HTTP. There is a user for each role, named after it. */
@@ -135,6 +137,45 @@ class AccessIT {
                 .forEach(host -> assertTrue(new ConsoleOptions().withHost(host).needsLogin(), host));
         Stream.of("localhost", "127.0.0.2", "::1")
                 .forEach(host -> assertFalse(new ConsoleOptions().withHost(host).needsLogin(), host));
+    }
+
+    /** A proxy's request is treated like that of another account. */
+    private int runAsStranger(HttpRequest.Builder request) throws Exception {
+        return post(request.header("Via", "proxy"), JsonObject.of("node", NODE, "line", "GET k"));
+    }
+
+    @Test
+    void aConsoleLendsItsPasswordOnlyToItsOwnAccount() throws Exception {
+        start(new ConsoleOptions());
+        assertEquals(200, runAsStranger(to("/api/command")));
+
+        start(new ConsoleOptions().withNodeLogin("", PASSWORD));
+        assertEquals(200, status(to("/api/state").header("Via", "proxy")));
+        assertEquals(403, runAsStranger(to("/api/command")));
+        assertEquals(403, status(to("/api/audit").header("Via", "proxy")));
+        assertEquals(OS.LINUX.isCurrentOs() ? "administrator" : "viewer", role());
+        assertEquals(200, runAsStranger(as("default", "/api/command")));
+        assertEquals(401, logIn("", "wrong"));
+        assertEquals(200, logIn("", PASSWORD));
+        assertEquals(200, runAsStranger(to("/api/command")));
+    }
+
+    @Test
+    void onePasswordDoesNotUnlockServersThatHaveAnother() throws Exception {
+        Logins.Login none = new Logins.Login("", "");
+        Logins.Login known = new Logins.Login("", ByteText.encode(PASSWORD));
+        Logins.Login other = new Logins.Login("", "other");
+        Map<Logins, Integer> statuses = Map.of(
+                new Logins(known, other, Map.of()), 200,
+                new Logins(none, known, Map.of()), 200,
+                new Logins(none, none, Map.of(NODE, known)), 200,
+                new Logins(other, known, Map.of()), 401,
+                new Logins(known, none, Map.of(NODE, other)), 401);
+        for (Map.Entry<Logins, Integer> expected : statuses.entrySet()) {
+            start(new ConsoleOptions().withLogins(expected.getKey()));
+            assertEquals(403, runAsStranger(to("/api/command")));
+            assertEquals(expected.getValue(), runAsStranger(as("default", "/api/command")), expected.toString());
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.outbound.HttpClients;
 import dev.vedette.console.settings.ConsoleSettings;
-import dev.vedette.console.settings.HostedSettings;
 import dev.vedette.console.settings.OpenIdSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,14 +25,17 @@ public final class AccessSetup {
 
     private final Vertx vertx;
     private final ConsoleSettings options;
+    private final boolean hasCertificate;
     private final LongSupplier clock;
     private final System.Logger log;
     private final AuditFile audit;
     private String usersProblem = "";
 
-    public AccessSetup(Vertx vertx, ConsoleSettings options, LongSupplier clock, System.Logger log) {
+    /** @param hasCertificate whether the console presents a client certificate to the nodes */
+    public AccessSetup(Vertx vertx, ConsoleSettings options, boolean hasCertificate, LongSupplier clock, System.Logger log) {
         this.vertx = vertx;
         this.options = options;
+        this.hasCertificate = hasCertificate;
         this.clock = clock;
         this.log = log;
         this.audit = new AuditFile(vertx, options.besideHistory(AUDIT_FILE), options.needsLogin(), clock, log);
@@ -56,9 +58,7 @@ public final class AccessSetup {
         // --read-only protects the nodes. Administrators can still manage the console's users.
         Api own = new Api(router, audit, false);
         PasswordCheck passwords = new PasswordCheck(vertx, users, audit, clock);
-        NodePassword nodePassword = options instanceof HostedSettings hosted && !options.needsLogin()
-                ? new NodePassword(vertx, hosted, audit, clock)
-                : null;
+        NodePassword nodePassword = new NodePassword(vertx, options, hasCertificate, audit, clock);
         LoginRoutes logins = new LoginRoutes(options, users, passwords, nodePassword, new Sessions(clock), audit);
         logins.mount(router);
         own.get(

@@ -41,7 +41,7 @@ final class LoginRoutes {
     private final ConsoleSettings options;
     private final UsersFile users;
     private final PasswordCheck passwords;
-    private final @Nullable NodePassword nodePassword;
+    private final NodePassword nodePassword;
     private final Sessions sessions;
     private final AuditLog audit;
     private final Optional<Caller> anonymous;
@@ -50,7 +50,7 @@ final class LoginRoutes {
             ConsoleSettings options,
             UsersFile users,
             PasswordCheck passwords,
-            @Nullable NodePassword nodePassword,
+            NodePassword nodePassword,
             Sessions sessions,
             AuditLog audit) {
         this.nodePassword = nodePassword;
@@ -100,7 +100,7 @@ final class LoginRoutes {
     }
 
     private @Nullable NodePassword activeNodePassword() {
-        return nodePassword != null && nodePassword.isRequired() ? nodePassword : null;
+        return !options.needsLogin() && nodePassword.isRequired() ? nodePassword : null;
     }
 
     private static void admitLater(RoutingContext context, Supplier<Future<Supplier<Optional<Caller>>>> check) {

@@ -5,7 +5,9 @@ import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.api.UserId;
+import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.HostedSettings;
+import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
@@ -17,6 +19,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -25,31 +28,42 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Keeps a node's console on loopback from bypassing the password that it holds. Any local account can see the state. Keys and operations
- * need the node's password, except for the node's own account and root, which can read its files anyway.
+ * Keeps a console without logins from lending its credentials for the nodes to every local account. Any account can see the state. Keys and
+ * operations need the servers' password, except for the console's own account and root, which can read its credentials anyway.
  */
 final class NodePassword {
 
     static final Caller USER = new Caller("default", Role.ADMINISTRATOR);
 
     private final Vertx vertx;
-    private final HostedSettings settings;
+    private final ConsoleSettings settings;
+    private final boolean hasCertificate;
     private final AuditLog audit;
     private final Throttle throttle;
     private final Map<HttpConnection, Future<Boolean>> trusted = new WeakHashMap<>();
 
-    NodePassword(Vertx vertx, HostedSettings settings, AuditLog audit, LongSupplier clock) {
+    NodePassword(Vertx vertx, ConsoleSettings settings, boolean hasCertificate, AuditLog audit, LongSupplier clock) {
         this.vertx = vertx;
         this.settings = settings;
+        this.hasCertificate = hasCertificate;
         this.audit = audit;
         this.throttle = new Throttle(clock);
     }
 
-    /** Returns false while the console has no password that it could lend. */
+    /** Returns false while the console has no credentials that it could lend. */
     boolean isRequired() {
+        return hasCertificate || !heldPasswords().isEmpty();
+    }
+
+    /** Returns the distinct passwords for the servers, or for the sentinels if the servers have none. */
+    private List<String> heldPasswords() {
         NodeLogins logins = settings.logins();
-        return Stream.concat(Stream.of(logins.servers(), logins.sentinels()), logins.nodes().values().stream())
-                .anyMatch(login -> !login.password().isEmpty());
+        List<String> ofServers = passwords(Stream.concat(Stream.of(logins.servers()), logins.nodes().values().stream()));
+        return ofServers.isEmpty() ? passwords(Stream.of(logins.sentinels())) : ofServers;
+    }
+
+    private static List<String> passwords(Stream<NodeLogin> logins) {
+        return logins.map(NodeLogin::password).filter(password -> !password.isEmpty()).distinct().toList();
     }
 
     /** Returns the role of a request without a login. A proxy's account is not that of its clients. */
@@ -84,10 +98,10 @@ final class NodePassword {
         return Future.succeededFuture(() -> Optional.of(USER).filter(_ -> accepts(bytes)));
     }
 
-    /** The console's own password for the servers grants the same permissions there. */
+    /** The console's own password grants the same permissions at the servers. If it holds several, none of them does. */
     private boolean accepts(String password) {
-        byte[] own = ByteText.bytes(settings.logins().servers().password());
-        return settings.node().acceptsPassword(password)
-                || (own.length > 0 && MessageDigest.isEqual(own, ByteText.bytes(password)));
+        List<String> held = heldPasswords();
+        return (settings instanceof HostedSettings hosted && hosted.node().acceptsPassword(password))
+                || (held.size() == 1 && MessageDigest.isEqual(ByteText.bytes(held.getFirst()), ByteText.bytes(password)));
     }
 }

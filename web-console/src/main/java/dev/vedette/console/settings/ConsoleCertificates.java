@@ -37,6 +37,11 @@ public record ConsoleCertificates(
         return https == null ? server : server.setSsl(true).setKeyCertOptions(https.keyCertOptions());
     }
 
+    /** Returns whether the console presents a client certificate to the nodes. */
+    public boolean hasClientCertificate() {
+        return nodes != null && nodes.certificates().stream().anyMatch(info -> info.use().equals("client"));
+    }
+
     /** Describes every certificate that this process uses, including the event bus's. */
     public List<CertificateInfo> inUse() {
         return TlsInfo.certificates(https, nodes);

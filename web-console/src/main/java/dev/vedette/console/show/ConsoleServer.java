@@ -86,7 +86,7 @@ public final class ConsoleServer {
         state.advance(cluster.view(clock.getAsLong()));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
-        return new AccessSetup(vertx, options, clock, log).mount(router).compose(api -> {
+        return new AccessSetup(vertx, options, tls.hasClientCertificate(), clock, log).mount(router).compose(api -> {
             mountState(router, api);
             routes.accept(api);
             mountPage(router);
