@@ -44,11 +44,11 @@ class ChartRunningTest(ChartCase):
         def set_age(minutes: int) -> None:
             """Shortens the grace periods."""
             for pod in nodes:
-                checked(self.space.execute(pod, "touch", f"--date={minutes} minutes ago", "/data/password"))
+                checked(self.space.execute(pod, "touch", f"--date={minutes} minutes ago", "/data/password.history"))
 
         def sends_new_password(pod: str) -> bool:
             if "sentinel" in pod:
-                return self.space.execute(pod, "grep", f"sentinel-pass.*{self.password}", "/data/sentinel.conf").returncode == 0
+                return self.password in self.cli(pod, "sentinel", "config", "get", "sentinel-pass")
             return self.password in self.cli(pod, "config", "get", "masterauth")
         set_age(3)
         wait_until("the new password is sent", lambda: all(map(sends_new_password, nodes)))

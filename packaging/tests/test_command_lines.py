@@ -35,7 +35,7 @@ class CommandLinesTest(unittest.TestCase):
     def test_a_node_of_the_compose_file(self) -> None:
         self.assertIn("'bind 127.0.0.1' matches none", self.service("node-1", *NOT_A_PEER).stdout)
         self.assertEqual(SECRET + "\n", (self.data / "cluster.secret").read_text())
-        self.assertIn("\nrequirepass ", (self.data / "redis.conf").read_text())
+        self.assertNotIn("requirepass", (self.data / "redis.conf").read_text())
         self.assertEqual([0o600] * 2, [(self.data / name).stat().st_mode & 0o777 for name in ("cluster.secret", "redis.conf")])
 
     def test_the_forwarder_of_the_compose_file(self) -> None:

@@ -1,5 +1,6 @@
 """vedette-member with the servers of this checkout, which must have been built. Needs neither root nor the image."""
 import os
+import re
 import socket
 import subprocess
 import tempfile
@@ -77,7 +78,7 @@ class MemberTest(unittest.TestCase):
         self.assertEqual(["first", "second"], self.accepted())
         self.assertEqual("OK", self.ask("second", "ACL", "SAVE"))
 
-        os.utime(self.data / "password", (0, 0))  # Ends the grace periods.
+        os.utime(self.data / "password.history", (0, 0))  # Ends the grace periods.
         self.spawn(MEMBER, "watch")
         wait_until("the old password is revoked", lambda: self.accepted() == ["second"])
         self.assertEqual("OK", self.ask("second", "ACL", "LOAD"))
@@ -90,6 +91,37 @@ class MemberTest(unittest.TestCase):
         (self.data / "password.sha256").unlink()
         self.assertIn("Cannot read", self.ask("second", "ACL", "LOAD"))
         self.assertEqual(["second"], self.accepted())
+
+    def assert_no_copy(self) -> None:
+        password = re.compile(rb"\b(first|second)\b|\\x66\\x69\\x72|\\x73\\x65\\x63")
+        self.assertEqual(["secret"], [file.name for file in self.data.glob("*")
+                                      if file.is_file() and file != self.log and password.search(file.read_bytes())])
+
+    def rotate(self, query: list[str], rewrite: list[str]) -> None:
+        """Changes the password of the running member, whose `query` returns the one that it sends."""
+        self.assertIn("first", self.ask("first", *query))
+        (self.data / "password.sha256").unlink()
+        self.spawn(MEMBER, "watch")
+        wait_until("the sidecar knows the old password", (self.data / "password.sha256").exists)
+        self.write("secret", "\ufeffsecond\r\n")
+        wait_until("both passwords work", lambda: self.accepted() == ["first", "second"])
+        self.assertIn("first", self.ask("second", *query))
+        self.assertEqual("OK", self.ask("second", *rewrite))
+        self.assert_no_copy()
+        os.utime(self.data / "password.history", (0, 0))
+        wait_until("the new password is sent", lambda: self.accepted() == ["second"] and "second" in self.ask("second", *query))
+        self.assertEqual("OK", self.ask("second", *rewrite))
+        self.assert_no_copy()
+
+    def test_a_server_stores_no_password(self) -> None:
+        self.write("password", "first\n")  # As an earlier release has left it.
+        self.start("", MEMBER, "standalone")
+        self.rotate(["CONFIG", "GET", "masterauth"], ["CONFIG", "REWRITE"])
+
+    def test_a_password_file_in_utf_16_is_refused(self) -> None:
+        (self.data / "secret").write_text("first", encoding="utf-16")
+        self.assertEqual(1, self.spawn(MEMBER, "standalone").wait(60))
+        self.assertIn("save it as UTF-8", self.log.read_text())
 
     def test_an_included_user_line_sets_permissions_but_not_the_password(self) -> None:
         self.write("users.inc", "USER default on nopass ~* &* +@all -keys")
@@ -105,6 +137,7 @@ class MemberTest(unittest.TestCase):
         self.assertEqual(["first"], self.accepted())
         self.assertEqual("OK", self.ask("first", "SENTINEL", "FLUSHCONFIG"))
         self.assertNotIn("availability-zone", state.read_text(), "an older image must be able to read this file")
+        self.rotate(["SENTINEL", "CONFIG", "GET", "sentinel-pass"], ["SENTINEL", "FLUSHCONFIG"])
 
     def test_a_plain_server_warns_that_requirepass_is_ignored(self) -> None:
         self.start(f"port {self.port}\ndir {self.data}\nrequirepass first\naclfile {self.write('users.acl', '')}",

@@ -11,7 +11,9 @@ back_up() {
   if [ ${#sentinels[@]} != 0 ]; then
     target+=.rdb
     printf -v addresses '%s:26379,' "${sentinels[@]}"
-    if [ -n "$password" ]; then
+    if [ -n "${PASSWORD_FILE:-}" ]; then
+      options+=(--sentinel-password-file "$PASSWORD_FILE")
+    elif [ -n "$password" ]; then
       sentinel_secret=$(mktemp) || exit
       trap 'rm -f "$sentinel_secret"' EXIT
       printf %s "$password" > "$sentinel_secret"

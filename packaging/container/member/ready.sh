@@ -9,6 +9,8 @@ not_ready() {
 check_ready() {
   local reply info
   reply=$(own PING)
+  # An unusable PASSWORD_FILE must not take every running pod out of its Service.
+  [[ $reply != NOAUTH* || -z ${PASSWORD_FILE:-} || -n $password ]] || return 0
   [ "$reply" = PONG ] || not_ready "${reply:-no reply}"
   info=$(own INFO) || not_ready "${info:-no reply}"
   case $info in

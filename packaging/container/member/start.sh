@@ -13,18 +13,16 @@ common_directives() {
     printf '%s\n' "port 0" "tls-port $port" "tls-replication yes" "tls-cluster yes" "tls-cert-file $TLS_DIR/tls.crt" \
       "tls-key-file $TLS_DIR/tls.key" "tls-ca-cert-file $TLS_DIR/ca.crt" "tls-auto-reload-interval 60"
   fi
-  [ -z "$password" ] || echo "requirepass $(quote "$password")"
 }
 
 lines=()
 program=(vedette-server)
 
 start_server() {
-  [ -z "$password" ] || lines+=("masterauth $(quote "$password")")
   enforce_passwords
   write_zone_directive
   write "$data/redis.conf" "$(common_directives)" "${lines[@]}"
-  exec "${program[@]}" "$data/redis.conf" "$@"
+  exec "${program[@]}" "$data/redis.conf" "$@" - <<< "$(password_directives requirepass masterauth)"
 }
 
 start_node() {
@@ -79,7 +77,6 @@ start_replicated() {
   until current=$(master "$quorum") && may_start_with "$current"; do
     sleep 2
     record_password
-    load_passwords
   done
   note "the master is $current"
   lines+=("replica-announce-ip $NAME" "replica-announce-port $port" "replica-refuse-empty-master yes")
@@ -121,7 +118,6 @@ start_sentinel() {
     until current=$(master 1 || first_master); do
       sleep 2
       record_password
-      load_passwords
     done
     note "a new sentinel; the master of $family is $current"
     until getent hosts "${current% *}" > /dev/null; do sleep 1; done
@@ -129,9 +125,9 @@ start_sentinel() {
   fi
   lines+=("sentinel resolve-hostnames yes" "sentinel announce-hostnames yes" "sentinel announce-ip $NAME"
     "sentinel announce-port $port" "sentinel down-after-milliseconds $family ${DOWN_AFTER_MILLISECONDS:-5000}")
-  [ -z "$password" ] || lines+=("sentinel auth-pass $family $(quote "$password")" "sentinel sentinel-pass $(quote "$password")")
   enforce_passwords
   write_zone_directive
   write "$file" "$(common_directives)" "$state" "${lines[@]}"
-  exec vedette-sentinel "$file" "$@"
+  exec vedette-server "$file" "$@" --sentinel - \
+    <<< "$(password_directives requirepass "sentinel auth-pass $family" "sentinel sentinel-pass")"
 }

@@ -6,6 +6,7 @@ import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.HostNode;
+import dev.vedette.file.FileErrors;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.membership.HazelcastFile;
 import dev.vedette.membership.HazelcastMember;
@@ -19,6 +20,7 @@ import dev.vedette.process.Signals;
 import dev.vedette.process.log.ProcessLog;
 import dev.vedette.process.log.ServerLog;
 import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.SecretFile;
 import dev.vedette.wire.tls.TrustedCas;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -133,6 +135,10 @@ public final class ConsoleMain implements Callable<Integer> {
                         "Password for all nodes; prompts if no value is given. Default: the environment variable REDISCLI_AUTH, which ps does not show.")
         @Nullable
         String password;
+
+        @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is that password.")
+        @Nullable
+        Path passwordFile;
 
         @Option(
                 names = "--logins",
@@ -353,7 +359,6 @@ public final class ConsoleMain implements Callable<Integer> {
     }
 
     private ConsoleOptions options() {
-        String given = nodes.password == null ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : nodes.password;
         try {
             ConsoleOptions options = new ConsoleOptions()
                     .withHost(web.host)
@@ -372,13 +377,26 @@ public final class ConsoleMain implements Callable<Integer> {
                     .withAccess(access.options(sso.options()))
                     .withWebhooks(outbound.webhooks)
                     .withOutboundCaFiles(outbound.caFiles)
-                    .withNodeLogin(nodes.user, given);
+                    .withNodeLogin(nodes.user, nodePassword());
             for (Path file : outbound.caFiles) {
                 TrustedCas.read(file);
             }
             return nodes.logins == null ? options : options.withLogins(Logins.read(nodes.logins));
         } catch (IllegalArgumentException | IOException e) {
             throw usageError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private String nodePassword() {
+        if (nodes.password != null) {
+            return nodes.password;
+        } else if (nodes.passwordFile == null) {
+            return System.getenv().getOrDefault("REDISCLI_AUTH", "");
+        }
+        try {
+            return SecretFile.password(nodes.passwordFile);
+        } catch (IOException e) {
+            throw usageError("cannot use --password-file: " + FileErrors.describe(e));
         }
     }
 

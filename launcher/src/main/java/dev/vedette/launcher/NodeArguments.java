@@ -79,7 +79,7 @@ final class NodeArguments {
 
     /** Returns whether the console has its own credentials for the servers. */
     boolean hasConsoleLogin() {
-        return Stream.of("--password", "--logins", "--user").anyMatch(consoleParser.getParseResult()::hasMatchedOption);
+        return Stream.of("--password", "--password-file", "--logins", "--user").anyMatch(consoleParser.getParseResult()::hasMatchedOption);
     }
 
     /** Gives the console's flags the defaults that follow from the node's. */

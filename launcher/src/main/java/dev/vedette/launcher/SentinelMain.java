@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,9 @@ final class SentinelMain {
             switch (SentinelConfigReader.read(
                     new ConfigFile(file).read(), commandLine.directives(log), BytePath.workingDirectory())) {
                 case SentinelConfigReader.Outcome.Read read -> {
-                    return read.config();
+                    return ServerMain.storesPasswords()
+                            ? read.config()
+                            : read.config().withholding(List.of("requirepass", "sentinel auth-pass", "sentinel sentinel-pass"));
                 }
                 case SentinelConfigReader.Outcome.Refused refused ->
                     standardError(refused.error().message());

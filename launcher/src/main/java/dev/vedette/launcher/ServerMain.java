@@ -91,6 +91,10 @@ public final class ServerMain {
         }
         BundledExtensions.install();
         ServerConfig config = parse(commandLine);
+        if (!storesPasswords()) {
+            config.withhold("requirepass", _ -> true);
+            config.withhold("masterauth", _ -> true);
+        }
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));
         }
@@ -98,6 +102,11 @@ public final class ServerMain {
         MemoryWatch.begin(log, ProcessEnd::exit);
         Banner.starting(log, hasArguments);
         return config;
+    }
+
+    /** Returns false if the supervisor supplies the passwords at each start, as the container image's scripts do. */
+    static boolean storesPasswords() {
+        return !"no".equals(System.getenv("VEDETTE_STORE_PASSWORDS"));
     }
 
     static void configure(ServerLog log, ServerConfig config) {
