@@ -3,7 +3,7 @@
 
 # Prints the directives that servers and sentinels share.
 common_directives() {
-  echo "protected-mode no"
+  [ "$role" = node ] || echo "protected-mode no"
   echo "include $data/zone.conf"
   [ -z "${CONFIG:-}" ] || echo "include $CONFIG"
   echo "dir $data"

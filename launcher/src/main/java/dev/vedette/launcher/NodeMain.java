@@ -83,7 +83,7 @@ public final class NodeMain {
         }
         String password = arguments.flags.password(log);
         CommandLine commandLine = CommandLine.ofBytes(arguments.ofServer);
-        ServerConfig config = server.prepare(commandLine, true);
+        ServerConfig config = server.prepare(commandLine, true, false);
         if (password != null) {
             config.assign("requirepass", password);
             config.withhold("requirepass", password::equals);
@@ -95,6 +95,7 @@ public final class NodeMain {
                 config,
                 options,
                 cluster.deriveFromSecret("member login"),
+                cluster.isProtected(),
                 onHosts,
                 log,
                 logOf('X', config),

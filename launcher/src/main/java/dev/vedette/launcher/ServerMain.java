@@ -79,18 +79,24 @@ public final class ServerMain {
             return;
         }
         ProcessLog.install(log);
-        start(prepare(commandLine, arguments.length > 0), clusterFile(commandLine, log));
+        // The container image changes this default, as Redis's does.
+        boolean unprotected = "no".equals(System.getenv("VEDETTE_PROTECTED_MODE"));
+        start(prepare(commandLine, arguments.length > 0, unprotected), clusterFile(commandLine, log));
     }
 
-    /** Reads the configuration, and sets the process up for it. Exits if it is invalid. */
-    ServerConfig prepare(CommandLine commandLine, boolean hasArguments) {
+    /**
+     * Reads the configuration, and sets the process up for it. Exits if it is invalid.
+     *
+     * @param unprotected whether protected mode is off by default
+     */
+    ServerConfig prepare(CommandLine commandLine, boolean hasArguments, boolean unprotected) {
         if (OperatingSystem.LINUX.isCurrent()) {
             // Names the JDK's default, to skip a service lookup that opens every jar.
             System.getProperties()
                     .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
         }
         BundledExtensions.install();
-        ServerConfig config = parse(commandLine);
+        ServerConfig config = parse(commandLine, unprotected);
         if (!storesPasswords()) {
             config.withhold("requirepass", _ -> true);
             config.withhold("masterauth", _ -> true);
@@ -117,12 +123,11 @@ public final class ServerMain {
         }
     }
 
-    private ServerConfig parse(CommandLine commandLine) {
+    private ServerConfig parse(CommandLine commandLine, boolean unprotected) {
         try {
             String more = commandLine.directives(log);
             Path file = commandLine.file() == null ? null : BytePath.of(commandLine.file());
-            // The container image changes this default, as Redis's does.
-            return "no".equals(System.getenv("VEDETTE_PROTECTED_MODE"))
+            return unprotected
                     ? ServerConfig.parseUnprotected(file, more, BytePath.workingDirectory())
                     : ServerConfig.parse(file, more, BytePath.workingDirectory(), false);
         } catch (FatalConfigException e) {

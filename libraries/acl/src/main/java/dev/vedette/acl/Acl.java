@@ -35,6 +35,8 @@ public final class Acl {
     /** The approximate heap size of all users. */
     private long userBytes;
 
+    private boolean enforcesRequirepass;
+
     /** Creates the default user, with all permissions and no password. */
     public Acl(CommandTable<?> commands, AclHost host, System.Logger logger) {
         this.commands = commands;
@@ -73,9 +75,14 @@ public final class Acl {
             throw new AclException("Aborting Redis startup because of ACL errors: " + errors);
         }
         if (!hasFile()) {
-            warnIfRequirepassIsIgnored();
+            checkRequirepass();
         }
         userBytes = users.values().stream().mapToLong(User::heapBytes).sum();
+    }
+
+    /** Makes requirepass apply if a {@code user} directive or the ACL file leaves the default user without a password. Call it before {@link #load}. */
+    public void enforceRequirepass() {
+        enforcesRequirepass = true;
     }
 
     /** Returns the approximate heap size of the users and the ACL LOG, in constant time. */
@@ -84,8 +91,13 @@ public final class Acl {
     }
 
     /** As in Redis, an ACL file or a {@code user default} directive replaces the user that requirepass protects. */
-    private void warnIfRequirepassIsIgnored() {
-        if (!defaultUser.requiresLogin() && !host.setting("requirepass").isEmpty()) {
+    private void checkRequirepass() {
+        if (defaultUser.requiresLogin() || host.setting("requirepass").isEmpty()) {
+            return;
+        }
+        if (enforcesRequirepass && !managedRules.containsKey(DEFAULT)) {
+            applyRequirepass();
+        } else {
             logger.log(
                     System.Logger.Level.WARNING,
                     "WARNING: requirepass is ignored, and clients need no password. Give the default user a password in "
@@ -366,6 +378,6 @@ public final class Acl {
                 .filter(user -> !managedRules.containsKey(user.name()))
                 .forEach(user -> update(caller, user));
         manage(new ManagedUsers(List.of(), managedRules));
-        warnIfRequirepassIsIgnored();
+        checkRequirepass();
     }
 }

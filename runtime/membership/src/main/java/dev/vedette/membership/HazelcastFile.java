@@ -187,6 +187,11 @@ public final class HazelcastFile {
         return new HazelcastFile(path, config, switchedOff, protection);
     }
 
+    /** Returns whether a secret or TLS protects the event bus. */
+    public boolean isProtected() {
+        return keys.protectBus();
+    }
+
     /** Returns a value for this purpose from each cluster secret, the current one first. The list is empty without a secret. */
     public List<String> deriveFromSecret(String purpose) {
         return keys.derive(purpose);

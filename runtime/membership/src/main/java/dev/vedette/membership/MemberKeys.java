@@ -123,6 +123,10 @@ public final class MemberKeys {
         return secret == null ? null : new Seal(secret, name);
     }
 
+    boolean protectBus() {
+        return secret != null || tls != null;
+    }
+
     boolean haveSecret() {
         return secret != null;
     }

@@ -61,6 +61,7 @@ public final class GroupNode {
      * Validates the configuration, and opens the master port. The exceptions' messages are for the operator.
      *
      * @param memberPasswords the nodes' own passwords, one for each cluster secret
+     * @param protectedBus whether a secret or TLS protects the event bus. A member of an existing group starts without that
      * @param onHosts receives the group's hosts, now and after each change
      * @param exit ends the process with a status
      */
@@ -68,6 +69,7 @@ public final class GroupNode {
             ServerConfig config,
             NodeOptions options,
             List<String> memberPasswords,
+            boolean protectedBus,
             Consumer<List<String>> onHosts,
             ServerLog log,
             ServerLog sentinelLog,
@@ -84,6 +86,9 @@ public final class GroupNode {
         access = new NodeAccess(config, memberPasswords);
         files = new NodeFiles(config, options, access);
         files.open();
+        if (!protectedBus && !files.hasJoined()) {
+            ServerDefaults.requireProtectedBus(config, options.peers());
+        }
         RemovedFiles removed = new RemovedFiles(files, options.instanceId());
         Path former = removed.setAside();
         removed.deletePasswords();

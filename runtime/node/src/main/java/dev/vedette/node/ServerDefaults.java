@@ -22,6 +22,7 @@ final class ServerDefaults {
      */
     static void apply(ServerConfig config, Peers peers, List<String> memberPasswords) throws IOException {
         DEFAULTS.forEach(config::changeDefault);
+        config.enforceRequirepass();
         // No failover is possible until a replica has synced, and an emptied master does not start.
         config.changeDefault("repl-diskless-sync-delay", "0");
         if (config.getInt("port") == 0 && config.getInt("tls-port") != 0) {
@@ -56,6 +57,14 @@ final class ServerDefaults {
             if (config.isExternal("requirepass")) {
                 config.withhold("masterauth", password::equals);
             }
+        }
+    }
+
+    /** Throws if a password protects the server, but other hosts could bypass it over the event bus. */
+    static void requireProtectedBus(ServerConfig config, Peers peers) throws IOException {
+        if (!config.getString("masterauth").isEmpty() && !peers.ownAddress().isLoopbackAddress()) {
+            throw new IOException("Without a cluster secret, anyone who can reach this node's event bus could read its messages and vote."
+                    + " Create one with 'openssl rand -base64 32', and give it to all nodes with --cluster-secret-file.");
         }
     }
 

@@ -40,6 +40,7 @@ final class SettingsKeeper {
 
     private volatile @Nullable SentinelControl sentinel;
     private volatile @Nullable StoreVerticle server;
+    private volatile @Nullable ServerConfig serverConfig;
     private volatile Future<?> writing = Future.succeededFuture();
     private volatile String lastProblem = "";
     private Future<Void> lastStep = Future.succeededFuture();
@@ -105,6 +106,7 @@ final class SettingsKeeper {
     }
 
     private void configure(ServerConfig config, GroupSettings current) {
+        serverConfig = config;
         for (GroupSettings entry : current.split()) {
             try {
                 List<String> pairs = directives(entry);
@@ -132,10 +134,16 @@ final class SettingsKeeper {
         return server;
     }
 
-    /** Returns the arguments of CONFIG SET for one entry. */
+    /** Returns the arguments of CONFIG SET for one entry, and keeps them out of the host's file, where they would outlast {@code unset}. */
     private List<String> directives(GroupSettings entry) {
         List<String> pairs = new ArrayList<>();
-        entry.directives().forEach((name, value) -> pairs.addAll(List.of(GroupDirectives.check(name), value)));
+        entry.directives().forEach((name, value) -> {
+            pairs.addAll(List.of(GroupDirectives.check(name), value));
+            // Without the line of appendonly, a restart after unset could load an outdated AOF or dump.
+            if (!name.equals("appendonly")) {
+                Objects.requireNonNull(serverConfig).leaveToGroup(name, value);
+            }
+        });
         if (entry.sentinelsUser() != null) {
             if (access.memberPasswords().isEmpty()) {
                 throw new Refusal("this node needs the group's --cluster-secret-file");

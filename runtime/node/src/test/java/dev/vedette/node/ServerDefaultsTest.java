@@ -78,6 +78,25 @@ class ServerDefaultsTest {
         assertFalse(ConfigRewriter.hasStoredWithheld(restart()));
     }
 
+    @Test
+    void aRewriteKeepsTheHostsOwnValueOfAGroupsDirective() throws Exception {
+        ServerConfig config = start("requirepass a", "maxmemory 1mb");
+        config.leaveToGroup("maxmemory", "2mb");
+        config.set(List.of("maxmemory", "2097152"), true, false);
+        assertTrue(rewrite(config).contains("maxmemory 1mb"));
+        config.set(List.of("maxmemory", "3mb"), true, false);
+        assertTrue(rewrite(config).contains("maxmemory 3mb"));
+    }
+
+    @Test
+    void aPasswordNeedsAProtectedBusExceptOnLoopback() throws Exception {
+        Peers remote = Peers.of(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), List.of("10.0.0.2"));
+        Peers local = Peers.of(List.of("127.0.0.1", "127.0.0.2", "127.0.0.3"), List.of("127.0.0.2"));
+        assertThrows(IOException.class, () -> ServerDefaults.requireProtectedBus(start("requirepass a"), remote));
+        ServerDefaults.requireProtectedBus(start("requirepass a"), local);
+        ServerDefaults.requireProtectedBus(start("protected-mode no"), remote);
+    }
+
     /** Otherwise the restart would load the outdated AOF. */
     @Test
     void aRewriteKeepsValuesThatAreOnlyTheServersDefaults() throws Exception {

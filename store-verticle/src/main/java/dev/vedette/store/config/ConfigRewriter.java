@@ -74,6 +74,8 @@ public final class ConfigRewriter {
         for (Directive directive : Directives.ALL) {
             if (config.isWithheld(directive)) {
                 rewriter.editor.remove(directive.name());
+            } else if (config.isOfGroup(directive)) {
+                continue;
             } else if (restarted != null && restarted.isIncluded(directive)) {
                 rewriter.rewriteIncluded(directive, config, restarted);
             } else {

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -56,11 +57,13 @@ public final class ServerConfig {
     private final Set<Directive> given = new HashSet<>();
     private final Set<Directive> otherDefaults = new HashSet<>();
     private final Map<Directive, Predicate<String>> withheld = new HashMap<>();
+    private final Set<Map.Entry<Directive, String>> ofGroup = ConcurrentHashMap.newKeySet();
     private final Path workingDirectory;
     private @Nullable Path file;
     private boolean sentinel;
     private boolean savePointsRead;
     private boolean forTool;
+    private boolean enforcesRequirepass;
 
     private ServerConfig(Path workingDirectory) {
         this.workingDirectory = workingDirectory;
@@ -141,6 +144,7 @@ public final class ServerConfig {
         copy.given.addAll(given);
         copy.otherDefaults.addAll(otherDefaults);
         copy.withheld.putAll(withheld);
+        copy.ofGroup.addAll(ofGroup);
         copy.file = file;
         copy.sentinel = sentinel;
         copy.savePointsRead = savePointsRead;
@@ -513,6 +517,34 @@ public final class ServerConfig {
     boolean isWithheld(Directive directive) {
         Predicate<String> values = withheld.get(directive);
         return values != null && values.test(show(directive));
+    }
+
+    /**
+     * Records a value, in CONFIG SET format, that a node's group stores. While the directive has it, CONFIG REWRITE leaves the file's own lines as
+     * they are. Thread-safe.
+     */
+    @ApiStatus.Internal
+    public void leaveToGroup(String name, String value) {
+        ofGroup.add(Map.entry(directive(name), value));
+    }
+
+    boolean isOfGroup(Directive directive) {
+        Object current = valueOf(directive);
+        return ofGroup.stream()
+                .filter(entry -> entry.getKey().equals(directive))
+                .map(entry -> directive.syntax().read(wordsOfSet(directive, entry.getValue()), current))
+                .anyMatch(new ParsedValue.Accepted(current)::equals);
+    }
+
+    /** Makes {@code requirepass} apply even if the ACL users would leave the default user without a password. */
+    @ApiStatus.Internal
+    public void enforceRequirepass() {
+        enforcesRequirepass = true;
+    }
+
+    @ApiStatus.Internal
+    public boolean enforcesRequirepass() {
+        return enforcesRequirepass;
     }
 
     boolean hasOtherDefault(Directive directive) {

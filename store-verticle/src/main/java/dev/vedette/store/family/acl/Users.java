@@ -63,6 +63,9 @@ public final class Users implements AccessControl {
         for (ConfigLine line : lines) {
             declared.add(new UserLine(line.words().subList(1, line.words().size()), line.included()));
         }
+        if (config.enforcesRequirepass()) {
+            acl.enforceRequirepass();
+        }
         try {
             acl.load(declared, config.isExternal("requirepass"));
         } catch (AclException invalid) {

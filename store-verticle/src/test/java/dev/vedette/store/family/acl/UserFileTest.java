@@ -71,6 +71,19 @@ class UserFileTest {
     }
 
     @Test
+    void theFileCannotRemoveAnEnforcedPassword() throws IOException {
+        MemoryServer server = start("user default on nopass +@all -keys");
+        MemoryClient admin = server.client();
+        server.store.users.acl().enforceRequirepass();
+        assertEquals("OK", text(admin, "CONFIG", "SET", "requirepass", "p"));
+        assertEquals("OK", text(admin, "ACL", "LOAD"));
+        MemoryClient client = server.client();
+        assertTrue(text(client, "PING").startsWith("NOAUTH"));
+        assertEquals("OK", text(client, "AUTH", "p"));
+        assertTrue(text(client, "KEYS", "*").startsWith("NOPERM"));
+    }
+
+    @Test
     void startFailsWithoutAFile() {
         IllegalArgumentException failure = assertThrows(
                 IllegalArgumentException.class, () -> new MemoryServer("dir " + folder, "aclfile none.acl"));
