@@ -5,6 +5,7 @@ import dev.vedette.client.Login;
 import dev.vedette.forward.Forwarder;
 import dev.vedette.forward.ForwarderOptions;
 import dev.vedette.machine.ProcessLimits;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.process.MemoryWatch;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.log.ProcessLog;
@@ -43,12 +44,11 @@ import picocli.CommandLine.Option;
             "",
             "Run it beside the application. It follows Vedette's or Redis's sentinels, and forwards each connection's bytes to their master.",
             "",
-            "The password and the TLS flags apply to its own queries, and password files are reread. Clients log in to the master themselves.",
+            "The password and the TLS flags apply to its own queries, and their files are reread. Clients log in to the master themselves.",
             ""
         })
 final class ForwardCommand implements Callable<Integer> {
 
-    private static final int RELOAD_SECONDS = 60;
     private static final int PASSWORD_RELOAD_SECONDS = 1;
 
     /** A client needs two. The rest is left to the JVM. */
@@ -90,6 +90,12 @@ final class ForwardCommand implements Callable<Integer> {
     private int maxClients = ForwarderOptions.DEFAULT_MAX_CLIENTS;
 
     @Option(
+            names = "--tcp-keepalive",
+            paramLabel = "SECONDS",
+            description = "Probe a silent connection after this time; 0 never does. Default: ${DEFAULT-VALUE}")
+    private int keepAliveSeconds = KeepAlive.DEFAULT_SECONDS;
+
+    @Option(
             names = "--metrics-port",
             paramLabel = "PORT",
             description = "Serve /metrics and /health/ready on this port.")
@@ -123,10 +129,6 @@ final class ForwardCommand implements Callable<Integer> {
         }
         MemoryWatch.begin(log, ProcessEnd::exit);
         Vertx vertx = ProcessVertx.start(1, log);
-        Encryption encryption = options.encryption();
-        if (encryption != null) {
-            CertificateWatch.start(vertx, encryption, RELOAD_SECONDS, log);
-        }
         Forwarder forwarder = new Forwarder(vertx, options, log);
         ShutdownSignals.handle(log, _ -> forwarder.close());
         MonitoringPort.open(
@@ -177,18 +179,24 @@ final class ForwardCommand implements Callable<Integer> {
                 waitMillis > 0 && maxClients > 0, "--master-wait-milliseconds and --maxclients must be positive");
         CredentialOptions.require(port >= 0 && port <= 65_535, "--port must be a port number");
         CredentialOptions.require(metricsPort >= 0 && metricsPort <= 65_535, "--metrics-port must be a port number");
+        CredentialOptions.require(keepAliveSeconds >= 0, "--tcp-keepalive must not be negative");
         List<Endpoint> addresses = new ArrayList<>();
         for (String sentinel : sentinels) {
             addresses.add(ConnectionOptions.parse(sentinel, SentinelConfig.DEFAULT_PORT));
         }
         readPasswords();
+        Encryption encryption = logins.access.encryption();
+        if (encryption != null) {
+            CertificateWatch.logWarnings(encryption.reloadOnConnect(log), log);
+        }
         int limit = (int) Math.min(maxClients, ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
         return new ForwarderOptions(
                 ByteText.encode(masterName),
                 addresses,
                 () -> ofSentinels,
                 () -> ofServers,
-                logins.access.encryption(),
+                () -> encryption,
+                () -> keepAliveSeconds,
                 limit,
                 ForwarderOptions.DEFAULT_BUFFER_BYTES,
                 waitMillis);

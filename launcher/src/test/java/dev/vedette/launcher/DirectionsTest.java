@@ -13,15 +13,19 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.vedette.net.HostNames;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.resp.HashSlot;
 import io.vertx.core.Deployable;
+import java.net.InetAddress;
 import java.util.List;
 
 /** Enforces the direction of dependencies between modules, and inside each. */
@@ -253,6 +257,16 @@ class DirectionsTest {
             .dependOnClassesThat()
             .resideInAPackage(CONSOLE)
             .because("servers and sentinels run without the console");
+
+    /** The blocking socket depends on no library. In the programs, {@link SharedResolver} serves it. */
+    @ArchTest
+    static final ArchRule thereIsOneResolver = noClasses()
+            .that()
+            .doNotBelongToAnyOf(HostNames.class, RawConnection.class)
+            .should()
+            .accessTargetWhere(JavaAccess.Predicates.target(
+                    owner(assignableTo(InetAddress.class)).and(nameMatching("get(All)?ByName"))))
+            .because("only HostNames keeps working while the name server fails");
 
     @ArchTest
     static final ArchRule nothingIsNamedForEverything =

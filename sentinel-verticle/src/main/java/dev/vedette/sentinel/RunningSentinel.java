@@ -155,7 +155,6 @@ final class RunningSentinel {
         effects.stop();
         scripts.close();
         links.close();
-        hosts.close();
         file.close();
         return Future.join(server.close(), participant.close(), quorum.close()).mapEmpty();
     }

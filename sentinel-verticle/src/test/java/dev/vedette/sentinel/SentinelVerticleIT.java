@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.KeepAliveTimer;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.QuickRound;
 import io.vertx.core.Future;
@@ -18,8 +19,11 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisAPI;
 import io.vertx.redis.client.Response;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +76,15 @@ class SentinelVerticleIT {
         assertTrue(Files.readString(file).contains("sentinel myid "));
         assertTrue(deployed.compose(_ -> held).await(2, TimeUnit.MINUTES), "the disk was held until its release");
         disk.close().await(); // Otherwise Vert.x closes the executor at any time once it is unreferenced.
+    }
+
+    @Test
+    void aClientsSocketHasTheConfiguredKeepAlive(Vertx vertx) throws Exception {
+        Files.writeString(file, "tcp-keepalive 60\n", StandardOpenOption.APPEND);
+        DeployedSentinel.deploy(vertx, file, () -> {}).await(2, TimeUnit.MINUTES);
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            KeepAliveTimer.awaitAtPeerOf(socket, 60);
+        }
     }
 
     @ParameterizedTest

@@ -33,9 +33,9 @@ public record ConsoleTls(@Nullable Identity page, @Nullable Nodes nodes) {
     }
 
     /**
-     * TLS to nodes. As in redis-cli, a node's certificate must be signed by a trusted CA, and its host name is not checked.
+     * TLS to nodes. As in redis-cli, a certificate from the given CA is accepted under any host name.
      *
-     * @param authority a PEM file of CA certificates; null for the JVM's trust store
+     * @param authority a PEM file of CA certificates; null for the system's CAs, with a check of the host name
      * @param identity the client certificate, or null
      */
     public record Nodes(@Nullable Path authority, @Nullable Identity identity) {}

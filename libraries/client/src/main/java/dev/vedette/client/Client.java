@@ -1,7 +1,11 @@
 package dev.vedette.client;
 
+import dev.vedette.net.HostNames;
+import dev.vedette.net.KeepAlive;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
+import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -9,6 +13,7 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Opens connections to servers and sentinels. It sends no command of its own except AUTH, so a server that is loading,
@@ -20,14 +25,19 @@ public final class Client {
     private final Vertx vertx;
     private final ClientOptions options;
     private final NetClient sockets;
+    private final HostNames names;
 
     public Client(Vertx vertx, ClientOptions options) {
+        this(vertx, options, HostNames.SHARED);
+    }
+
+    Client(Vertx vertx, ClientOptions options, HostNames names) {
+        this.names = names;
         this.vertx = vertx;
         this.options = options;
         this.sockets = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(options.connectMillis())
-                .setLocalAddress(options.sourceAddress())
-                .setTcpKeepAlive(options.keepAlive()));
+                .setLocalAddress(options.sourceAddress()));
     }
 
     /** Connects without logging in. The future fails with the exception of the resolver, the socket or TLS. */
@@ -37,14 +47,21 @@ public final class Client {
 
     /**
      * Connects and logs in. The future may also fail with a {@link Login.RejectedException} or a {@link
-     * java.util.concurrent.TimeoutException}.
+     * TimeoutException}.
      *
      * @param timeoutMillis the limit for all steps together
      */
     public Future<Connection> connect(Endpoint endpoint, Login login, long timeoutMillis) {
         Future<Connection> opening = connect(endpoint);
         return Timeouts.limit(vertx, timeoutMillis, opening.compose(login::authenticate))
+                .recover(failure -> Future.failedFuture(blameLookup(endpoint, failure)))
                 .onFailure(failure -> opening.onSuccess(Connection::close));
+    }
+
+    private Throwable blameLookup(Endpoint endpoint, Throwable failure) {
+        return failure instanceof TimeoutException && endpoint instanceof Endpoint.Tcp tcp && !names.isKnown(tcp.host())
+                ? new TimeoutException("the DNS lookup of " + tcp.host() + " timed out")
+                : failure;
     }
 
     /**
@@ -74,11 +91,20 @@ public final class Client {
         return Future.succeededFuture(endpoint).compose(target -> switch (target) {
             case Endpoint.Unix unix -> sockets.connect(SocketAddress.domainSocketAddress(unix.toString()));
             case Endpoint.Tcp tcp ->
-                HostNames.connect(sockets, tcp.host(), tcp.port()).compose(socket -> secure(socket, tcp.tlsName()));
+                Encryption.beforeConnect(options.encryption().get(), vertx)
+                        .compose(_ -> openTcp(tcp.host(), tcp.port()))
+                        .compose(socket -> prepare(socket, tcp.host()));
         });
     }
 
-    private Future<NetSocket> secure(NetSocket socket, String name) {
+    private Future<NetSocket> openTcp(String host, int port) {
+        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)
+                ? sockets.connect(port, host)
+                : new ConnectByName(vertx.getOrCreateContext(), sockets, names, host, port).start();
+    }
+
+    private Future<NetSocket> prepare(NetSocket socket, String name) {
+        KeepAlive.set(VertxInternals.channel(socket), options.keepAlive().getAsInt());
         Encryption encryption = options.encryption().get();
         return options.reconnects()
                 ? Encryption.secureWithRetries(encryption, socket, name)

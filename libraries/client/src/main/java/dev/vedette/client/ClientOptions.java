@@ -1,6 +1,8 @@
 package dev.vedette.client;
 
+import dev.vedette.net.KeepAlive;
 import dev.vedette.wire.tls.Encryption;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -9,29 +11,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param connectMillis the timeout of each TCP connection attempt
  * @param sourceAddress the local IP address, or null to let the OS choose
- * @param keepAlive whether to enable TCP keepalive
+ * @param keepAlive returns the {@code tcp-keepalive} seconds of each new connection
  * @param encryption returns the TLS setup of each new connection, or null for plain text
  * @param reconnects whether the caller retries failed connections, which allows {@link Encryption#secureWithRetries}
  */
 public record ClientOptions(
         int connectMillis,
         @Nullable String sourceAddress,
-        boolean keepAlive,
+        IntSupplier keepAlive,
         Supplier<@Nullable Encryption> encryption,
         boolean reconnects,
         ReplyLimits limits) {
 
     /** Returns the settings for plain TCP with the default limits. */
     public static ClientOptions connectingWithin(int millis) {
-        return new ClientOptions(millis, null, false, () -> null, false, ReplyLimits.DEFAULT);
+        return new ClientOptions(millis, null, () -> KeepAlive.DEFAULT_SECONDS, () -> null, false, ReplyLimits.DEFAULT);
     }
 
     public ClientOptions withSourceAddress(@Nullable String sourceAddress) {
         return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
     }
 
-    public ClientOptions withKeepAlive() {
-        return new ClientOptions(connectMillis, sourceAddress, true, encryption, reconnects, limits);
+    public ClientOptions withKeepAlive(IntSupplier keepAlive) {
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
     }
 
     public ClientOptions withEncryption(Supplier<@Nullable Encryption> encryption) {

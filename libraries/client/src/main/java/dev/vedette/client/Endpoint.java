@@ -6,17 +6,13 @@ import java.nio.file.Path;
 /** The address of a server or sentinel. {@code toString} formats it for messages. */
 public sealed interface Endpoint {
 
-    /** Returns a TCP endpoint. A host name is resolved again for each connection. */
+    /** Returns a TCP endpoint. {@link dev.vedette.net.HostNames} resolves a host name. */
     static Tcp of(String host, int port) {
-        return new Tcp(host, port, host);
+        return new Tcp(host, port);
     }
 
-    /**
-     * A TCP port.
-     *
-     * @param tlsName the name for SNI; differs from the host if the caller has already resolved it
-     */
-    record Tcp(String host, int port, String tlsName) implements Endpoint {
+    /** A TCP port. */
+    record Tcp(String host, int port) implements Endpoint {
         @Override
         public String toString() {
             return new HostPort(host, port).bracketed();

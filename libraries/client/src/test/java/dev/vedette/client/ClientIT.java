@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.tls.Encryption;
@@ -235,17 +236,18 @@ class ClientIT {
                 .listen(0, "127.0.0.1"));
         Endpoint endpoint = Endpoint.of("localhost", listener.actualPort());
         Encryption encryption = Encryption.ofClient(
-                old.authority(), new TlsSettings.Identity(old.certificate("client"), old.key("client"), null));
+                old.authority(), new TlsSettings.Identity(old.certificate("client"), old.key("client"), null))
+                .reloadOnConnect(null);
         client = new Client(vertx, OPTIONS.withEncryption(() -> encryption));
         assertThrows(TlsException.class, () -> await(onEventLoop(() -> client.connect(endpoint))));
 
         for (String file : List.of("ca.crt", "client.crt", "client.key")) {
             Files.copy(theirs.resolve(file), ours.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }
-        assertTrue(encryption.reload());
-        assertEquals(
+        Eventually.equal(
+                "the reply with the new CA and certificate",
                 OK,
-                BlockingConnection.open(client, endpoint, Login.NONE, WAIT_MILLIS)
+                () -> BlockingConnection.open(client, endpoint, Login.NONE, WAIT_MILLIS)
                         .call("PING"));
         await(listener.close());
     }

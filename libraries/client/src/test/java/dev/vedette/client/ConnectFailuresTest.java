@@ -2,10 +2,13 @@ package dev.vedette.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +28,15 @@ class ConnectFailuresTest {
                 ConnectFailures.narrow(new ConnectException(message), TimeUnit.MILLISECONDS.toNanos(millis));
         assertEquals(refused, narrowed instanceof ConnectException);
         assertEquals(message, narrowed.getMessage());
+    }
+
+    @Test
+    void eachKindOfFailureIsNamed() {
+        assertEquals("connection refused", ConnectFailures.describe(new ConnectException("abgelehnt")));
+        assertEquals("its name does not resolve (db)", ConnectFailures.describe(new UnknownHostException("db")));
+        assertEquals("TLS: unknown_ca", ConnectFailures.describe(new SSLHandshakeException("unknown_ca")));
+        Throwable exhausted = ConnectFailures.narrow(new ConnectException("connect(..) failed with error(-99): ?"), 1);
+        assertTrue(ConnectFailures.describe(exhausted).contains("no free source port"));
     }
 
     @Test

@@ -2,16 +2,17 @@ package dev.vedette.forward;
 
 import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
+import dev.vedette.client.ConnectFailures;
 import dev.vedette.client.Endpoint;
 import dev.vedette.net.AcceptPause;
 import dev.vedette.net.FailureClock;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ public final class Forwarder {
     private final SequencedSet<Relay> queue = new LinkedHashSet<>();
 
     private final Stalls stalls;
+    private final PortShortage shortage;
     private final LongAdder accepted = new LongAdder();
     private final LongAdder rejected = new LongAdder();
     private final LongAdder evicted = new LongAdder();
@@ -82,19 +84,20 @@ public final class Forwarder {
         this.options = options;
         this.log = log;
         stalls = new Stalls(options.bufferBytes(), () -> count(evicted, "the buffers for slow connections are full"));
+        shortage = new PortShortage(log);
         loop = VertxInternals.eventLoopContext(vertx);
         ClientOptions plain =
-                ClientOptions.connectingWithin(QueryLink.TIMEOUT_MILLIS).withKeepAlive();
+                ClientOptions.connectingWithin(QueryLink.TIMEOUT_MILLIS).withKeepAlive(options.keepAliveSeconds());
         sockets = new Client(vertx, plain);
-        masterSockets = new MasterSockets(loop, sockets);
-        queries = new Client(vertx, plain.withEncryption(options::encryption));
+        masterSockets = new MasterSockets(loop, sockets, options.keepAliveSeconds());
+        queries = new Client(vertx, plain.withEncryption(options.encryption()));
         watch = new MasterWatch(queries, options, log, this::switchTo, this::alert);
         loop.runOnContext(_ -> tick());
     }
 
     /** Accepts clients at one more address, and returns its port. */
     public Future<Integer> listen(String host, int port) {
-        return onLoop(() -> vertx.createNetServer(new NetServerOptions().setTcpKeepAlive(true))
+        return onLoop(() -> vertx.createNetServer()
                 .connectHandler(this::accept)
                 .listen(port, host)
                 .onSuccess(listeners::add)
@@ -115,7 +118,15 @@ public final class Forwarder {
     /** Returns why the forwarder cannot serve new clients now, or could not follow a failover. Otherwise returns an empty string. */
     public String notReadyReason() {
         RoleCheck current = master;
-        return Stream.of(obstacle, current == null ? "" : current.refusal(), watch.problem())
+        String ofSentinels = watch.problem();
+        if (current == null) {
+            return ofSentinels.isEmpty() ? obstacle : obstacle + ": " + ofSentinels;
+        }
+        return Stream.of(
+                        obstacle,
+                        shortage.reason(),
+                        current.refusal(),
+                        ofSentinels.isEmpty() ? "" : "no sentinel names the master: " + ofSentinels)
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse("");
@@ -162,7 +173,7 @@ public final class Forwarder {
             return;
         }
         long now = nowMillis();
-        boolean calm = obstacle.isEmpty() && watch.isSettled() && now - alertMillis >= ALERT_MILLIS;
+        boolean calm = obstacle.isEmpty() && !shortage.exists() && watch.isSettled() && now - alertMillis >= ALERT_MILLIS;
         RoleCheck target = master;
         long checkMillis = calm && target != null && target.isInQuorumMode() ? REST_CHECK_MILLIS : CHECK_MILLIS;
         resting = calm && waiting.isEmpty();
@@ -173,17 +184,30 @@ public final class Forwarder {
             polledMillis = now;
             watch.poll();
         }
-        String cause = obstacle.isEmpty() ? NO_REPLY : obstacle;
+        String cause = obstacle.isEmpty() ? NO_REPLY : notReadyReason();
         for (Relay relay : waiting) {
             if (relay.ageMillis() > options.waitMillis()) {
                 reject(relay, "no master was available for " + options.waitMillis() + " ms: " + cause);
             }
         }
         rejectAbandoned();
+        if (target != null && obstacle.isEmpty() && shortage.exists()) {
+            handleShortage(target, now);
+        }
         boolean due = now - checkedMillis >= checkMillis && !listeners.isEmpty();
         if (target != null && (due || !queue.isEmpty())) {
             checkedMillis = now;
             check(target);
+        }
+    }
+
+    /** Closes the clients that have found no source port, and notices the end of the shortage even if no client connects. */
+    private void handleShortage(RoleCheck target, long now) {
+        List.copyOf(queue).stream()
+                .filter(relay -> relay.ageMillis() > PortShortage.WAIT_MILLIS)
+                .forEach(relay -> reject(relay, shortage.reason()));
+        if (shortage.startProbe(now)) {
+            masterSockets.probe(target.endpoint()).onSuccess(_ -> shortage.end());
         }
     }
 
@@ -227,6 +251,7 @@ public final class Forwarder {
             socket.end(Buffer.buffer("-ERR max number of clients reached\r\n"));
             return;
         }
+        KeepAlive.set(VertxInternals.channel(socket), options.keepAliveSeconds().getAsInt());
         Relay relay = new Relay(socket, stalls);
         List<Set<Relay>> sets = List.of(relays, waiting, queue);
         sets.forEach(set -> set.add(relay));
@@ -246,6 +271,7 @@ public final class Forwarder {
         master = new RoleCheck(link, log);
         wake();
         obstacle = NO_REPLY;
+        shortage.end();
         relays.forEach(Relay::retire);
         queue.addAll(waiting);
         check(master);
@@ -270,12 +296,26 @@ public final class Forwarder {
 
     private void admit() {
         RoleCheck target = master;
-        while (target != null && obstacle.isEmpty() && !queue.isEmpty()) {
+        while (target != null && obstacle.isEmpty() && !queue.isEmpty() && shortage.startAttempt(nowMillis())) {
             Relay relay = queue.removeFirst();
             masterSockets
                     .open(target.endpoint())
-                    .onFailure(_ -> retry(relay, target, "the master accepts no connection"))
-                    .onSuccess(socket -> connect(relay, target, new RelayEnd(socket, stalls, RelayEnd::close)));
+                    .onFailure(cause -> notConnected(relay, target, cause))
+                    .onSuccess(socket -> {
+                        connect(relay, target, new RelayEnd(socket, stalls, RelayEnd::close));
+                        if (shortage.connected()) {
+                            admit();
+                        }
+                    });
+        }
+    }
+
+    private void notConnected(Relay relay, RoleCheck target, Throwable cause) {
+        if (target == master && ConnectFailures.lacksSourcePort(cause)) {
+            shortage.failed(nowMillis());
+            retry(relay, target, obstacle);
+        } else {
+            retry(relay, target, "the master accepts no connection: " + ConnectFailures.describe(cause));
         }
     }
 

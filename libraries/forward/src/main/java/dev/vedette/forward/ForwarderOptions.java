@@ -4,6 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.wire.tls.Encryption;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of a {@link Forwarder}. The logins and TLS apply only to its own queries, never to forwarded clients.
  *
  * @param sentinels the first sentinels, which name the others
- * @param encryption null for plain text
+ * @param encryption returns null for plain text
+ * @param keepAliveSeconds returns the {@code tcp-keepalive} of each new connection, to a client or a node
  * @param bufferBytes limits the bytes that wait for slow sockets, in all connections together
  * @param waitMillis how long a new connection waits for a master
  */
@@ -20,7 +22,8 @@ public record ForwarderOptions(
         List<Endpoint> sentinels,
         Supplier<Login> sentinelLogin,
         Supplier<Login> serverLogin,
-        @Nullable Encryption encryption,
+        Supplier<@Nullable Encryption> encryption,
+        IntSupplier keepAliveSeconds,
         int maxClients,
         long bufferBytes,
         long waitMillis) {

@@ -2,6 +2,7 @@ package dev.vedette.forward;
 
 import dev.vedette.client.Client;
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -15,6 +16,7 @@ import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +39,11 @@ final class MasterSockets {
 
     private final Context loop;
     private final Client client;
+    private final IntSupplier keepAliveSeconds;
     private final Deque<Closed> closed = new ArrayDeque<>();
 
-    MasterSockets(Context loop, Client client) {
+    MasterSockets(Context loop, Client client, IntSupplier keepAliveSeconds) {
+        this.keepAliveSeconds = keepAliveSeconds;
         this.loop = loop;
         this.client = client;
     }
@@ -49,6 +53,17 @@ final class MasterSockets {
         Future<Channel> opened =
                 former == null ? openNew(master) : reopen(former).recover(_ -> openNew(master));
         return opened.onSuccess(channel -> remember(master, channel));
+    }
+
+    /** Checks that a connection can be opened. It ends with a reset, which leaves no port in TIME_WAIT. */
+    Future<Void> probe(Endpoint master) {
+        return open(master).map(channel -> {
+            if (channel.isOpen()) {
+                channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            }
+            var _ = channel.close();
+            return null;
+        });
     }
 
     /** Call when the master's name may have moved to another address. */
@@ -92,6 +107,7 @@ final class MasterSockets {
                 .connect(former.target(), former.source());
         connecting.addListener(_ -> {
             if (connecting.isSuccess()) {
+                KeepAlive.set(connecting.channel(), keepAliveSeconds.getAsInt());
                 opened.complete(connecting.channel());
             } else {
                 opened.fail(connecting.cause());

@@ -1,6 +1,7 @@
 package dev.vedette.forward;
 
 import dev.vedette.client.Client;
+import dev.vedette.client.ConnectFailures;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.resp.Reply;
@@ -71,7 +72,7 @@ final class MasterWatch {
         addresses.forEach(this::add);
     }
 
-    /** Returns why no sentinel can name the master, or an empty string. Thread-safe. */
+    /** Returns the last failure while all sentinels fail, or else an empty string. Thread-safe. */
     String problem() {
         return problem;
     }
@@ -121,13 +122,13 @@ final class MasterWatch {
             }
             sentinel.failures = result.succeeded() ? 0 : sentinel.failures + 1;
             problem = sentinels.values().stream().allMatch(each -> each.failures > 0) && result.failed()
-                    ? "no sentinel names the master: " + result.cause().getMessage()
+                    ? sentinel.link.endpoint() + ": " + ConnectFailures.describe(result.cause())
                     : "";
             if (sentinel.failures == LOGGED_FAILURE) {
                 log.log(
                         Level.INFO,
                         "Cannot get the master from sentinel " + sentinel.link.endpoint() + ": "
-                                + result.cause().getMessage());
+                                + ConnectFailures.describe(result.cause()));
             }
             choose();
         });

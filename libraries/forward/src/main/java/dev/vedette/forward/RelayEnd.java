@@ -1,6 +1,5 @@
 package dev.vedette.forward;
 
-import dev.vedette.net.KeepAlive;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -27,6 +26,9 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     /** The most bytes of one read, and the unsent bytes at which the other socket stops reading. */
     static final int BUFFER_BYTES = 32 << 10;
 
+    /** The most bytes that are read from a client without a master, while the shared limit allows it. */
+    private static final int EARLY_BYTES_MAX = 16 << 20;
+
     /** The time that a socket gets to take its last bytes. */
     private static final long FINISH_MILLIS = 30_000;
 
@@ -39,8 +41,6 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     /** Limits the wait for a peer that is never quiet, as in a subscription. Periods of backpressure do not count. */
     private static final int BUSY_PERIODS_MAX = 6;
 
-    private static final int KEEPALIVE_SECONDS = 300;
-
     private final DuplexChannel channel;
     private final ChannelHandlerContext pipeline;
     private final Stalls stalls;
@@ -49,6 +49,7 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
     /** The bytes that arrive before there is a target. */
     private ByteBuf early = Unpooled.buffer(0);
 
+    private int countedBytes;
     private @Nullable RelayEnd target;
     private boolean discarding;
     private boolean finishing;
@@ -67,9 +68,9 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         channel.config().setAutoClose(false);
         channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 1024, BUFFER_BYTES));
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(BUFFER_BYTES / 2, BUFFER_BYTES));
-        KeepAlive.set(channel, KEEPALIVE_SECONDS);
         pipeline = channel.pipeline().addFirst(this).firstContext();
         onClose(this::resume);
+        onClose(this::releaseEarly);
         resume();
     }
 
@@ -87,6 +88,12 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         other.write(early);
         other.pipeline.flush();
         early = Unpooled.EMPTY_BUFFER;
+        releaseEarly();
+    }
+
+    private void releaseEarly() {
+        stalls.countEarly(-countedBytes);
+        countedBytes = 0;
     }
 
     @Override
@@ -97,9 +104,12 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
         if (discarding) {
             bytes.release();
         } else if (target == null) {
+            // A client's close shows only after its last byte, and its commands must not run then.
+            countedBytes += bytes.readableBytes();
+            boolean moreFit = stalls.countEarly(bytes.readableBytes());
             early.writeBytes(bytes);
             bytes.release();
-            stallIf(early.readableBytes() > BUFFER_BYTES / 8);
+            stallIf(early.readableBytes() > (moreFit ? EARLY_BYTES_MAX : BUFFER_BYTES / 8));
         } else {
             target.write(bytes);
             stallIf(!target.channel.isWritable());

@@ -1,5 +1,6 @@
 package dev.vedette.forward;
 
+import dev.vedette.client.ConnectFailures;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.info.InfoFields;
@@ -65,7 +66,7 @@ final class RoleCheck {
                 .compose(replies -> obstacle(replies.get(0), replies.get(1)))
                 .otherwise(cause -> cause instanceof Login.RejectedException
                         ? unchecked(cause.getMessage())
-                        : "the master is unreachable");
+                        : "the master is unreachable: " + ConnectFailures.describe(cause));
     }
 
     private Future<String> obstacle(Reply info, Reply ping) {

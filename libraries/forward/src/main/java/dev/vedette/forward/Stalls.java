@@ -9,10 +9,18 @@ final class Stalls {
     private final SequencedSet<RelayEnd> sockets = new LinkedHashSet<>();
     private final long limit;
     private final Runnable onEviction;
+    private long earlyBytesLeft;
 
     Stalls(long bufferBytes, Runnable onEviction) {
         this.limit = bufferBytes / (2 * RelayEnd.BUFFER_BYTES);
+        this.earlyBytesLeft = bufferBytes / 4;
         this.onEviction = onEviction;
+    }
+
+    /** Counts bytes that arrive before their client has a master, or with a negative number releases them. Returns whether more fit. */
+    boolean countEarly(int bytes) {
+        earlyBytesLeft -= bytes;
+        return earlyBytesLeft > 0;
     }
 
     void add(RelayEnd socket) {

@@ -8,22 +8,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.forward.MockNode.View;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.TransportChoice;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.KeepAliveTimer;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.TestClient;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.vertx.core.Vertx;
+import io.vertx.core.spi.transport.Transport;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +55,7 @@ class ForwarderIT {
     private final MockNode sentinel = new MockNode();
     private final List<AutoCloseable> resources = new ArrayList<>(List.of(first, second, sentinel));
     private final RecordingLog log = new RecordingLog();
+    private final AtomicInteger keepAlive = new AtomicInteger(KeepAlive.DEFAULT_SECONDS);
     private long waitMillis = TIMEOUT_MILLIS;
     private Vertx vertx;
     private Forwarder forwarder;
@@ -60,14 +70,19 @@ class ForwarderIT {
 
     /** Allows three clients, and two stalled sockets. */
     private void start(String transport) {
-        vertx = VertxInternals.startWithoutServices(
-                ProcessVertx.options(1), TransportChoice.of(transport).transport());
+        start(TransportChoice.of(transport).transport());
+    }
+
+    private void start(Transport transport) {
+        vertx = VertxInternals.startWithoutServices(ProcessVertx.options(1), transport);
         List<Endpoint> seeds = List.of(Endpoint.of("127.0.0.1", sentinel.port));
-        forwarder = new Forwarder(
-                vertx,
-                new ForwarderOptions("m", seeds, () -> Login.NONE, () -> Login.NONE, null, 3, 128 << 10, waitMillis),
-                log);
+        forwarder = new Forwarder(vertx, options(seeds), log);
         port = forwarder.listen("127.0.0.1", 0).await();
+    }
+
+    private ForwarderOptions options(List<Endpoint> seeds) {
+        return new ForwarderOptions(
+                "m", seeds, () -> Login.NONE, () -> Login.NONE, () -> null, keepAlive::get, 3, 128 << 10, waitMillis);
     }
 
     @AfterEach
@@ -242,6 +257,21 @@ class ForwarderIT {
         assertReply(second.port, patient);
     }
 
+    @ParameterizedTest
+    @FieldSource("TRANSPORTS")
+    void aLongCommandOfAClientThatHasGivenUpNeverRuns(String transport) throws Exception {
+        first.info = "role:slave";
+        start(transport);
+        for (int i = 0; i < 3; i++) {
+            Socket impatient = send("TAKE");
+            impatient.getOutputStream().write(new byte[20 << 10]);
+            impatient.shutdownOutput();
+            assertEquals(-1, impatient.getInputStream().read());
+        }
+        log.await("before the client closed its side");
+        assertTrue(first.taken.isEmpty());
+    }
+
     @Test
     void restsWhileItIsSubscribedAndFollowsAnEventAtOnce() throws Exception {
         sentinel.announces = true;
@@ -250,8 +280,7 @@ class ForwarderIT {
         resources.add(clock);
         List<Endpoint> seeds = List.of(Endpoint.of("127.0.0.1", clock.port));
         // This one may not subscribe, so it keeps polling.
-        Forwarder polling = new Forwarder(
-                vertx, new ForwarderOptions("m", seeds, () -> Login.NONE, () -> Login.NONE, null, 3, 1, 1), log);
+        Forwarder polling = new Forwarder(vertx, options(seeds), log);
         try {
             Eventually.holds("the forwarder rests", () -> {
                 int before = sentinel.polls.get();
@@ -327,6 +356,55 @@ class ForwarderIT {
             }
             assertTrue(sourcePorts.size() < 10_000, "no port is reused");
         }
+    }
+
+    @Test
+    void withoutSourcePortsItClosesClientsNamesTheCauseAndRecovers() throws Exception {
+        AtomicBoolean exhausted = new AtomicBoolean();
+        start(VertxInternals.nio(
+                () -> new NioSocketChannel() {
+                    @Override
+                    protected boolean doConnect(SocketAddress remote, SocketAddress local) throws Exception {
+                        if (exhausted.get()) {
+                            throw new BindException("Cannot assign requested address");
+                        }
+                        return super.doConnect(remote, local);
+                    }
+                },
+                NioServerSocketChannel::new));
+        Socket established = send("PING");
+        assertReply(first.port, established);
+        exhausted.set(true);
+        Socket surplus = send("PING");
+        surplus.setSoTimeout(TIMEOUT_MILLIS / 2);
+        assertEquals(-1, surplus.getInputStream().read());
+        log.await("no free source port");
+        assertTrue(forwarder.notReadyReason().contains("no free source port"), forwarder.notReadyReason());
+        new TestClient(established).send("PING");
+        assertReply(first.port, established);
+        exhausted.set(false);
+        Eventually.equal("the reason, although no client connects", "", forwarder::notReadyReason);
+        assertReply(first.port, send("PING"));
+    }
+
+    @ParameterizedTest
+    @FieldSource("TRANSPORTS")
+    void bothSocketsOfEachNewClientHaveTheCurrentKeepAlive(String transport) throws Exception {
+        start(transport);
+        for (int seconds : List.of(60, 0, 1000)) {
+            keepAlive.set(seconds);
+            Ends ends = connect();
+            KeepAliveTimer.awaitAtPeerOf(ends.client, seconds);
+            KeepAliveTimer.awaitAtPeerOf(ends.server, seconds);
+        }
+    }
+
+    @Test
+    void theReasonNamesTheCause() throws Exception {
+        start("");
+        assertReply(first.port, send("PING"));
+        first.close();
+        Eventually.equal("the reason", "the master is unreachable: connection refused", forwarder::notReadyReason);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.vertx.core.http.HttpServer;
 import java.util.List;
 import jdk.net.ExtendedSocketOptions;
 
@@ -14,7 +15,13 @@ import jdk.net.ExtendedSocketOptions;
  */
 public final class KeepAlive {
 
+    /** The default of {@code tcp-keepalive}. */
+    public static final int DEFAULT_SECONDS = 300;
+
     private static final int PROBES = 3;
+
+    /** Linux refuses a longer time. */
+    private static final int SECONDS_MAX = Short.MAX_VALUE;
 
     /**
      * Each native transport has its own option constants. They are looked up by name because their classes may be
@@ -25,11 +32,19 @@ public final class KeepAlive {
 
     private KeepAlive() {}
 
-    public static void set(Channel channel, int seconds) {
-        if (seconds <= 0) {
+    /** Makes the server probe its clients after the default time. */
+    public static HttpServer enable(HttpServer server) {
+        return server.connectionHandler(accepted -> set(VertxInternals.channel(accepted), DEFAULT_SECONDS));
+    }
+
+    /** Configures a TCP channel, unless it has closed. With 0 seconds, the kernel sends no probes. */
+    public static void set(Channel channel, int configuredSeconds) {
+        if (configuredSeconds <= 0 || !channel.isOpen()) {
             return;
         }
         ChannelConfig config = channel.config();
+        config.setOption(ChannelOption.SO_KEEPALIVE, true);
+        int seconds = Math.min(configuredSeconds, SECONDS_MAX);
         int interval = Math.max(1, seconds / PROBES);
         String transport = channel.getClass().getPackageName();
         for (String options : NATIVE) {

@@ -14,6 +14,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.IoUringTransport;
 import io.vertx.core.impl.transports.NioTransport;
@@ -48,6 +50,11 @@ public final class VertxInternals {
     /** Returns the Netty channel of a socket that Vert.x has opened or accepted. */
     public static Channel channel(NetSocket socket) {
         return handlerContext(socket).channel();
+    }
+
+    /** Returns the TCP channel of a connection that an HTTP server has accepted. */
+    public static Channel channel(HttpConnection accepted) {
+        return ((HttpServerConnection) accepted).channelHandlerContext().channel();
     }
 
     /** Returns the position of Vert.x's own handler in the socket's pipeline. */

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketOption;
 import java.net.SocketTimeoutException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -17,11 +18,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,12 @@ public final class RawConnection implements AutoCloseable {
             super("authentication failed: " + error);
         }
     }
+
+    /** The default of {@code tcp-keepalive}. The kernel would wait two hours before it notices that a silent server has gone. */
+    private static final Map<SocketOption<Integer>, Integer> KEEPALIVE = Map.of(
+            ExtendedSocketOptions.TCP_KEEPIDLE, 300,
+            ExtendedSocketOptions.TCP_KEEPINTERVAL, 100,
+            ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
 
     private final String address;
     private final SocketChannel channel;
@@ -122,6 +131,11 @@ public final class RawConnection implements AutoCloseable {
             Socket socket = channel.socket();
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
+            for (Map.Entry<SocketOption<Integer>, Integer> option : KEEPALIVE.entrySet()) {
+                if (channel.supportedOptions().contains(option.getKey())) {
+                    channel.setOption(option.getKey(), option.getValue());
+                }
+            }
             socket.setSoTimeout(SocketInput.millis(timeout));
             socket.connect(new InetSocketAddress(address, port), SocketInput.millis(timeout));
             return channel;

@@ -60,6 +60,12 @@ public final class Roughness {
         };
     }
 
+    /** Makes every member's name fail to resolve, as in an outage of the name server. */
+    public static synchronized void forgetNames() throws IOException {
+        Path hosts = Environment.file("hosts");
+        Files.write(hosts, Files.readAllLines(hosts).subList(0, 1));
+    }
+
     /** Gives a host name a new address, if names move here. Returns the host's address. */
     public static synchronized String assignAddress(String host) throws IOException {
         if (CURRENT != Environment.MOVING_NAMES) {

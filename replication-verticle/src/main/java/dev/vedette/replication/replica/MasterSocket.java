@@ -60,7 +60,6 @@ final class MasterSocket {
         Client connecting = new Client(
                 vertx,
                 ClientOptions.connectingWithin(Integer.MAX_VALUE)
-                        .withKeepAlive()
                         .withSourceAddress(config.bindSourceAddr())
                         .withEncryption(config::encryption));
         client = connecting;

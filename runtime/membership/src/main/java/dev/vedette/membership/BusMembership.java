@@ -7,6 +7,7 @@ import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
+import dev.vedette.net.HostNames;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.spi.cluster.NodeInfo;
@@ -91,8 +92,16 @@ final class BusMembership extends HazelcastClusterManager {
         Thread.ofPlatform().daemon().name("vedette-bus-routes").start(() -> maintainRoutes(own));
     }
 
+    /** Returns the host as an IP address, so that the bus does not resolve a name on its event loop. */
     @Override
     public void getNodeInfo(String node, Completable<NodeInfo> result) {
+        Future.<NodeInfo>future(announced -> getAnnouncedInfo(node, announced))
+                .compose(info -> Future.fromCompletionStage(HostNames.SHARED.resolve(info.host()))
+                        .map(found -> new NodeInfo(found.getFirst().getHostAddress(), info.port(), info.metadata())))
+                .onComplete(result);
+    }
+
+    private void getAnnouncedInfo(String node, Completable<NodeInfo> result) {
         NodeInfo remembered = known.placeOf(node);
         if (remembered != null) {
             result.succeed(remembered);

@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.internal.util.AddressUtil;
 import dev.vedette.membership.PortProbe.Answer;
+import dev.vedette.net.HostNames;
 import dev.vedette.net.LocalPorts;
 import io.vertx.core.Promise;
 import io.vertx.core.spi.cluster.ClusterManager;
@@ -104,8 +105,9 @@ final class HostWatch {
         Map<String, String> problems = new TreeMap<>();
         for (String host : listed()) {
             try {
-                String problem = problem(List.of(InetAddress.getAllByName(host)), members, ports);
+                String problem = problem(HostNames.SHARED.resolveBlocking(host), members, ports);
                 if (!problem.isEmpty()) {
+                    HostNames.SHARED.suspect(host); // Hazelcast and the event bus do not report their failed connections.
                     problems.put(host, problem);
                 }
             } catch (UnknownHostException e) {
@@ -118,7 +120,7 @@ final class HostWatch {
     private boolean hasMembersOnAllHosts(Set<InetAddress> members) {
         try {
             for (String host : listed()) {
-                if (!members.containsAll(List.of(InetAddress.getAllByName(host)))) {
+                if (!members.containsAll(HostNames.SHARED.resolveBlocking(host))) {
                     return false;
                 }
             }

@@ -6,13 +6,12 @@ import dev.vedette.machine.ProcessLimits;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.tls.CertificateWatch;
-import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Opens a node's {@link Forwarder} at the addresses of its server. */
 final class MasterPort {
@@ -29,10 +28,8 @@ final class MasterPort {
         int maxClients =
                 (int) Math.min(config.getLong("maxclients"), ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
         Vertx vertx = ProcessVertx.start(1, log);
-        Encryption encryption = access.encryption();
-        if (encryption != null) {
-            CertificateWatch.start(vertx, encryption, config.getInt("tls-auto-reload-interval"), log);
-        }
+        AtomicInteger keepAlive = new AtomicInteger(config.getInt("tcp-keepalive"));
+        config.afterChange(() -> keepAlive.set(config.getInt("tcp-keepalive")), "tcp-keepalive");
         Forwarder forwarder = new Forwarder(
                 vertx,
                 new ForwarderOptions(
@@ -40,7 +37,8 @@ final class MasterPort {
                         options.sentinels(hosts.all()),
                         access::sentinelLogin,
                         access::serverLogin,
-                        encryption,
+                        access::encryption,
+                        keepAlive::get,
                         maxClients,
                         ForwarderOptions.DEFAULT_BUFFER_BYTES,
                         options.masterWaitMillis()),

@@ -8,8 +8,10 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
+import dev.vedette.wire.tls.TlsSettings;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeAccess {
 
     private final int serverPort;
-    private final @Nullable Encryption encryption;
+    private volatile @Nullable Encryption encryption;
     private final List<String> memberPasswords;
     private volatile Configured configured;
     private volatile boolean usesMemberLogin;
@@ -34,10 +36,30 @@ final class NodeAccess {
     NodeAccess(ServerConfig config, List<String> memberPasswords) throws TlsException {
         boolean tls = config.getBool("tls-replication");
         serverPort = config.getInt(tls ? "tls-port" : "port");
-        encryption = tls ? Encryption.of(config.tls()) : null;
+        if (tls) {
+            encryption = readEncryption(config);
+            Stream<String> directives = Stream.concat(TlsSettings.DIRECTIVES.stream(), Stream.of("tls-auto-reload-interval"));
+            config.afterChange(() -> replaceEncryption(config), directives.toArray(String[]::new));
+        }
         this.memberPasswords = memberPasswords;
         configured = read(config);
         config.afterChange(() -> configured = read(config), "masteruser", "masterauth", "requirepass");
+    }
+
+    /** The server reads the same files, and logs their problems. */
+    private static Encryption readEncryption(ServerConfig config) throws TlsException {
+        Encryption read = Encryption.of(config.tls());
+        return config.getInt("tls-auto-reload-interval") > 0 ? read.reloadOnConnect(null) : read;
+    }
+
+    private void replaceEncryption(ServerConfig config) {
+        try {
+            if (config.tls().outgoing()) {
+                encryption = readEncryption(config);
+            }
+        } catch (TlsException unusable) {
+            // The server refuses the change for the same reason.
+        }
     }
 
     /** A replication user may lack the sentinels' permissions, so the default user's password comes first. */

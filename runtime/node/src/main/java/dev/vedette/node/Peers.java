@@ -1,5 +1,6 @@
 package dev.vedette.node;
 
+import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
 import dev.vedette.net.LocalPorts;
 import io.netty.util.NetUtil;
@@ -103,7 +104,7 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
 
     private static List<InetAddress> resolve(String host) {
         try {
-            return List.of(InetAddress.getAllByName(host));
+            return HostNames.SHARED.resolveBlocking(host);
         } catch (UnknownHostException notStartedYet) {
             return List.of();
         }

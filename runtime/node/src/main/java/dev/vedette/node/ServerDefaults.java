@@ -28,6 +28,10 @@ final class ServerDefaults {
         if (config.getInt("port") == 0 && config.getInt("tls-port") != 0) {
             config.changeDefault("tls-replication", "yes");
         }
+        if (config.getInt("tls-port") != 0) {
+            // The node's sentinel has no other way to load renewed certificates.
+            config.changeDefault("tls-auto-reload-interval", "5");
+        }
         // CONFIG REWRITE stores the derived values, so the file's may be outdated, or from another host.
         config.assign("replica-announce-ip", peers.self());
         config.assign("replica-announce-port", "0");

@@ -3,7 +3,6 @@ package dev.vedette.process;
 import dev.vedette.net.VertxInternals;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.util.concurrent.TimeUnit;
 
@@ -37,10 +36,6 @@ public final class ProcessVertx {
                 .setBlockedThreadCheckInterval(1)
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS)
                 .setDisableTCCL(true)
-                // For HTTP clients, which use Vert.x's resolver. By default it reads /etc/hosts only once.
-                .setAddressResolverOptions(new AddressResolverOptions()
-                        .setHostsRefreshPeriod(1)
-                        .setHostsRefreshPeriodUnit(TimeUnit.SECONDS))
                 .setFileSystemOptions(new FileSystemOptions()
                         .setClassPathResolvingEnabled(false)
                         .setFileCachingEnabled(false));

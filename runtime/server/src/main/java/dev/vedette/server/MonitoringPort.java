@@ -2,6 +2,7 @@ package dev.vedette.server;
 
 import dev.vedette.metrics.InfoMetrics;
 import dev.vedette.metrics.MonitoringRoutes;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.store.config.FatalConfigException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -48,7 +49,7 @@ public final class MonitoringPort {
         MonitoringPort endpoint = new MonitoringPort(vertx, source);
         Router routes = MonitoringRoutes.of(vertx, endpoint::metrics, unready);
         moreChecks.forEach((name, check) -> MonitoringRoutes.addCheck(vertx, routes, name, check));
-        return vertx.createHttpServer(new HttpServerOptions().setHost(host).setPort(port))
+        return KeepAlive.enable(vertx.createHttpServer(new HttpServerOptions().setHost(host).setPort(port)))
                 .requestHandler(routes)
                 .listen()
                 .recover(cause -> Future.failedFuture(FatalConfigException.logged(

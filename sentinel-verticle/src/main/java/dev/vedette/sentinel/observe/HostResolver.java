@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Hello;
@@ -7,60 +8,46 @@ import dev.vedette.sentinel.decide.Info;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves host names for {@code resolve-hostnames yes}. IP literals resolve immediately. Names are looked up on worker
- * threads by the system resolver, with at most one lookup per name in progress. If a lookup fails or takes longer
- * than {@value #LOOKUP_TIMEOUT_MS} ms, the name's last known IP is used.
+ * Applies {@code resolve-hostnames} to the hosts in events, with the addresses from {@link HostNames}. Only a name that has never
+ * resolved causes a wait, of at most {@value #LOOKUP_TIMEOUT_MS} ms. Use it on the sentinel's event loop.
  */
 public final class HostResolver {
 
     private static final long LOOKUP_TIMEOUT_MS = 500;
-    private static final int THREADS = 4;
+    private static final int REPORTED_MAX = 1000;
 
-    /** A blocking DNS lookup. */
-    public interface Lookup {
-        String ipOf(String host) throws UnknownHostException;
-    }
-
-    private final WorkerExecutor threads;
-    private final Lookup lookup;
-    private final Map<String, Future<String>> inProgress = new HashMap<>();
-    private final Map<String, String> lastKnown = new HashMap<>();
+    private final Vertx vertx;
+    private final HostNames names;
     private final BooleanSupplier allowed;
     private final Logger log;
 
-    /**
-     * Creates a resolver that uses the JVM's name service.
-     *
-     * @param allowed supplies the current value of resolve-hostnames
-     */
+    /** The unresolved names that have been logged. Hellos repeat them every two seconds. */
+    private final SequencedSet<String> reported = new LinkedHashSet<>();
+
+    /** @param allowed supplies the current value of resolve-hostnames */
     public HostResolver(Vertx vertx, BooleanSupplier allowed, Logger log) {
-        this(
-                vertx,
-                allowed,
-                log,
-                host -> HostPort.canonical(InetAddress.getByName(host).getHostAddress()));
+        this(vertx, allowed, log, HostNames.SHARED);
     }
 
-    HostResolver(Vertx vertx, BooleanSupplier allowed, Logger log, Lookup lookup) {
-        this.threads = vertx.createSharedWorkerExecutor("vedette-names", THREADS);
+    HostResolver(Vertx vertx, BooleanSupplier allowed, Logger log, HostNames names) {
+        this.vertx = vertx;
         this.allowed = allowed;
         this.log = log;
-        this.lookup = lookup;
+        this.names = names;
     }
 
     /** Returns true if the host is an IPv4 or IPv6 literal. */
@@ -73,38 +60,36 @@ public final class HostResolver {
         if (isIp(host)) {
             return Future.succeededFuture(Optional.of(Address.of(HostPort.canonical(host), port)));
         }
-        if (!allowed.getAsBoolean()) {
-            log.log(Level.WARNING, "Failed to resolve hostname ''{0}''", host);
-            return Future.succeededFuture(Optional.empty());
-        }
-        return lookedUp(host)
-                .timeout(LOOKUP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .map(ip -> Optional.of(new Address(host, ip, port)))
-                .otherwise(failure -> {
-                    log.log(Level.WARNING, "Failed to resolve hostname ''{0}''", host);
-                    return Optional.ofNullable(lastKnown.get(host)).map(ip -> new Address(host, ip, port));
+        return lookUp(host)
+                .map(found -> {
+                    reported.remove(host);
+                    String ip = HostPort.canonical(found.getFirst().getHostAddress());
+                    return Optional.of(new Address(host, ip, port));
+                })
+                .otherwise(_ -> {
+                    report(host);
+                    return Optional.empty();
                 });
     }
 
-    private Future<String> lookedUp(String host) {
-        @Nullable Future<String> present = inProgress.get(host);
-        if (present != null) {
-            return present;
+    private Future<List<InetAddress>> lookUp(String host) {
+        if (!allowed.getAsBoolean()) {
+            return Future.failedFuture("resolve-hostnames is off");
         }
-        Future<String> begun = threads.executeBlocking(() -> lookup.ipOf(host), false);
-        inProgress.put(host, begun);
-        begun.onComplete(done -> {
-            inProgress.remove(host);
-            if (done.succeeded()) {
-                lastKnown.put(host, done.result());
-            }
-        });
-        return begun;
+        CompletableFuture<List<InetAddress>> found = names.resolve(host);
+        return found.isDone()
+                ? Future.fromCompletionStage(found)
+                : Future.fromCompletionStage(found, vertx.getOrCreateContext())
+                        .timeout(LOOKUP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Releases the lookup threads. */
-    public void close() {
-        threads.close();
+    private void report(String host) {
+        if (reported.add(host)) {
+            log.log(Level.WARNING, "Failed to resolve hostname ''{0}''", host);
+        }
+        if (reported.size() > REPORTED_MAX) {
+            reported.removeFirst();
+        }
     }
 
     /** Resolves a host, and falls back to using the name as the IP. */

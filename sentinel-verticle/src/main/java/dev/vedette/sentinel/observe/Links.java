@@ -4,6 +4,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
@@ -93,15 +94,8 @@ public final class Links {
         disconnect(link, channel);
         Attempt attempt = new Attempt();
         attempts.computeIfAbsent(link, l -> new EnumMap<>(Channel.class)).put(channel, attempt);
-        // Resolve the host name again, because its IP may have changed.
-        hosts.locateOrKeep(address.host(), address.port())
-                .map(found -> HostResolver.isIp(found.ip()) ? found : address)
-                .compose(found -> {
-                    if (link instanceof LinkId.ToNode node && !found.equals(address) && !attempt.abandoned) {
-                        events.accept(at -> new Event.HostMoved(at, node, found));
-                    }
-                    return open(found);
-                })
+        open(address)
+                .eventually(() -> reportMove(link, address, attempt))
                 .onSuccess(connection -> {
                     if (attempt.abandoned) {
                         connection.close();
@@ -117,9 +111,21 @@ public final class Links {
                 .onFailure(failure -> lost(link, channel, attempt, failure));
     }
 
+    /** Raises {@link Event.HostMoved} if a connection attempt has found the server's name at another IP. */
+    private Future<?> reportMove(LinkId link, Address address, Attempt attempt) {
+        if (!(link instanceof LinkId.ToNode node) || !HostNames.SHARED.isKnown(address.host())) {
+            return Future.succeededFuture();
+        }
+        return hosts.locate(address.host(), address.port()).onSuccess(found -> {
+            if (found.isPresent() && !found.get().equals(address) && !attempt.abandoned) {
+                events.accept(at -> new Event.HostMoved(at, node, found.get()));
+            }
+        });
+    }
+
     /** Opens a connection that the caller owns. */
     Future<Connection> open(Address address) {
-        return client.connect(new Endpoint.Tcp(address.ip(), address.port(), address.host()));
+        return client.connect(Endpoint.of(address.host(), address.port()));
     }
 
     /** Ignores the replies to the login: the reply to PING shows whether the instance accepts this sentinel. */

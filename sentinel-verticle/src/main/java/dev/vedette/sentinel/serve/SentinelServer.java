@@ -13,6 +13,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.net.AcceptPause;
 import dev.vedette.net.HostPort;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.config.SentinelConfig;
@@ -148,7 +149,6 @@ public final class SentinelServer {
         NetServer server = vertx.createNetServer(new NetServerOptions()
                 .setAcceptBacklog(access.config().tcpBacklog())
                 .setTcpNoDelay(true)
-                .setTcpKeepAlive(access.config().tcpKeepaliveSeconds() > 0)
                 .setReuseAddress(true));
         server.connectHandler(socket -> accept(socket, with));
         server.exceptionHandler(failure -> log.log(Level.DEBUG, "Accepting client connection: {0}", failure));
@@ -185,6 +185,7 @@ public final class SentinelServer {
 
     private void accept(NetSocket socket, @Nullable Encryption with) {
         AcceptPause.watch(socket, log);
+        KeepAlive.set(VertxInternals.channel(socket), access.config().tcpKeepaliveSeconds());
         Client client = new Client(++lastClientId, new SocketOutlet(socket, log), acl.defaultUser(), access::nowMs);
         if (with != null) {
             SocketAddress peer = socket.remoteAddress();

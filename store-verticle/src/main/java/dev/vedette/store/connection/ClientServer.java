@@ -121,7 +121,6 @@ public final class ClientServer {
         NetServerOptions options = new NetServerOptions()
                 .setReuseAddress(true)
                 .setTcpNoDelay(true)
-                .setTcpKeepAlive(instance.config.getInt("tcp-keepalive") > 0)
                 .setAcceptBacklog(instance.config.getInt("tcp-backlog"));
         return vertx.createNetServer(options)
                 .connectHandler(accept)

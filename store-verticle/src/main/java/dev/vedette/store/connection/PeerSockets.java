@@ -34,7 +34,7 @@ public final class PeerSockets implements PeerLink.Dialer {
     @Override
     public PeerLink open(Endpoint node, Consumer<String> failed) {
         Link link = new Link(failed);
-        client.connect(new Tcp(node.host(), node.portFor(encryption.get() != null), node.host()))
+        client.connect(new Tcp(node.host(), node.portFor(encryption.get() != null)))
                 .onComplete(link::connected, link::lost);
         return link;
     }

@@ -55,7 +55,7 @@ public final class RelayLinks implements MessageLinks {
         this.vertx = vertx;
         this.client = new Client(
                 vertx,
-                ClientOptions.connectingWithin(CONNECT_MILLIS).withKeepAlive().withEncryption(encryption));
+                ClientOptions.connectingWithin(CONNECT_MILLIS).withKeepAlive(() -> config.getInt("tcp-keepalive")).withEncryption(encryption));
         this.config = config;
         this.encryption = encryption;
         this.log = log;
@@ -130,7 +130,7 @@ public final class RelayLinks implements MessageLinks {
             }
             long timeout = Math.max(TIMEOUT_MILLIS_MIN, config.getLong("cluster-node-timeout"));
             timer = vertx.setPeriodic(timeout, due -> checkProgress());
-            client.openSocket(new Tcp(endpoint.host(), endpoint.portFor(encryption.get() != null), endpoint.host()))
+            client.openSocket(new Tcp(endpoint.host(), endpoint.portFor(encryption.get() != null)))
                     .onSuccess(this::connected)
                     .onFailure(failure -> fail(String.valueOf(failure.getMessage())));
         }

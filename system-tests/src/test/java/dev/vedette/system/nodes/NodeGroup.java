@@ -32,7 +32,7 @@ public final class NodeGroup implements AutoCloseable {
     final int serverPort = Ports.reserve();
     final int sentinelPort = Ports.reserve();
     final int consolePort = Ports.reserve();
-    private final int masterPort = Ports.reserve();
+    final int masterPort = Ports.reserve();
     private final Path root;
     private final String subnet;
     private final List<RunningProgram> started = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class NodeGroup implements AutoCloseable {
     /** Adjusts the command lines of the nodes that start later. */
     UnaryOperator<Program> adjustment = UnaryOperator.identity();
 
-    /** @param subnet the first three numbers of addresses that no other test uses */
+    /** @param subnet the first three numbers of addresses that no other test uses, or the first label of host names */
     public NodeGroup(Path root, String subnet) throws IOException {
         this.root = root;
         this.subnet = subnet;

@@ -2,6 +2,7 @@ package dev.vedette.tools.cli;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
+import dev.vedette.net.HostNames;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import java.io.IOException;
@@ -33,6 +34,9 @@ final class CliConnection implements AutoCloseable {
                 case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, setupTimeout);
             };
         } catch (IOException failure) {
+            if (endpoint instanceof Endpoint.Tcp tcp) {
+                HostNames.SHARED.suspect(tcp.host());
+            }
             throw new IOException("cannot connect to " + named(failure).getMessage(), failure);
         }
     }

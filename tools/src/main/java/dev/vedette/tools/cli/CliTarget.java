@@ -7,6 +7,7 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.wire.tls.BlockingTls;
+import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings.Identity;
 import java.io.IOException;
@@ -96,7 +97,7 @@ final class CliTarget {
 
     private BlockingTls readTlsFiles() throws IOException {
         try {
-            return BlockingTls.read(options.access.caFile(), identity);
+            return BlockingTls.of(Encryption.ofClient(options.access.caFile(), identity));
         } catch (TlsException invalid) {
             throw new IOException(options.access.explainTls("cannot set up TLS: " + invalid.getMessage()), invalid);
         }

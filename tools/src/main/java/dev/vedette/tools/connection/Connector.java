@@ -7,6 +7,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.ReplyLimits;
 import dev.vedette.client.SentinelLookup;
+import dev.vedette.net.HostNames;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
@@ -144,8 +145,11 @@ public final class Connector implements AutoCloseable {
                 case Endpoint.Unix unix -> RawConnection.unix(unix.path(), timeout);
                 case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, timeout);
             };
-        } catch (SocketTimeoutException late) {
-            throw new IOException("timed out", late);
+        } catch (IOException failure) {
+            if (server instanceof Endpoint.Tcp tcp) {
+                HostNames.SHARED.suspect(tcp.host());
+            }
+            throw failure instanceof SocketTimeoutException ? new IOException("timed out", failure) : failure;
         }
     }
 

@@ -34,7 +34,7 @@ public final class CredentialOptions {
     @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--tls", description = "Connect over TLS. As in redis-cli, the host name is not verified.")
+    @Option(names = "--tls", description = "Connect over TLS. The host name is verified only without --cacert.")
     boolean tls;
 
     @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: those of the JDK")
@@ -196,7 +196,7 @@ public final class CredentialOptions {
             return loadedEncryption;
         }
         try {
-            return Encryption.ofClient(caFile, identity(null));
+            return Encryption.ofClient(caFile, identity(null)).reloadOnConnect(null);
         } catch (TlsException invalid) {
             ToolException failure = ToolException.failed("cannot set up TLS", invalid);
             throw failure.withMessage(explainTls(String.valueOf(failure.getMessage())));

@@ -2,10 +2,10 @@ package dev.vedette.tools.servers;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public record ServerAddress(String host, int port) {
     /** Returns the host's IP address, or its name if that cannot be resolved. */
     public String ip() {
         try {
-            return HostPort.canonical(InetAddress.getAllByName(host)[0].getHostAddress());
+            return HostPort.canonical(HostNames.SHARED.resolveBlocking(host).getFirst().getHostAddress());
         } catch (UnknownHostException unknown) {
             return host;
         }

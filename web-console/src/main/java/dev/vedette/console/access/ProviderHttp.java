@@ -5,7 +5,6 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.vedette.console.outbound.HttpClients;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
@@ -14,7 +13,7 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 
 /** Sends the Nimbus SDK's requests with the non-blocking Vert.x client. Does not follow redirects. */
-record ProviderHttp(HttpClient client) {
+record ProviderHttp(HttpClients client) {
 
     private static final long TIMEOUT_MILLIS = 10_000;
     private static final int BODY_BYTES_MAX = 1 << 20;

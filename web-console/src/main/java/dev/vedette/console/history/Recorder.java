@@ -10,7 +10,6 @@ import dev.vedette.console.outbound.HttpClients;
 import dev.vedette.console.settings.ConsoleSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -50,7 +49,7 @@ public final class Recorder {
     private final Alerts alerts;
     private final @Nullable Journal alertJournal;
     private final @Nullable Journal eventJournal;
-    private final Future<HttpClient> webhookClient;
+    private final Future<HttpClients> webhookClient;
     private final List<Webhook> webhooks;
 
     /** The sequence number of the first event that is not on disk yet. */

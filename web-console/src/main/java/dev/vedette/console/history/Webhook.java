@@ -3,7 +3,6 @@ package dev.vedette.console.history;
 import dev.vedette.console.outbound.HttpClients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
@@ -27,13 +26,13 @@ final class Webhook {
     private record Response(int status, long retryAfterMillis) {}
 
     private final Vertx vertx;
-    private final Future<HttpClient> client;
+    private final Future<HttpClients> client;
     private final URI url;
     private final System.Logger log;
     private final Deque<Alert> waiting = new ArrayDeque<>();
     private boolean sending;
 
-    Webhook(Vertx vertx, Future<HttpClient> client, URI url, System.Logger log) {
+    Webhook(Vertx vertx, Future<HttpClients> client, URI url, System.Logger log) {
         this.vertx = vertx;
         this.client = client;
         this.url = url;

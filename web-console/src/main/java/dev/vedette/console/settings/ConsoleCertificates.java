@@ -29,6 +29,9 @@ public record ConsoleCertificates(
         }
         if (nodes != null) {
             CertificateWatch.start(vertx, nodes, intervalSeconds, log);
+            if (intervalSeconds > 0) {
+                nodes.reloadOnConnect(log);
+            }
         }
     }
 

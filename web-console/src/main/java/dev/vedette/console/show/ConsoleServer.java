@@ -11,6 +11,7 @@ import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.text.Message;
+import dev.vedette.net.KeepAlive;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -74,11 +75,10 @@ public final class ConsoleServer {
         this.state = new StateJson(cluster, options.readOnly());
         this.browsers = new Browsers(state);
         this.originCheck = new OriginCheck(options);
-        this.server = vertx.createHttpServer(tls.apply(new HttpServerOptions()
+        this.server = KeepAlive.enable(vertx.createHttpServer(tls.apply(new HttpServerOptions()
                 .setHost(options.host())
                 .setPort(options.port())
-                .setMaxHeaderSize(16 << 10)
-                .setTcpKeepAlive(true)));
+                .setMaxHeaderSize(16 << 10))));
     }
 
     /** Starts listening, with additional routes, and returns the actual port. Fails if the port is in use. */

@@ -22,6 +22,7 @@ import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -258,5 +259,15 @@ class RecorderIT {
                 .withOutboundCaFiles(List.of(certificates.authority()));
         pass(new Recorder(vertx, trusting, nowMillis, log), 4, FAILED_SAVE);
         Eventually.equal("the requests", List.of("/trusted"), () -> paths);
+
+        Path rotated = Certificates.in(directory.resolve("former-ca")).authority();
+        RecordingLog rotatingLog = new RecordingLog();
+        ConsoleOptions rotating = new ConsoleOptions()
+                .withWebhooks(List.of("https://localhost:" + port + "/rotated"))
+                .withOutboundCaFiles(List.of(rotated));
+        pass(new Recorder(vertx, rotating, nowMillis, rotatingLog), 4, FAILED_SAVE);
+        rotatingLog.await("retrying");
+        Files.copy(certificates.authority(), rotated, StandardCopyOption.REPLACE_EXISTING);
+        Eventually.equal("the requests", List.of("/trusted", "/rotated"), () -> paths);
     }
 }

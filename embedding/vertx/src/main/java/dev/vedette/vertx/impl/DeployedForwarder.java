@@ -4,6 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.forward.Forwarder;
 import dev.vedette.forward.ForwarderOptions;
+import dev.vedette.net.KeepAlive;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.NodeProcess;
 import java.io.IOException;
@@ -28,7 +29,8 @@ final class DeployedForwarder implements AutoCloseable {
                         .toList(),
                 plan::sentinelLogin,
                 () -> ofServers,
-                null,
+                () -> null,
+                () -> KeepAlive.DEFAULT_SECONDS,
                 ForwarderOptions.DEFAULT_MAX_CLIENTS,
                 ForwarderOptions.DEFAULT_BUFFER_BYTES,
                 plan.timeoutMillis());

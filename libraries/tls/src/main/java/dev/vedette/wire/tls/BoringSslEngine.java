@@ -136,7 +136,8 @@ final class BoringSslEngine implements TlsEngine {
     }
 
     @Override
-    public SslHandler clientHandler(ByteBufAllocator allocator, @Nullable String serverName) {
+    public SslHandler clientHandler(ByteBufAllocator allocator, String host) {
+        String serverName = Encryption.serverName(host);
         SslHandler handler = context.newHandler(allocator, handshakes);
         if (serverName != null) {
             SSLParameters parameters = handler.engine().getSSLParameters();

@@ -1,25 +1,21 @@
 package dev.vedette.wire.tls;
 
 import io.vertx.core.Vertx;
-import java.lang.System.Logger.Level;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Executors;
 
 /**
- * Reloads renewed certificates periodically, on a worker thread, and logs the outcome. Each failure is retried at the
- * next interval and logged once. Owned by one event loop.
+ * Reloads renewed certificates periodically, on a worker thread. Owned by one event loop.
  */
 public final class CertificateWatch {
 
     private final Vertx vertx;
-    private final System.Logger log;
+    private final Reloader reloader;
     private int elapsedSeconds;
     private boolean reloading;
-    private @Nullable String lastFailure;
 
     public CertificateWatch(Vertx vertx, System.Logger log) {
         this.vertx = vertx;
-        this.log = log;
+        this.reloader = new Reloader(log);
     }
 
     /**
@@ -37,7 +33,7 @@ public final class CertificateWatch {
     }
 
     public static void logWarnings(Reloadable certificates, System.Logger log) {
-        certificates.warnings().forEach(warning -> log.log(Level.WARNING, warning));
+        new Reloader(log).logWarnings(certificates);
     }
 
     /** Counts one second and starts a reload if the interval has passed. An interval of 0 disables reloading. */
@@ -47,26 +43,7 @@ public final class CertificateWatch {
         }
         elapsedSeconds = 0;
         reloading = true;
-        vertx.executeBlocking(() -> reload(certificates), false).onComplete(result -> {
-            reloading = false;
-            String failure = result.failed() ? String.valueOf(result.cause().getMessage()) : null;
-            if (failure != null && !failure.equals(lastFailure)) {
-                log.log(Level.WARNING, "TLS reload failed; the previous certificates stay in use. " + failure);
-            }
-            lastFailure = failure;
-        });
-    }
-
-    private boolean reload(Reloadable certificates) throws TlsException {
-        boolean replaced = certificates.reload();
-        if (replaced) {
-            log.log(
-                    Level.INFO,
-                    certificates.certificates().stream()
-                            .map(info -> info.use() + " certificate expires " + info.notAfter())
-                            .collect(Collectors.joining(", ", "TLS materials reloaded successfully: ", "")));
-            logWarnings(certificates, log);
-        }
-        return replaced;
+        vertx.executeBlocking(Executors.callable(() -> reloader.reload(certificates)), false)
+                .onComplete(_ -> reloading = false);
     }
 }

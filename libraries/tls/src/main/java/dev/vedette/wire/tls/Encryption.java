@@ -16,7 +16,9 @@ import io.vertx.core.net.NetSocket;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds TLS to incoming and outgoing connections. The settings are fixed; {@link #reload} replaces the certificates for new
- * connections and leaves established ones alone. As in Redis, a peer's certificate must be signed by a trusted CA, and its
+ * connections and leaves established ones alone. As in Redis, a peer's certificate must be signed by a configured CA, and its
  * host name is not checked. Thread-safe.
  */
 public final class Encryption implements Reloadable {
@@ -51,6 +53,7 @@ public final class Encryption implements Reloadable {
     }
 
     private final LoadedFiles<Engines> engines;
+    private volatile @Nullable Reloader onConnect;
 
     private Encryption(LoadedFiles<Engines> engines) {
         this.engines = engines;
@@ -76,20 +79,53 @@ public final class Encryption implements Reloadable {
     /**
      * Creates encryption for outgoing connections only.
      *
-     * @param caFile the CAs for verifying servers; null for the JVM's trust store
+     * @param caFile the CAs for verifying servers; null for the {@linkplain TrustedCas system's CAs} and a check of the host name
      * @param identity the client certificate, or null
      */
     public static Encryption ofClient(@Nullable Path caFile, @Nullable Identity identity) throws TlsException {
-        return ofClient(caFile, identity, Handshakes.POOL);
+        return ofClient(caFile, identity, System.getenv(), Handshakes.POOL);
     }
 
-    static Encryption ofClient(@Nullable Path caFile, @Nullable Identity identity, Executor handshakes)
+    static Encryption ofClient(@Nullable Path caFile, @Nullable Identity identity, Map<String, String> environment, Executor handshakes)
             throws TlsException {
         return new Encryption(new LoadedFiles<>(
-                previous -> Engines.ofClient(caFile, identity, previous, handshakes),
+                previous -> Engines.ofClient(caFile, identity, environment, previous, handshakes),
                 caFile,
                 identity == null ? null : identity.certificate(),
                 identity == null ? null : identity.key()));
+    }
+
+    /**
+     * Makes outgoing connections check the files first, at most once per second. A client then follows the rotation of a CA or of its
+     * certificate at any pace, and reads nothing while it is idle.
+     *
+     * @param log receives the outcomes, unless it is null
+     */
+    public Encryption reloadOnConnect(System.@Nullable Logger log) {
+        onConnect = new Reloader(log);
+        return this;
+    }
+
+    /** Applies {@link #reloadOnConnect} on another thread. The future never fails, and completes on the caller's context. */
+    public static Future<Void> beforeConnect(@Nullable Encryption encryption, Vertx vertx) {
+        return encryption == null || encryption.dueReloader() == null
+                ? Future.succeededFuture()
+                : Future.fromCompletionStage(
+                        CompletableFuture.runAsync(encryption::reloadIfDue, Handshakes.POOL),
+                        vertx.getOrCreateContext());
+    }
+
+    private @Nullable Reloader dueReloader() {
+        Reloader reloader = onConnect;
+        return reloader == null || reloader.hasCheckedRecently() ? null : reloader;
+    }
+
+    /** Blocks. */
+    void reloadIfDue() {
+        Reloader reloader = dueReloader();
+        if (reloader != null) {
+            reloader.reload(this);
+        }
     }
 
     /** Names the TLS library of incoming connections, and why it was chosen, for the log. */
@@ -188,9 +224,9 @@ public final class Encryption implements Reloadable {
         SocketAddress peer = opened.remoteAddress();
         TlsEngine faster = retries && peer != null ? current.upgrade().towards(peer, name) : null;
         if (faster == null) {
-            return install(opened.pipeline(), outgoing().clientHandler(opened.alloc(), name));
+            return install(opened.pipeline(), outgoing().clientHandler(opened.alloc(), host));
         }
-        return install(opened.pipeline(), faster.clientHandler(opened.alloc(), name))
+        return install(opened.pipeline(), faster.clientHandler(opened.alloc(), host))
                 .addListener(handshake -> {
                     if (!handshake.isSuccess()) {
                         current.upgrade().failedPeers().add(peer);

@@ -3,13 +3,16 @@ package dev.vedette.wire.tls;
 import dev.vedette.wire.tls.TlsSettings.ClientCertificates;
 import dev.vedette.wire.tls.TlsSettings.Identity;
 import dev.vedette.wire.tls.TlsSettings.Library;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param library describes the engine for incoming connections
  * @param server null in a process that only connects
  * @param client a separate certificate for outgoing connections, or null
- * @param reportsCa false for the JVM's trust store, whose earliest expiry says nothing about this deployment
  */
 record Engines(
         TlsEngine incoming,
@@ -31,8 +33,7 @@ record Engines(
         String library,
         @Nullable KeyMaterial server,
         @Nullable KeyMaterial client,
-        TrustStore trust,
-        boolean reportsCa) {
+        TrustStore trust) {
 
     static Engines ofServer(TlsSettings settings, @Nullable Engines previous, Executor handshakes) throws TlsException {
         JdkPolicy.beforeTlsUse();
@@ -68,24 +69,32 @@ record Engines(
         }
         String library = needsJdk == null ? "BoringSSL" : "the JDK, because " + needsJdk;
         BoringSslUpgrade upgrade = BoringSslUpgrade.of(server, presented, verifier, policy, settings, handshakes);
-        return new Engines(incoming, outgoing, upgrade, library, server, client, trust, true);
+        return new Engines(incoming, outgoing, upgrade, library, server, client, trust);
     }
 
     static Engines ofClient(
-            @Nullable Path caFile, @Nullable Identity identity, @Nullable Engines previous, Executor handshakes)
+            @Nullable Path caFile, @Nullable Identity identity, Map<String, String> environment, @Nullable Engines previous, Executor handshakes)
             throws TlsException {
         JdkPolicy.beforeTlsUse();
         SecurityLevel level = SecurityLevel.UNRESTRICTED;
-        TrustStore trust = caFile == null ? TrustStore.ofJvm() : TrustStore.read(caFile, null);
+        TrustStore trust = TrustStore.read(caFile, null);
         KeyMaterial client =
                 identity == null ? null : read(identity, trust, level, previous == null ? null : previous.client);
         TlsEngine engine = new JdkEngine(
                 client,
-                new PeerVerifier(() -> trust, level),
+                caFile == null ? systemCas(environment) : new PeerVerifier(() -> trust, level),
                 HandshakePolicy.defaults(),
                 AcceptPolicy.UNUSED,
                 handshakes);
-        return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust, caFile != null);
+        return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust);
+    }
+
+    private static TrustManager systemCas(Map<String, String> environment) throws TlsException {
+        try {
+            return TrustedCas.load(List.of(), environment, _ -> {}).getTrustManagers()[0];
+        } catch (IOException e) {
+            throw new TlsException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static KeyMaterial read(
@@ -130,9 +139,7 @@ record Engines(
         if (client != null) {
             all.add(CertificateInfo.of("client", client.leaf()));
         }
-        if (reportsCa) {
-            CertificateInfo.earliest("ca", trust.certificates()).ifPresent(all::add);
-        }
+        CertificateInfo.earliest("ca", trust.certificates()).ifPresent(all::add);
         return all;
     }
 

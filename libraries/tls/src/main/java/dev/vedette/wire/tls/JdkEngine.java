@@ -97,22 +97,31 @@ final class JdkEngine implements TlsEngine {
     }
 
     @Override
-    public SslHandler clientHandler(ByteBufAllocator allocator, @Nullable String serverName) {
-        SSLEngine engine = shared.createSSLEngine();
+    public SslHandler clientHandler(ByteBufAllocator allocator, String host) {
+        SSLEngine engine = checksHostName() ? shared.createSSLEngine(host, -1) : shared.createSSLEngine();
         engine.setUseClientMode(true);
-        engine.setSSLParameters(clientParameters(serverName));
+        engine.setSSLParameters(clientParameters(host));
         return new SslHandler(engine, handshakes);
     }
 
     /** Layers TLS over a connected socket, without starting the handshake. */
     SSLSocket clientSocket(Socket plain, String host) throws IOException {
         SSLSocket socket = (SSLSocket) shared.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
-        socket.setSSLParameters(clientParameters(Encryption.serverName(host)));
+        socket.setSSLParameters(clientParameters(host));
         return socket;
     }
 
-    private SSLParameters clientParameters(@Nullable String serverName) {
+    /** Anyone can get a certificate from the system's CAs, so only its name identifies the server. */
+    private boolean checksHostName() {
+        return !(trust[0] instanceof PeerVerifier);
+    }
+
+    private SSLParameters clientParameters(String host) {
         SSLParameters parameters = new SSLParameters(cipherSuites, protocols);
+        if (checksHostName()) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
+        String serverName = Encryption.serverName(host);
         if (serverName != null) {
             // SNIHostName would reject underscores, which are common in container names.
             byte[] name = serverName.getBytes(StandardCharsets.ISO_8859_1);

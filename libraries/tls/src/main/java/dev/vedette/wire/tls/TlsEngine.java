@@ -2,7 +2,6 @@ package dev.vedette.wire.tls;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the TLS handlers for one direction, incoming or outgoing. Thread-safe. */
 sealed interface TlsEngine permits BoringSslEngine, JdkEngine {
@@ -13,7 +12,7 @@ sealed interface TlsEngine permits BoringSslEngine, JdkEngine {
     /**
      * Returns the handler for an outgoing connection.
      *
-     * @param serverName sent as SNI, or null
+     * @param host sent as SNI unless it is an IP address
      */
-    SslHandler clientHandler(ByteBufAllocator allocator, @Nullable String serverName);
+    SslHandler clientHandler(ByteBufAllocator allocator, String host);
 }

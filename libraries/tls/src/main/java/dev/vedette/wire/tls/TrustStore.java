@@ -7,18 +7,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,18 +56,6 @@ final class TrustStore {
             }
         }
         return store;
-    }
-
-    /** Returns the CAs of the JVM's default trust store. */
-    static TrustStore ofJvm() throws TlsException {
-        try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init((KeyStore) null);
-            X509Certificate[] cas = ((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers();
-            return new TrustStore(Arrays.stream(cas).map(StoredCertificate::new).toList(), null);
-        } catch (GeneralSecurityException e) {
-            throw new TlsException("Failed to load the JVM's trust store: " + e.getMessage(), e);
-        }
     }
 
     /** Returns the result of the last scan. Does not block. */

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,8 +81,22 @@ class EncryptionTest {
         Certificates.in(directory.resolve("other")).issue("server");
         Encryption foreign = new Endpoints(directory.resolve("other"), "jdk").server("tls-auth-clients", "no");
         assertFalse(Handshake.of(foreign, with(library).server()).connected().isSuccess());
-        Encryption jvmCas = Encryption.ofClient(null, null, Runnable::run);
+        Encryption jvmCas = Encryption.ofClient(null, null, Map.of(), Runnable::run);
         assertFalse(Handshake.of(foreign, jvmCas).connected().isSuccess());
+    }
+
+    @Test
+    void withTheSystemsCasTheCertificateMustNameTheHost() throws Exception {
+        Encryption server = with("jdk").server("tls-auth-clients", "no");
+        Map<String, String> environment = Map.of("SSL_CERT_FILE", directory.resolve("ca.crt").toString());
+        Encryption client = Encryption.ofClient(null, null, environment, Runnable::run);
+        for (String named : List.of("localhost", "127.0.0.1")) {
+            assertEquals("up", Handshake.of(server, client, named).outcome());
+        }
+        for (String other : List.of("db.example", "127.0.0.2")) {
+            String outcome = Handshake.of(server, client, other).outcome();
+            assertTrue(outcome.contains("No subject alternative") && outcome.contains(other), outcome);
+        }
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ record Endpoints(Path directory, String library) {
     }
 
     Encryption anonymousClient() throws TlsException {
-        return Encryption.ofClient(directory.resolve("ca.crt"), null, Runnable::run);
+        return Encryption.ofClient(directory.resolve("ca.crt"), null, Map.of(), Runnable::run);
     }
 
     /** Returns the error for settings that must be refused, with paths relative to the directory. */

@@ -1,5 +1,6 @@
 package dev.vedette.process.log;
 
+import dev.vedette.net.HostNames;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ public final class ProcessLog {
     public static void install(System.Logger log) {
         target = log;
         installed = true;
+        HostNames.SHARED.logTo(log);
         InternalLoggerFactory.setDefaultFactory(NettyLogger.FACTORY);
         System.setProperty("vertx.logger-delegate-factory-class-name", VertxLogger.Factory.class.getName());
     }
