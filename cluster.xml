@@ -5,7 +5,7 @@
   As shipped, it forms a cluster on this machine only. For several hosts, list their addresses under tcp-ip and their
   network under interfaces (for example 10.0.0.*). The same file then works on every host.
 
-  Properties that are not set here use Vedette's recommended values. See docs/operating/multi-host.md.
+  Properties that are not set here use Vedette's recommended values. See docs/operating/nodes.md.
 -->
 <hazelcast xmlns="http://www.hazelcast.com/schema/config"
            xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"

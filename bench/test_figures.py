@@ -13,8 +13,8 @@ from suite.programs import HOME
 
 PUBLISHED = results.load(HOME / "docs/benchmarks/results.json")
 PRODUCTION = production_page.documents(results.load(HOME / production_page.RESULTS), HOME)
-# These commits name versions: Vedette's releases, Redis's test suite, the build that ran it, and the JSONPath compliance suite.
-VERSIONS = {"e6a9a1d", "eb1c6ed", "44afb3a", "ece5beb", "d3358ee", "2b06c35", "f9b7fa0a9", "f9883849", "7be7c1f"}
+# These commits name versions: Vedette's released build, Redis's test suite, and the JSONPath compliance suite.
+VERSIONS = {"7b429bc5", "f9b7fa0a9", "7be7c1f"}
 COMMIT = re.compile(r"(?<![\w-])(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,12}(?![\w-])")
 AMOUNT = r"\d[\d.,]*(?: to \d[\d.,]*)? ?(?:[mµn]?s\b|[KMG]i?B\b|%)"
 MEASUREMENT = re.compile("|".join([
@@ -55,8 +55,20 @@ class FiguresTest(unittest.TestCase):
             with self.subTest(path):
                 self.assertEqual(text, (HOME / path).read_text(encoding="utf-8"), "`bench/run page` generates this text")
 
+    def test_the_readme_compares_three_nodes_fairly(self) -> None:
+        readme = PRODUCTION["README.md"]
+        for text in [r"\| +etcd \d+\.\d+\.\d+ \|", "p99", "`strace`"]:
+            self.assertRegex(readme, text)
+        for text in (readme, PRODUCTION[production_page.PAGE]):
+            self.assertNotRegex(text, r"\| +1,00\d\b", "A lone WAITAOF measures the period of Valkey's acknowledgements.")
+
+    def test_the_published_figures_cite_no_commit_of_vedette(self) -> None:
+        commits = {PUBLISHED.commit[:7], results.load(HOME / production_page.RESULTS).commit[:7]}
+        documents = publishing.documents(PUBLISHED, HOME) | PRODUCTION
+        self.assertEqual([], [path for path, text in documents.items() if path.endswith(".md") and any(found in text for found in commits)])
+
     def test_there_are_no_other_result_pages_or_charts(self) -> None:
-        self.assertEqual({"README.md", "bottlenecks.md", "latest.md", "production.md", "tables.md", *page.chart_specs(PUBLISHED)},
+        self.assertEqual({"README.md", "bottlenecks.md", "latest.md", "production.md", *page.chart_specs(PUBLISHED)},
                          {file.name for file in HOME.glob("docs/benchmarks/**/*") if file.suffix in (".md", ".svg")})
 
     def test_written_pages_cite_commits_only_as_versions(self) -> None:

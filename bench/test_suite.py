@@ -302,10 +302,10 @@ class PageTest(unittest.TestCase):
     def test_the_headline_has_only_published_cases(self) -> None:
         self.assertLessEqual({case for _, case, _ in page.HEADLINE}, set(session.PUBLISHED_CASES))
 
-    def test_the_full_tables_have_every_compared_row(self) -> None:
+    def test_the_results_page_has_every_compared_row(self) -> None:
         run = tied_run()
         compared = [row for row in run.rows if not any(map(row.belongs_to, ["history", "eviction", "node"]))]
-        self.assertEqual(len(compared), page.full_tables(run).count("tie |\n"))
+        self.assertEqual(len(compared), page.summary(run).partition("## Nodes and forwarding")[0].count("tie |\n"))
 
     def test_a_node_is_published_beside_its_own_baselines(self) -> None:
         run = tied_run()
@@ -336,7 +336,7 @@ class PageTest(unittest.TestCase):
 
             publishing.publish([tied_run()], root)
             for path in page.BLOCKS:
-                self.assertRegex((root / path).read_text(encoding="utf-8"), r"(?s)\Abefore\n(?!.*outdated).*abc123.*\nafter\n\Z")
+                self.assertRegex((root / path).read_text(encoding="utf-8"), r"(?s)\Abefore\n(?!.*outdated).*Measured by.*\nafter\n\Z")
             for path in root.rglob("*.md"):
                 for link in re.findall(r"\]\(([^)#]+)", path.read_text(encoding="utf-8")):
                     self.assertTrue((path.parent / link).is_file(), f"{path.name}: {link}")

@@ -1,4 +1,4 @@
-"""The text and charts of the results page, of its full tables, and of the generated blocks in other pages."""
+"""The text and charts of the results page, and of the generated blocks in other pages."""
 import re
 import textwrap
 from collections.abc import Callable, Sequence
@@ -7,7 +7,7 @@ from . import charts, cold, eviction, failovers, footprint, large, quorums, sing
 from .programs import OURS
 from .results import P99, RATE, RESIDENT, SINGLE_RUN_NOISE, Results, Row
 from .session import PUBLISHED_CASES, SECTIONS, table_of
-from .tables import comparison, in_words, number, table
+from .tables import in_words, number, table
 
 TITLES = {"commands": "Commands", "cold": "A cold server", "workloads": "Scripts", "large": "Large datasets", "memory": "Resident memory",
           "eviction": "Eviction", "failover": "Failover", "quorum": "Quorum mode", "single-client": "One client in quorum mode",
@@ -36,7 +36,7 @@ def paragraph(text: str) -> str:
 
 
 def provenance(results: Results) -> str:
-    return (f"Measured by `bench/run {results.plan} --publish` at commit {results.commit}, on one machine ({results.machine})"
+    return (f"Measured by `bench/run {results.plan} --publish` on {results.date}, on one machine ({results.machine})"
             " that also ran the load generator.")
 
 
@@ -56,38 +56,27 @@ def chart_specs(results: Results) -> dict[str, charts.Spec]:
 
 
 def summary(results: Results) -> str:
+    setup = [["Java", results.java], *([peer, f"`{results.versions[peer]}`"] for peer in results.peers)]
+    if results.steal_percent:
+        setup.append(["CPU steal time", f"At most {max(results.steal_percent.values())} % in any section"])
     standings = [row.standing(row.best_peer()) for row in main_rows(results, list(TITLES))]
     missing = [f"`{case}`" for case in PUBLISHED_CASES if not results.has(case)]
     parts = ["# Benchmark results",
-             paragraph(f"{provenance(results)} {LEGEND} The [full tables](tables.md) have the methods and further metrics."),
-             paragraph("The last column compares Vedette with the best peer in that row, and gives the ratio of their medians. Rows in"
-                       f" which Vedette is ahead: {standings.count('ahead')}; tied: {standings.count('tie')}; behind:"
+             paragraph(f"{provenance(results)} {LEGEND} A ratio is Vedette's median divided by the peer's."
+                       " [results.json](results.json) has every round."),
+             table(["Setup", ""], setup, text_columns=2),
+             paragraph("Against the best peer, in the rows for throughput, latency, memory, snapshots, restarts and failovers,"
+                       f" Vedette is ahead: {standings.count('ahead')}; tied: {standings.count('tie')}; behind:"
                        f" {standings.count('behind')}." + (f" This run left out {', '.join(missing)}." if missing else "")),
              *(f"![{spec['title']}](charts/{name})" for name, spec in chart_specs(results).items())]
     for name, title in TITLES.items():
-        rows = main_rows(results, [name])
-        parts += [f"## {title}", comparison(rows, list(results.versions)) if rows else explained(results, name)]
+        parts += [f"## {title}", explained(results, name)]
     return "\n\n".join(parts) + "\n"
 
 
 def explained(results: Results, section: str) -> str:
     """Returns a section's method and its whole table."""
     return f"{paragraph(results.methods[section])}\n\n{table_of(results, section)}" if results.section(section) else NOT_MEASURED
-
-
-def full_tables(results: Results) -> str:
-    setup = [["Commit", results.commit], ["Date", results.date], ["Machine", results.machine], ["Java", results.java],
-             *([peer, f"`{results.versions[peer]}`"] for peer in results.peers)]
-    if results.steal_percent:
-        setup.append(["CPU steal time", f"At most {max(results.steal_percent.values())} % in any section"])
-    parts = ["# Full benchmark tables",
-             paragraph(f"The methods and metrics behind the [results](latest.md); [results.json](results.json) has every round. {LEGEND}"
-                       " A ratio is Vedette's median divided by the peer's."),
-             table(["Setup", ""], setup, text_columns=2)]
-    for name, title in TITLES.items():
-        if not SECTIONS[name].table:
-            parts += [f"## {title}", explained(results, name)]
-    return "\n\n".join(parts) + "\n"
 
 
 def worst_large(results: Results, metric: str) -> Row | None:

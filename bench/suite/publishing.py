@@ -64,8 +64,7 @@ def prepare(cases: Sequence[str]) -> None:
 
 def documents(results: Results, root: Path) -> dict[str, str]:
     """Returns the text of every file that has published figures, by its path in the checkout. The charts are separate."""
-    return {"docs/benchmarks/latest.md": page.summary(results), "docs/benchmarks/tables.md": page.full_tables(results),
-            "docs/benchmarks/results.json": results.as_json(),
+    return {"docs/benchmarks/latest.md": page.summary(results), "docs/benchmarks/results.json": results.as_json(),
             **{path: page.with_block(path, (root / path).read_text(encoding="utf-8"), text(results))
                for path, (_, text) in page.BLOCKS.items()}}
 

@@ -21,8 +21,8 @@ class PageExamplesIT {
     @ValueSource(
             strings = {
                 "getting-started/search",
+                "operating/data-safety",
                 "operating/monitoring",
-                "operating/persistence",
                 "operating/replication",
                 "operating/running",
                 "operating/security",
