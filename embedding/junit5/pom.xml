@@ -13,7 +13,7 @@
   <description>A JUnit Jupiter extension that runs Redis-compatible servers and sentinels, and injects faults.</description>
 
   <properties>
-    <spring.version>7.0.11</spring.version>
+    <spring.version>7.1.1</spring.version>
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <transitive.in.tests>:junit-jupiter-params</transitive.in.tests>
@@ -62,7 +62,7 @@
       </plugin>
       <!-- Installs the artifacts for ExamplesIT, without touching the user's local repository. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-invoker-plugin</artifactId><version>3.10.1</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-invoker-plugin</artifactId><version>3.11.0</version>
         <executions>
           <execution>
             <goals><goal>install</goal></goals>
@@ -88,8 +88,8 @@
       <id>gradle</id>
       <activation><property><name>!maven.version</name></property></activation>
       <dependencies>
-        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><version>5.14.5</version><scope>runtime</scope></dependency>
-        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>1.14.5</version><scope>runtime</scope></dependency>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><version>6.1.3</version><scope>runtime</scope></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>6.1.3</version><scope>runtime</scope></dependency>
       </dependencies>
     </profile>
   </profiles>
