@@ -72,7 +72,8 @@ final class ConsoleSsoFlags {
             roles.put(grant.substring(0, equals), Role.of(grant.substring(equals + 1)));
         }
         try {
-            String secret = secretFile == null ? "" : SecretFile.text(secretFile).strip();
+            String secret =
+                    secretFile == null ? "" : SecretFile.text(secretFile).strip();
             return new AccessOptions.OpenId(
                     issuer, clientId, secret, redirectUrl, List.of(scopes.split(",")), roleClaim, roles);
         } catch (IOException e) {

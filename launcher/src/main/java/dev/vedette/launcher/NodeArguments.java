@@ -79,14 +79,16 @@ final class NodeArguments {
 
     /** Returns whether the console has its own credentials for the servers. */
     boolean hasConsoleLogin() {
-        return Stream.of("--password", "--password-file", "--logins", "--user").anyMatch(consoleParser.getParseResult()::hasMatchedOption);
+        return Stream.of("--password", "--password-file", "--logins", "--user")
+                .anyMatch(consoleParser.getParseResult()::hasMatchedOption);
     }
 
     /** Gives the console's flags the defaults that follow from the node's. */
     void completeConsole(ServerConfig config, NodeOptions node) throws IOException {
         Predicate<String> given = consoleParser.getParseResult()::hasMatchedOption;
         if (!given.test("--dir")) {
-            console.files.directory = PrivateFiles.createDirectories(config.directory().resolve("console"));
+            console.files.directory =
+                    PrivateFiles.createDirectories(config.directory().resolve("console"));
             PrivateFiles.restrict(console.files.directory);
         }
         if (!given.test("--host") && node.peers().ownAddress().isLoopbackAddress()) {

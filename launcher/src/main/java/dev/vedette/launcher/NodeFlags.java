@@ -92,7 +92,8 @@ final class NodeFlags {
     @Option(
             names = "--requirepass-file",
             paramLabel = "FILE",
-            description = "File whose first line is the value of requirepass. It overrides that directive, and is not copied to any file.")
+            description =
+                    "File whose first line is the value of requirepass. It overrides that directive, and is not copied to any file.")
     @Nullable
     Path requirepassFile;
 

@@ -73,7 +73,9 @@ final class SentinelMain {
                 case SentinelConfigReader.Outcome.Read read -> {
                     return ServerMain.storesPasswords()
                             ? read.config()
-                            : read.config().withholding(List.of("requirepass", "sentinel auth-pass", "sentinel sentinel-pass"));
+                            : read.config()
+                                    .withholding(
+                                            List.of("requirepass", "sentinel auth-pass", "sentinel sentinel-pass"));
                 }
                 case SentinelConfigReader.Outcome.Refused refused ->
                     standardError(refused.error().message());

@@ -130,13 +130,7 @@ class CountedSizeTest {
             small("trietype0", "small", "FT.SUGADD k@ hello 1"),
             large("trietype0", "large", "", "FT.SUGADD k@ word# 1 PAYLOAD ~"),
             new Shape("hash", "a large search index", 1, INDEX, 20_000, "HSET k# t word# g tag# n #"),
-            new Shape(
-                    "hash",
-                    "a search index with TTLs",
-                    1,
-                    INDEX,
-                    20_000,
-                    "HSET k# t word g tag n #;EXPIRE k# 1000#"),
+            new Shape("hash", "a search index with TTLs", 1, INDEX, 20_000, "HSET k# t word g tag n #;EXPIRE k# 1000#"),
             new Shape(
                     "hash",
                     "a vector index",
@@ -176,7 +170,8 @@ class CountedSizeTest {
             long counted = keyspace.dataBytes() - keyspace.offHeapBytes() + server.store.dataset.extensions.heapBytes();
             long real = grown.bytes();
             long units = shape.keys() > 2 ? shape.keys() : (long) shape.keys() * shape.steps();
-            String sizes = "counted " + counted / units + ", real " + real / units + " bytes each: " + grown.largestPer(units);
+            String sizes =
+                    "counted " + counted / units + ", real " + real / units + " bytes each: " + grown.largestPer(units);
             assertTrue(real <= counted * REAL_TO_COUNTED_MAX + SLACK_BYTES, sizes);
             assertTrue(counted <= real * COUNTED_TO_REAL_MAX + SLACK_BYTES, sizes);
         }

@@ -114,14 +114,18 @@ class ModuleArgumentsTest {
 
     @Test
     void theLimitsOfSearchResultsApply() {
-        try (BundledServer server = new BundledServer("loadmodule redisearch.so MAXSEARCHRESULTS 3 MAXAGGREGATERESULTS 4")) {
+        try (BundledServer server =
+                new BundledServer("loadmodule redisearch.so MAXSEARCHRESULTS 3 MAXAGGREGATERESULTS 4")) {
             server.run("FT.CREATE i SCHEMA n NUMERIC");
             for (int i = 0; i < 6; i++) {
                 server.run("HSET d" + i + " n " + i);
             }
             assertEquals(1 + 3, server.run("FT.SEARCH i * NOCONTENT").elements().size());
-            assertEquals(1 + 1, server.run("FT.SEARCH i * NOCONTENT LIMIT 2 3").elements().size());
-            assertEquals(1 + 4, server.run("FT.AGGREGATE i * LOAD 1 @n").elements().size());
+            assertEquals(
+                    1 + 1,
+                    server.run("FT.SEARCH i * NOCONTENT LIMIT 2 3").elements().size());
+            assertEquals(
+                    1 + 4, server.run("FT.AGGREGATE i * LOAD 1 @n").elements().size());
             assertRefused("LIMIT exceeds maximum of 3", server.send("FT.SEARCH i * LIMIT 0 4"));
             assertRefused("OFFSET exceeds maximum of 3", server.send("FT.SEARCH i * LIMIT 4 1"));
             assertRefused("LIMIT exceeds maximum of 4", server.send("FT.AGGREGATE i * LIMIT 0 5"));

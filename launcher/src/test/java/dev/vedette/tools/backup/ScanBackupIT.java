@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.datafile.VerifiedRdb;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class ScanBackupIT {
 
@@ -37,7 +39,9 @@ class ScanBackupIT {
                             connector,
                             connector.open(Endpoint.of("127.0.0.1", server.port())),
                             directory.resolve("scan.rdb"))
-                    .writeVerified(new PrintWriter(output));
+                    .writeVerified(
+                            CommandLine.populateCommand(new Completeness(), Completeness.OPTION),
+                            new PrintWriter(output));
             assertEquals(2, file.keys());
             assertEquals(12, file.version());
             assertTrue(output.toString().contains("function libraries are omitted"), output::toString);

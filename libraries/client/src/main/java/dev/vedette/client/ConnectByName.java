@@ -47,11 +47,13 @@ final class ConnectByName {
         return onContext(names.beforeConnect(host, port)).compose(addresses -> {
             Future<NetSocket> first = connectToAny(addresses);
             long timer = context.owner()
-                    .setPeriodic(SLOW_MILLIS, _ -> report(false).onSuccess(latest -> {
-                        if (!addresses.containsAll(latest)) {
-                            startOver(first, latest);
-                        }
-                    }));
+                    .setPeriodic(
+                            SLOW_MILLIS,
+                            _ -> report(false).onSuccess(latest -> {
+                                if (!addresses.containsAll(latest)) {
+                                    startOver(first, latest);
+                                }
+                            }));
             first.onComplete(outcome -> {
                 context.owner().cancelTimer(timer);
                 if (!decided) {
@@ -105,7 +107,7 @@ final class ConnectByName {
                 .compose(ip -> client.connect(SocketAddress.inetSocketAddress(new InetSocketAddress(ip, port))));
         return addresses.size() == 1
                 ? first
-                : first.recover(failure ->
-                        connectToAny(addresses.subList(1, addresses.size())).recover(_ -> Future.failedFuture(failure)));
+                : first.recover(failure -> connectToAny(addresses.subList(1, addresses.size()))
+                        .recover(_ -> Future.failedFuture(failure)));
     }
 }

@@ -236,7 +236,7 @@ class ClientIT {
                 .listen(0, "127.0.0.1"));
         Endpoint endpoint = Endpoint.of("localhost", listener.actualPort());
         Encryption encryption = Encryption.ofClient(
-                old.authority(), new TlsSettings.Identity(old.certificate("client"), old.key("client"), null))
+                        old.authority(), new TlsSettings.Identity(old.certificate("client"), old.key("client"), null))
                 .reloadOnConnect(null);
         client = new Client(vertx, OPTIONS.withEncryption(() -> encryption));
         assertThrows(TlsException.class, () -> await(onEventLoop(() -> client.connect(endpoint))));

@@ -1,6 +1,5 @@
 package dev.vedette.consensus;
 
-import java.io.UncheckedIOException;
 import dev.vedette.controller.Verdict;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -8,6 +7,7 @@ import dev.vedette.topology.MapJson;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Outcome;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -53,7 +53,11 @@ final class MapStateMachine extends BaseStateMachine {
 
     /** @param changed called when the map, the leader or the role may have changed */
     MapStateMachine(
-            ClusterMap first, MembershipFile membershipFile, DirectorySync.Call fsync, CommitListener commits, Runnable changed) {
+            ClusterMap first,
+            MembershipFile membershipFile,
+            DirectorySync.Call fsync,
+            CommitListener commits,
+            Runnable changed) {
         this.fsync = fsync;
         this.membershipFile = membershipFile;
         this.map = first;

@@ -65,7 +65,8 @@ final class MembershipFile {
     synchronized void updateCopy() throws IOException {
         LogEntryProto stored = read(file);
         LogEntryProto copied = read(copy);
-        if (stored != null && (copied == null || !copied.getConfigurationEntry().equals(stored.getConfigurationEntry()))) {
+        if (stored != null
+                && (copied == null || !copied.getConfigurationEntry().equals(stored.getConfigurationEntry()))) {
             AtomicFile.write(copy, stored.toByteArray());
         }
     }

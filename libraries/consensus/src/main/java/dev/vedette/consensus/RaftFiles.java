@@ -1,9 +1,8 @@
 package dev.vedette.consensus;
 
-
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
+import dev.vedette.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 package dev.vedette.consensus;
 
-import java.io.UncheckedIOException;
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.Fsync;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -237,7 +237,8 @@ final class RaftReplica implements CarrierRpc.Candidate {
     private MessageLite install(InstallSnapshotRequestProto request) throws IOException {
         synchronized (logUpdates) {
             try {
-                // Ratis writes it after the snapshot, which a failure in between would leave with an outdated membership.
+                // Ratis writes it after the snapshot, which a failure in between would leave with an outdated
+                // membership.
                 if (request.hasLastRaftConfigurationLogEntryProto()
                         && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
                     membershipFile.write(request.getLastRaftConfigurationLogEntryProto());

@@ -1,11 +1,11 @@
 package dev.vedette.consensus;
 
-import java.nio.charset.StandardCharsets;
 import dev.vedette.file.AtomicFile;
 import dev.vedette.file.Fsync;
 import dev.vedette.topology.ClusterMap;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.io.MD5Hash;
@@ -21,7 +21,8 @@ final class SnapshotFile {
         byte[] bytes = Payloads.write(map).getBytes();
         AtomicFile.write(file, bytes);
         MD5Hash digest = digest(bytes);
-        AtomicFile.write(digestFile(file), (digest + " *" + file.getFileName() + "\n").getBytes(StandardCharsets.UTF_8));
+        AtomicFile.write(
+                digestFile(file), (digest + " *" + file.getFileName() + "\n").getBytes(StandardCharsets.UTF_8));
         return digest;
     }
 

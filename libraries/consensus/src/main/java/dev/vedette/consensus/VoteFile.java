@@ -70,7 +70,8 @@ final class VoteFile implements RaftStorageMetadataFile {
     public synchronized void persist(RaftStorageMetadata next) throws IOException {
         if (!next.equals(stored)) {
             try {
-                AtomicFile.replace(file, encode(next.getTerm(), next.getVotedFor().toString()));
+                AtomicFile.replace(
+                        file, encode(next.getTerm(), next.getVotedFor().toString()));
             } catch (IOException unsaved) {
                 throw stopVoter.apply(FileErrors.at(file, unsaved));
             }

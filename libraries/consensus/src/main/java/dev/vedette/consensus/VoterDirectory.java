@@ -1,8 +1,8 @@
 package dev.vedette.consensus;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.Directories;
 import dev.vedette.file.PrivateFiles;
-import dev.vedette.file.ConfigurationFile;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapJson;
 import io.vertx.core.buffer.Buffer;

@@ -70,13 +70,15 @@ class DamagedFilesIT {
     @Test
     void aDamagedMembershipIsReportedUnlessItsCopyIsIntact(@TempDir Path home) throws IOException {
         try (TestGroup group = new TestGroup(home)) {
-            Path current = group.directory("a").resolve(group.found("a").groupId()).resolve("current");
+            Path current =
+                    group.directory("a").resolve(group.found("a").groupId()).resolve("current");
             Path file = current.resolve("raft-meta.conf");
             Path copy = current.resolve("raft-meta.conf.copy");
             Voter voter = group.self("a");
             group.stop("a");
             byte[] intact = Files.readAllBytes(file);
-            for (byte[] damaged : List.of(new byte[0], Arrays.copyOf(intact, intact.length / 3), new byte[intact.length])) {
+            for (byte[] damaged :
+                    List.of(new byte[0], Arrays.copyOf(intact, intact.length / 3), new byte[intact.length])) {
                 Files.write(file, damaged);
                 Files.write(copy, damaged);
                 assertReported(group, file, voter);

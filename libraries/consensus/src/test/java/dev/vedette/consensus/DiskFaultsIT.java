@@ -27,7 +27,9 @@ class DiskFaultsIT {
 
     @Test
     void aVoterSurvivesAFaultAtEveryOperation(@TempDir Path home) throws IOException {
-        Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1").in(home).run();
+        Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1")
+                .in(home)
+                .run();
         assertEquals(0, result.status(), result.output());
     }
 

@@ -2,7 +2,6 @@ package dev.vedette.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.vedette.file.Directories;
 import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.topology.ClusterMap;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Replays Raft logs that were recorded at commit 44afb3a, and compares the result with the map that its servers had. The logs
@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 class ReleasedLogsIT {
     @ParameterizedTest
     @CsvSource({"group, false", "cluster, false", "group, true"})
-    void aLevelZeroLogGivesTheSameMap(String mode, boolean votesEmptiedByFullDisks, @TempDir Path home) throws IOException {
+    void aLevelZeroLogGivesTheSameMap(String mode, boolean votesEmptiedByFullDisks, @TempDir Path home)
+            throws IOException {
         Path recorded = Path.of("src/test/resources/level-0", mode);
         ClusterMap expected = MapJson.read(Files.readString(recorded.resolve("map.json")), ClusterMap.class);
         List<String> majority = expected.voters().subList(0, 2);

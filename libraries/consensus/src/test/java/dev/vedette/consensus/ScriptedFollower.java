@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.topology.Founding;
 import dev.vedette.file.Disk;
 import dev.vedette.file.Fsync;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapRules;
 import io.vertx.core.buffer.Buffer;
 import java.io.Closeable;
@@ -160,7 +160,10 @@ final class ScriptedFollower implements Closeable {
     private void awaitMap(int lastSlot) throws IOException {
         RaftReplica replica = replica();
         ClusterMap expected = map(lastSlot);
-        Eventually.equal("slot " + lastSlot + " is applied", true, () -> !replica.isRunning() || replica.map().equals(expected));
+        Eventually.equal(
+                "slot " + lastSlot + " is applied",
+                true,
+                () -> !replica.isRunning() || replica.map().equals(expected));
         if (!replica.isRunning()) {
             throw new IOException(replica.failure());
         }
@@ -185,7 +188,8 @@ final class ScriptedFollower implements Closeable {
     }
 
     private RaftRpcRequestProto.Builder header(String from) {
-        ByteString group = RaftGroupId.valueOf(UUID.fromString(founding.groupId())).toByteString();
+        ByteString group =
+                RaftGroupId.valueOf(UUID.fromString(founding.groupId())).toByteString();
         return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8(from))
                 .setReplyId(ByteString.copyFromUtf8(ID))
@@ -203,14 +207,22 @@ final class ScriptedFollower implements Closeable {
                         .setId(ByteString.copyFromUtf8(id))
                         .setAddress(id)
                         .setStartupRole(RaftPeerRole.FOLLOWER)));
-        return LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(voters).build();
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(voters)
+                .build();
     }
 
     private static LogEntryProto change(long term, long index, int slot) {
         var change = StateMachineLogEntryProto.newBuilder()
                 .setClientId(ClientId.randomId().toByteString())
                 .setLogData(ByteString.copyFrom(Payloads.write(addSlot(slot)).getBytes()));
-        return LogEntryProto.newBuilder().setTerm(term).setIndex(index).setStateMachineLogEntry(change).build();
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setStateMachineLogEntry(change)
+                .build();
     }
 
     @Override

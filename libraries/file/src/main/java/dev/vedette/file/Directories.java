@@ -1,11 +1,11 @@
 package dev.vedette.file;
 
-import java.io.UncheckedIOException;
-import java.util.List;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists and deletes directories. */

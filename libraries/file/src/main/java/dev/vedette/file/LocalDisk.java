@@ -2,11 +2,11 @@ package dev.vedette.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

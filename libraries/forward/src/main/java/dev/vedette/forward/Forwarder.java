@@ -173,7 +173,8 @@ public final class Forwarder {
             return;
         }
         long now = nowMillis();
-        boolean calm = obstacle.isEmpty() && !shortage.exists() && watch.isSettled() && now - alertMillis >= ALERT_MILLIS;
+        boolean calm =
+                obstacle.isEmpty() && !shortage.exists() && watch.isSettled() && now - alertMillis >= ALERT_MILLIS;
         RoleCheck target = master;
         long checkMillis = calm && target != null && target.isInQuorumMode() ? REST_CHECK_MILLIS : CHECK_MILLIS;
         resting = calm && waiting.isEmpty();

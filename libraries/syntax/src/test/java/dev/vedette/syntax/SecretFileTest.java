@@ -34,7 +34,8 @@ class SecretFileTest {
     void aByteOrderMarkAndTheLineEndingAreNotPartOfAPassword() throws IOException {
         for (String start : List.of("", "\ufeff")) {
             for (String end : List.of("", "\n", "\r\n", "\r", "\n\n", "\nsecond line")) {
-                assertEquals("#caf\u00e9 '", SecretFile.password(Files.writeString(file, start + "#caf\u00e9 '" + end)));
+                assertEquals(
+                        "#caf\u00e9 '", SecretFile.password(Files.writeString(file, start + "#caf\u00e9 '" + end)));
             }
         }
     }

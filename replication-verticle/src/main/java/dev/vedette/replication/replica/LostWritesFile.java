@@ -1,7 +1,7 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.AtomicFile;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
@@ -63,7 +63,10 @@ final class LostWritesFile {
         try {
             LostWritesFile content;
             try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.open(
-                    temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)))) {
+                    temporary,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.WRITE)))) {
                 content = new LostWritesFile(out);
                 content.commands(before, false);
                 content.commands(lost, true);

@@ -1,7 +1,7 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.PortableFiles;
+import dev.vedette.file.PrivateFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -89,7 +89,8 @@ class LostWritesFileTest {
     void aDiskFaultIsReportedAndKeepsTheEarlierFile() throws IOException {
         StoredFileContract.check(
                 folder,
-                (directory, version) -> LostWritesFile.write(directory.resolve("lost"), List.of(), List.of(commands("SET a " + version))),
+                (directory, version) -> LostWritesFile.write(
+                        directory.resolve("lost"), List.of(), List.of(commands("SET a " + version))),
                 directory -> StoredFileContract.text(directory.resolve("lost")));
     }
 

@@ -76,8 +76,10 @@ class MasterInfoTest {
     @Test
     void sayWhereHistoriesPart() {
         assertEquals(1000, shared(MasterInfo.of(replication(A, NONE, -1)), A, NONE, -1), "the same one");
-        assertEquals(900, shared(MasterInfo.of(replication(B, A, 901)), A, NONE, -1), "it was promoted, this node was not");
-        assertEquals(800, shared(MasterInfo.of(replication(A, NONE, -1)), B, A, 801), "this node was promoted, it was not");
+        assertEquals(
+                900, shared(MasterInfo.of(replication(B, A, 901)), A, NONE, -1), "it was promoted, this node was not");
+        assertEquals(
+                800, shared(MasterInfo.of(replication(A, NONE, -1)), B, A, 801), "this node was promoted, it was not");
         assertEquals(800, shared(MasterInfo.of(replication(C, A, 901)), B, A, 801), "both were, this one first");
         assertEquals(700, shared(MasterInfo.of(replication(C, A, 701)), B, A, 801), "both were, that one first");
         assertEquals(MasterInfo.UNRELATED, shared(MasterInfo.of(replication(C, NONE, -1)), A, NONE, -1));

@@ -107,7 +107,8 @@ final class HostWatch {
             try {
                 String problem = problem(HostNames.SHARED.resolveBlocking(host), members, ports);
                 if (!problem.isEmpty()) {
-                    HostNames.SHARED.suspect(host); // Hazelcast and the event bus do not report their failed connections.
+                    HostNames.SHARED.suspect(
+                            host); // Hazelcast and the event bus do not report their failed connections.
                     problems.put(host, problem);
                 }
             } catch (UnknownHostException e) {

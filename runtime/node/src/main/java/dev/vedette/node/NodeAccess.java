@@ -38,7 +38,8 @@ final class NodeAccess {
         serverPort = config.getInt(tls ? "tls-port" : "port");
         if (tls) {
             encryption = readEncryption(config);
-            Stream<String> directives = Stream.concat(TlsSettings.DIRECTIVES.stream(), Stream.of("tls-auto-reload-interval"));
+            Stream<String> directives =
+                    Stream.concat(TlsSettings.DIRECTIVES.stream(), Stream.of("tls-auto-reload-interval"));
             config.afterChange(() -> replaceEncryption(config), directives.toArray(String[]::new));
         }
         this.memberPasswords = memberPasswords;

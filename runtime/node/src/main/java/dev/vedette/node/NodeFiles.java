@@ -218,7 +218,8 @@ final class NodeFiles {
             Optional.ofNullable(options.downAfterMillis())
                     .ifPresent(millis -> lines.add(ofMaster("down-after-milliseconds", millis)));
         }
-        List<String> passwords = lines.stream().filter(passwordLine().asPredicate()).toList();
+        List<String> passwords =
+                lines.stream().filter(passwordLine().asPredicate()).toList();
         lines.removeAll(passwords);
         lines.addFirst(kept.strip());
         write(sentinelFile, lines);

@@ -1,9 +1,9 @@
 package dev.vedette.node;
 
 import dev.vedette.file.AtomicFile;
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.Fsync;
 import dev.vedette.file.PrivateFiles;
-import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -53,7 +53,8 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
         Fsync.path(target);
         Fsync.path(files.directory());
         // Last, so that the next start finishes an interrupted move.
-        AtomicFile.publish(files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
+        AtomicFile.publish(
+                files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
         PrivateFiles.createFile(files.sentinelFile());
         return target;
     }

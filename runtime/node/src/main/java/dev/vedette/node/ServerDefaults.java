@@ -56,7 +56,8 @@ final class ServerDefaults {
         config.withhold("masterauth", memberPasswords::contains);
         if (user.equals(ManagedUsers.MEMBER) && !memberPasswords.isEmpty()) {
             config.assign("masterauth", memberPasswords.getFirst());
-        } else if (!password.isEmpty() && (user.isEmpty() || config.getString("masterauth").isEmpty())) {
+        } else if (!password.isEmpty()
+                && (user.isEmpty() || config.getString("masterauth").isEmpty())) {
             config.assign("masterauth", password);
             if (config.isExternal("requirepass")) {
                 config.withhold("masterauth", password::equals);
@@ -67,8 +68,9 @@ final class ServerDefaults {
     /** Throws if a password protects the server, but other hosts could bypass it over the event bus. */
     static void requireProtectedBus(ServerConfig config, Peers peers) throws IOException {
         if (!config.getString("masterauth").isEmpty() && !peers.ownAddress().isLoopbackAddress()) {
-            throw new IOException("Without a cluster secret, anyone who can reach this node's event bus could read its messages and vote."
-                    + " Create one with 'openssl rand -base64 32', and give it to all nodes with --cluster-secret-file.");
+            throw new IOException(
+                    "Without a cluster secret, anyone who can reach this node's event bus could read its messages and vote."
+                            + " Create one with 'openssl rand -base64 32', and give it to all nodes with --cluster-secret-file.");
         }
     }
 

@@ -49,7 +49,8 @@ public final class MonitoringPort {
         MonitoringPort endpoint = new MonitoringPort(vertx, source);
         Router routes = MonitoringRoutes.of(vertx, endpoint::metrics, unready);
         moreChecks.forEach((name, check) -> MonitoringRoutes.addCheck(vertx, routes, name, check));
-        return KeepAlive.enable(vertx.createHttpServer(new HttpServerOptions().setHost(host).setPort(port)))
+        return KeepAlive.enable(vertx.createHttpServer(
+                        new HttpServerOptions().setHost(host).setPort(port)))
                 .requestHandler(routes)
                 .listen()
                 .recover(cause -> Future.failedFuture(FatalConfigException.logged(

@@ -1,6 +1,5 @@
 package dev.vedette.sentinel.act;
 
-import java.util.regex.Pattern;
 import dev.vedette.info.InfoFields;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.LinkId;
@@ -8,6 +7,7 @@ import dev.vedette.sentinel.observe.Links;
 import dev.vedette.wire.resp.Reply;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Sends reconfiguration commands to servers. Most replies are ignored, because the next INFO shows the result. */

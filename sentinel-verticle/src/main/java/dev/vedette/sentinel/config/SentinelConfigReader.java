@@ -372,7 +372,8 @@ public final class SentinelConfigReader {
         }
         // An included file may be more private than the main one, so a rewrite does not copy its passwords.
         if (line.included && (option.equals("auth-pass") || option.equals("sentinel-pass"))) {
-            String start = ConfigRewrite.line(option, values.subList(0, values.size() - 1)).strip() + " ";
+            String start = ConfigRewrite.line(option, values.subList(0, values.size() - 1))
+                            .strip() + " ";
             included.removeIf(overridden -> overridden.startsWith(start));
             included.add(ConfigRewrite.line(option, values));
         }

@@ -129,7 +129,8 @@ final class Commands {
         Master master = before;
         for (Replica replica : before.replicas()) {
             if (replica.reconf() != Replica.Reconf.PROMOTED
-                    && (replica.node().health().down() || isUnreachable(replica.node().link()))) {
+                    && (replica.node().health().down()
+                            || isUnreachable(replica.node().link()))) {
                 master = Discovery.forget(t, master, replica);
             }
         }

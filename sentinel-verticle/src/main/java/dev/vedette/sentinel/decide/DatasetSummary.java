@@ -13,7 +13,13 @@ package dev.vedette.sentinel.decide;
  * @param refusedReplid the replication ID of a master that this replica refuses because it has just restarted empty; otherwise empty
  */
 public record DatasetSummary(
-        String replid, String replid2, long sharedOffset, long offset, long keys, boolean loadedNothing, String refusedReplid) {
+        String replid,
+        String replid2,
+        long sharedOffset,
+        long offset,
+        long keys,
+        boolean loadedNothing,
+        String refusedReplid) {
 
     /** The value of {@link #keys} when the count is unknown. */
     public static final long KEYS_UNKNOWN = -1;

@@ -92,7 +92,9 @@ final class Discovery {
             MonitoredServer server = replica.node();
             if (server.role() == Role.MASTER
                     && server.link().connected()
-                    && server.contents().replid().equals(master.node().contents().replid())) {
+                    && server.contents()
+                            .replid()
+                            .equals(master.node().contents().replid())) {
                 return master;
             }
         }

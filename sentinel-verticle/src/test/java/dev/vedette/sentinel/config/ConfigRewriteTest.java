@@ -203,7 +203,8 @@ class ConfigRewriteTest {
         SentinelConfig config = read("port 1\ninclude common.conf\n");
         String text = ConfigRewrite.rewrite("port 1\ninclude common.conf\n", config);
         assertFalse(text.contains("requirepass") || text.contains("auth-pass"), text);
-        assertTrue(ConfigRewrite.rewrite("", read("include common.conf\nsentinel auth-pass m p2\n")).contains("auth-pass m p2"));
+        assertTrue(ConfigRewrite.rewrite("", read("include common.conf\nsentinel auth-pass m p2\n"))
+                .contains("auth-pass m p2"));
         SentinelConfig again = read(text.replace("10.0.0.1", "10.0.0.2").replace(">old", ">new"));
         assertEquals("secret", again.requirepass().orElseThrow());
         assertEquals(List.of(List.of("app", "on", ">new")), again.users());

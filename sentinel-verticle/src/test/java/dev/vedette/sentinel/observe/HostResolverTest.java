@@ -38,14 +38,15 @@ class HostResolverTest {
     /** Calls on the event loop, as the sentinel does, a minute after the last call. */
     private Optional<Address> locate(HostResolver names, String host) throws Exception {
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-        return Future.<Optional<Address>>future(
-                        found -> vertx.runOnContext(_ -> names.locate(host, 6379).onComplete(found)))
+        return Future.<Optional<Address>>future(found ->
+                        vertx.runOnContext(_ -> names.locate(host, 6379).onComplete(found)))
                 .await(LIMIT_MS, TimeUnit.MILLISECONDS);
     }
 
     /** A lookup may take longer than the sentinel waits. */
     private void awaitIp(HostResolver names, String ip) {
-        Eventually.equal("the IP", Optional.of(ip), () -> locate(names, "redis.example").map(Address::ip));
+        Eventually.equal(
+                "the IP", Optional.of(ip), () -> locate(names, "redis.example").map(Address::ip));
     }
 
     private HostResolver names(HostNames.Lookup lookup) {
@@ -60,15 +61,15 @@ class HostResolverTest {
         });
         awaitIp(names, "10.0.0.1");
         for (int i = 0; i < 3; i++) {
-            assertEquals("10.0.0.1", locate(names, "redis.example").orElseThrow().ip());
+            assertEquals(
+                    "10.0.0.1", locate(names, "redis.example").orElseThrow().ip());
         }
         assertEquals(Optional.empty(), locate(names, "new.example"));
     }
 
     @Test
     void aNameThatLeadsElsewhereIsFollowed() {
-        HostResolver names =
-                names(_ -> List.of(InetAddress.ofLiteral("10.0.0." + hostNumber.get())));
+        HostResolver names = names(_ -> List.of(InetAddress.ofLiteral("10.0.0." + hostNumber.get())));
         awaitIp(names, "10.0.0.1");
         hostNumber.incrementAndGet();
         awaitIp(names, "10.0.0.2");

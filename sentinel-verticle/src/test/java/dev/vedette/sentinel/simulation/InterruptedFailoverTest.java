@@ -57,7 +57,8 @@ class InterruptedFailoverTest {
 
     /** Returns false if the failover has fewer steps. */
     private static boolean survives(Failover failover, int sentinels, Interruption interruption, int step) {
-        Cluster cluster = Cluster.of(sentinels, sentinels / 2 + 1, 1, DOWN_AFTER_MS).start(3000);
+        Cluster cluster =
+                Cluster.of(sentinels, sentinels / 2 + 1, 1, DOWN_AFTER_MS).start(3000);
         SimNode first = cluster.node(6379);
         first.handsOver = failover != Failover.DIRECT;
         cluster.world.nodes.forEach(node -> node.translated = failover == Failover.PAUSE);
@@ -138,7 +139,9 @@ class InterruptedFailoverTest {
         }
         cluster.world.sentinels.forEach(sentinel -> monitorAgain(cluster, sentinel, replica.address));
         cluster.run(10_000).assertMaster(cluster.node(6379));
-        assertEquals(1, cluster.world.nodes.stream().filter(node -> node.master == null).count());
+        assertEquals(
+                1,
+                cluster.world.nodes.stream().filter(node -> node.master == null).count());
     }
 
     @ParameterizedTest

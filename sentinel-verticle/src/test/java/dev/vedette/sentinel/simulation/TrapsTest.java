@@ -1,6 +1,5 @@
 package dev.vedette.sentinel.simulation;
 
-import dev.vedette.sentinel.decide.Moment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -17,6 +16,7 @@ import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.State;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.vedette.sentinel.simulation;
 
-import java.util.Objects;
 import dev.vedette.sentinel.decide.Address;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

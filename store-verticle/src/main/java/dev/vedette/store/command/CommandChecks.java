@@ -69,7 +69,8 @@ public final class CommandChecks {
                 && (write || CommandFlag.READONLY.isIn(anyFlags) && !session.options.has(Flag.READS_FROM_REPLICA))) {
             return Errors.redirect(dataset.replication.masterHost(), dataset.replication.masterPort());
         }
-        headroom.beforeCommand(commandBytes, CommandFlag.DENYOOM.isIn(anyFlags) || CommandFlag.MAY_REPLICATE.isIn(anyFlags));
+        headroom.beforeCommand(
+                commandBytes, CommandFlag.DENYOOM.isIn(anyFlags) || CommandFlag.MAY_REPLICATE.isIn(anyFlags));
         if (tracking.isActive()) {
             tracking.forgetKeysBeyondLimit();
         }

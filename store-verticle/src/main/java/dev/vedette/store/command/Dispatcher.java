@@ -1,8 +1,5 @@
 package dev.vedette.store.command;
 
-import java.util.Objects;
-import java.util.ArrayList;
-import java.util.List;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
@@ -17,6 +14,9 @@ import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
 import dev.vedette.store.state.stats.ServerStats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 

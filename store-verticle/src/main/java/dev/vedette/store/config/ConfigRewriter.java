@@ -63,7 +63,8 @@ public final class ConfigRewriter {
         }
         ConfigEditor editor = new ConfigEditor(ByteText.of(new ConfigurationFile(path).read()), true);
         return editor.isSigned()
-                && Directives.ALL.stream().anyMatch(directive -> config.isWithheld(directive) && editor.has(directive.name()));
+                && Directives.ALL.stream()
+                        .anyMatch(directive -> config.isWithheld(directive) && editor.has(directive.name()));
     }
 
     /** Returns the rewritten content for a configuration file that contains {@code oldText}. */

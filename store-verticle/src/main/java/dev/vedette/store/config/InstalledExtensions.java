@@ -54,7 +54,10 @@ public final class InstalledExtensions {
     /** Returns the extension that replaces a module file, or null. */
     static @Nullable Extension replacing(String path) {
         Matcher file = Pattern.compile("(?:.*/)?(?:lib)?([^/]+)\\.(?:so|dylib)").matcher(path);
-        return all().stream().filter(extension -> file.matches() && extension.replaces(file.group(1))).findFirst().orElse(null);
+        return all().stream()
+                .filter(extension -> file.matches() && extension.replaces(file.group(1)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the reason why an extension would refuse a definition, or null. */

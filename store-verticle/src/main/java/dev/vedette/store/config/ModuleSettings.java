@@ -59,7 +59,11 @@ final class ModuleSettings {
 
     /** Arguments that tune the module's implementation, and have no value. */
     private static final Set<String> TUNING_FLAGS = Set.of(
-            "search-nogc", "search-no-mem-pools", "search-safemode", "search-concurrent-write-mode", "search-use-coordinator");
+            "search-nogc",
+            "search-no-mem-pools",
+            "search-safemode",
+            "search-concurrent-write-mode",
+            "search-use-coordinator");
 
     /** The same, with a value. So are those of the search module that start with an underscore. */
     private static final String TUNING = "(ts|search)-(oss-)?global-password|ts-(oss-acl-username|global-user)"
@@ -95,8 +99,8 @@ final class ModuleSettings {
         if (fixed != null) {
             return ByteText.lower(argument.value).matches(fixed)
                     ? null
-                    : "Vedette cannot change " + argument.directive + ", so results would differ. Remove " + argument.name
-                            + " to accept the built-in behaviour";
+                    : "Vedette cannot change " + argument.directive + ", so results would differ. Remove "
+                            + argument.name + " to accept the built-in behaviour";
         }
         return !isLoadModule(line) || isTuning(argument.directive)
                 ? null
@@ -116,7 +120,8 @@ final class ModuleSettings {
         List<String> warnings = new ArrayList<>();
         for (Argument argument : arguments(line)) {
             Directive directive = Directives.find(argument.directive);
-            String subject = "The argument " + argument.name + " of module " + line.words().get(1);
+            String subject = "The argument " + argument.name + " of module "
+                    + line.words().get(1);
             if (directive == null) {
                 warnings.add(subject + " is ignored, because the built-in module has no such setting. Remove it");
             } else if (!read(directive, argument).equals(new ParsedValue.Accepted(config.valueOf(directive)))) {

@@ -523,7 +523,10 @@ final class ClientInput {
     }
 
     private void finishUnlessPending(boolean pending) {
-        if (!ended && (client.isClosing() || clients.dispatcher.withdrawsOnClose(client) || !(pending || client.isBlocked()))) {
+        if (!ended
+                && (client.isClosing()
+                        || clients.dispatcher.withdrawsOnClose(client)
+                        || !(pending || client.isBlocked()))) {
             connection.finish();
         }
     }

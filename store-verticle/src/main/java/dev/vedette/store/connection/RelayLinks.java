@@ -55,7 +55,9 @@ public final class RelayLinks implements MessageLinks {
         this.vertx = vertx;
         this.client = new Client(
                 vertx,
-                ClientOptions.connectingWithin(CONNECT_MILLIS).withKeepAlive(() -> config.getInt("tcp-keepalive")).withEncryption(encryption));
+                ClientOptions.connectingWithin(CONNECT_MILLIS)
+                        .withKeepAlive(() -> config.getInt("tcp-keepalive"))
+                        .withEncryption(encryption));
         this.config = config;
         this.encryption = encryption;
         this.log = log;

@@ -1,7 +1,5 @@
 package dev.vedette.store.load;
 
-import dev.vedette.store.persistence.snapshot.ExposedFiles;
-import java.util.List;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
@@ -14,6 +12,7 @@ import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.persistence.aof.AppendOnlyFile;
 import dev.vedette.store.persistence.aof.StoredPosition;
 import dev.vedette.store.persistence.snapshot.DumpLoader;
+import dev.vedette.store.persistence.snapshot.ExposedFiles;
 import dev.vedette.store.persistence.snapshot.LeftoverFiles;
 import dev.vedette.store.persistence.snapshot.LoadedDump;
 import dev.vedette.store.persistence.snapshot.ReplicationPoint;
@@ -26,6 +25,7 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.syntax.RandomId;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;

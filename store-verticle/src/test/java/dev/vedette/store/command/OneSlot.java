@@ -13,8 +13,8 @@ public final class OneSlot implements Routing {
         List<Args> all = args.is(0, "exec") && session.transaction() != null
                 ? session.transaction().queued()
                 : List.of(args);
-        boolean held = all.stream()
-                .anyMatch(each -> IntStream.range(1, each.count()).anyMatch(i -> each.is(i, "k")));
+        boolean held =
+                all.stream().anyMatch(each -> IntStream.range(1, each.count()).anyMatch(i -> each.is(i, "k")));
         session.routeTo(held ? 0 : 1);
         return null;
     }

@@ -185,7 +185,8 @@ record Drill(Fleet fleet, Procedures procedures, Ledger ledger, Random random) {
         }
         assertEquals(1, written);
         // The ledger keeps writing, so its keys cannot be compared with the backup.
-        fleet.tool("restore", backup, "--yes", "--allow-incomplete", "--backup-dir", fleet.directory, procedures.target());
+        fleet.tool(
+                "restore", backup, "--yes", "--allow-incomplete", "--backup-dir", fleet.directory, procedures.target());
         for (Node server : fleet.deployment.servers()) {
             assertEquals(new Reply.Array(List.of()), fleet.send(server, "KEYS", "unwanted"));
         }

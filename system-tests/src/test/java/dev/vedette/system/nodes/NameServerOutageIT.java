@@ -40,7 +40,8 @@ class NameServerOutageIT {
             for (int node : FOUNDERS) {
                 group.start(node, FOUNDERS, "--no-console");
             }
-            int master = NodeGroup.nodesWhere(group.awaitHealthy(), "role", "master").getFirst();
+            int master =
+                    NodeGroup.nodesWhere(group.awaitHealthy(), "role", "master").getFirst();
 
             Roughness.forgetNames();
             assertThrows(UnknownHostException.class, () -> InetAddress.getByName(group.host(master)));

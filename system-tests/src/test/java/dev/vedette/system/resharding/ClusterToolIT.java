@@ -243,8 +243,7 @@ class ClusterToolIT {
             Node second = redis.getLast();
             cluster.call(first, "RPUSH", "list", "1");
             cluster.call(first, "FUNCTION", "LOAD", LIBRARY);
-            try (RunningProgram tool = cluster.tool(
-                            "import", "--follow", "--fence", "--from", first, nodes.getFirst())
+            try (RunningProgram tool = cluster.tool("import", "--follow", "--fence", "--from", first, nodes.getFirst())
                     .in(directory)
                     .start()) {
                 tool.awaitOutput("In sync");

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.tools.transfer.ImportCommand;
-import dev.vedette.tools.backup.BackupCommand;
 import dev.vedette.system.inprocess.Tools;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
@@ -15,7 +13,9 @@ import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.backup.BackupCommand;
 import dev.vedette.tools.cluster.ClusterCommand;
+import dev.vedette.tools.transfer.ImportCommand;
 import dev.vedette.tools.transfer.RestoreCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -210,11 +210,16 @@ class SearchPersistenceIT {
 
             Node redis = servers.start(Maker.REDIS);
             StringWriter export = new StringWriter();
-            assertEquals(4, clusterCommand(new StringWriter()).execute(transfer("export", address(cluster), "--to", address(redis))));
+            assertEquals(
+                    4,
+                    clusterCommand(new StringWriter())
+                            .execute(transfer("export", address(cluster), "--to", address(redis))));
             assertEquals("0", TestClient.text(redis.port(), "DBSIZE"));
             assertEquals(
                     0,
-                    clusterCommand(export).execute(transfer("export", address(cluster), "--to", address(redis), "--allow-incomplete")),
+                    clusterCommand(export)
+                            .execute(
+                                    transfer("export", address(cluster), "--to", address(redis), "--allow-incomplete")),
                     export::toString);
             String text = export.toString();
             String warning = "not copied: \"users\" (" + address(redis) + " has no FT.* commands)";

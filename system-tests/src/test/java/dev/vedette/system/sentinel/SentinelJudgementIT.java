@@ -132,9 +132,7 @@ class SentinelJudgementIT {
     void aMasterThatComesBackEmptyIsReplacedByAReplicaThatHoldsTheData(Maker maker) throws Exception {
         start(
                 maker,
-                maker == Maker.VEDETTE
-                        ? List.of("repl-diskless-sync-delay 0")
-                        : List.of("repl-diskless-sync-delay 60"),
+                maker == Maker.VEDETTE ? List.of("repl-diskless-sync-delay 0") : List.of("repl-diskless-sync-delay 60"),
                 List.of());
         write();
         if (maker == Maker.VEDETTE) {

@@ -52,7 +52,8 @@ class UncountedHeapIT {
                 }
                 assertTrue(error.orElseThrow() instanceof Reply.Error(String text) && text.startsWith("OOM"));
                 assertTrue(server.out().contains("After a full GC"), server.out());
-                assertEquals(1, client.call("TS.RANGE", "s0", "-", "+").elements().size());
+                assertEquals(
+                        1, client.call("TS.RANGE", "s0", "-", "+").elements().size());
 
                 for (int batch = 0; batch < batches / 2; batch++) {
                     assertEquals(Optional.empty(), run(client, "DEL s#", batch));

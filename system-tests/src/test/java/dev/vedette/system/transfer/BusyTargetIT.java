@@ -32,9 +32,12 @@ class BusyTargetIT {
                 int port = servers.start(maker, "databases 1").port();
                 Object[] restore = {"restore", source.file("dump.rdb"), "-p", port, "--yes", "--no-backup"};
 
-                String unproved = sending("[5/5]", port, "DEL k").expect(3, restore).output();
+                String unproved =
+                        sending("[5/5]", port, "DEL k").expect(3, restore).output();
                 assertTrue(unproved.contains("NOT COMPARED") && unproved.contains(WAIVER), unproved);
-                assertTrue(sending("[5/5]", port, "DEL k").expect(0, List.of(restore), WAIVER).printed("Warning: the target is in use"));
+                assertTrue(sending("[5/5]", port, "DEL k")
+                        .expect(0, List.of(restore), WAIVER)
+                        .printed("Warning: the target is in use"));
                 sending("[5/5]", port, "DEL other", "FLUSHALL").expect(1, List.of(restore), WAIVER);
                 sending("Compared", port, "FLUSHALL").expect(1, List.of(restore), WAIVER);
             }
@@ -86,11 +89,15 @@ class BusyTargetIT {
             TestClient.text(server.port(), "ACL", "SETUSER", "default", "-@read", "-psync", "-sync");
 
             for (List<String> waiver : List.of(List.of(WAIVER, "--no-backup"), List.of("--no-backup", WAIVER))) {
-                String refusal = new ToolRun(false, ToolRun.FINISH).expect(ToolRun.REFUSED, restore, waiver.getFirst()).output();
+                String refusal = new ToolRun(false, ToolRun.FINISH)
+                        .expect(ToolRun.REFUSED, restore, waiver.getFirst())
+                        .output();
                 assertTrue(refusal.contains("pass " + waiver.getLast()), refusal);
             }
             assertEquals("changed", TestClient.text(server.port(), "GETDEL", "key:7"));
-            String output = new ToolRun(false, ToolRun.FINISH).expect(0, restore, "--no-backup", WAIVER).output();
+            String output = new ToolRun(false, ToolRun.FINISH)
+                    .expect(0, restore, "--no-backup", WAIVER)
+                    .output();
             assertTrue(output.contains("NOT COMPARED"), output);
             assertEquals("value:7", TestClient.text(server.port(), "GETDEL", "key:7"));
         }

@@ -53,9 +53,7 @@ class ExcludedKeysIT extends ImportFixture {
                 directory);
 
         assertPrinted(tool, "Compared 7 keys and found no difference.");
-        assertPrinted(
-                tool,
-                "\nImported from 1 master. The target has 7 keys.\n");
+        assertPrinted(tool, "\nImported from 1 master. The target has 7 keys.\n");
         assertTrue(option.equals("--scan") || !tool.printed("Repaired"), tool::output);
         send(
                 source,

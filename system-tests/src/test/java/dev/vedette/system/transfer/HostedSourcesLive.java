@@ -148,7 +148,8 @@ class HostedSourcesLive extends ImportFixture {
         try (MaskingProxy proxy = new MaskingProxy(source.port(), "number_of_libraries")) {
             assertPrinted(runImport(ToolRun.REFUSED, target.address(), "--from", proxy.address()), "FUNCTION LIST");
             assertPrinted(
-                    runImport(0, target.address(), "--from", proxy.address(), "--allow-incomplete"), "NOT COMPARED: function libraries");
+                    runImport(0, target.address(), "--from", proxy.address(), "--allow-incomplete"),
+                    "NOT COMPARED: function libraries");
         }
         assertEquals("1", TestClient.text(target.port(), "GET", "a"));
     }

@@ -1,7 +1,6 @@
 package dev.vedette.system.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
@@ -114,7 +113,8 @@ class ImportTargetsIT extends ImportFixture {
                 runImport(0, target.address(), "--from", replica.address(), "--replace", "--allow-incomplete"),
                 "have not reached the replica");
         assertPrinted(
-                runImport(3, target.address(), "--from", replica.address(), "--replace", "--fence", "--allow-incomplete"),
+                runImport(
+                        3, target.address(), "--from", replica.address(), "--replace", "--fence", "--allow-incomplete"),
                 "Target: unchanged");
         master.signal("KILL");
         replica.awaitInfo("replication", "master_link_status", "down");

@@ -72,7 +72,8 @@ class PrintedCommandsIT extends TransferFixture {
         Node target = servers.start(Maker.REDIS, "save 3600 1", "user app on >teapot ~* +@all -config -bgsave -save");
         send(target, "SET k v", "SAVE", "DEL k");
         Files.copy(target.file("dump.rdb"), work.resolve("dump.rdb"));
-        String unsaved = vedette("restore dump.rdb --yes --allow-incomplete --user app --password-file password -p " + target.port());
+        String unsaved = vedette(
+                "restore dump.rdb --yes --allow-incomplete --user app --password-file password -p " + target.port());
         send(target, "ACL SETUSER app +bgsave");
         follow(unsaved, "save the data");
         target.awaitInfo("persistence", "rdb_changes_since_last_save", "0");

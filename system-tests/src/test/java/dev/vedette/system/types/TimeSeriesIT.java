@@ -3,7 +3,6 @@ package dev.vedette.system.types;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.tools.check.CheckCommand;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteOptions;
 import dev.vedette.system.inprocess.InProcess;
@@ -16,6 +15,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.backup.BackupCommand;
+import dev.vedette.tools.check.CheckCommand;
 import dev.vedette.tools.transfer.ImportCommand;
 import dev.vedette.tools.transfer.RestoreCommand;
 import dev.vedette.wire.resp.Reply;
@@ -180,7 +180,14 @@ class TimeSeriesIT {
             try (TestClient writer = source.connect();
                     TestClient client = target.connect()) {
                 createRule(writer, "t");
-                Tools.expect(4, "compaction rule", new ImportCommand(), target.address(), "--from", source.address(), "--scan");
+                Tools.expect(
+                        4,
+                        "compaction rule",
+                        new ImportCommand(),
+                        target.address(),
+                        "--from",
+                        source.address(),
+                        "--scan");
                 Tools.expect(4, "compaction rule", new BackupCommand(), "-p", source.port(), "--scan", directory);
                 Tools.expect(0, "", new ImportCommand(), target.address(), "--from", source.address());
                 assertRuleContinues(client, "t");

@@ -1,8 +1,7 @@
 package dev.vedette.tools.backup;
 
-import java.util.List;
-import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.Endpoint;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

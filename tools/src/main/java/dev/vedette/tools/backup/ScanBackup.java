@@ -2,12 +2,12 @@ package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.connection.ServerReader.text;
 
-import dev.vedette.tools.connection.CompactionRules;
-import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.KeyDumps;
 import dev.vedette.tools.connection.SearchIndexes;

@@ -3,14 +3,11 @@ package dev.vedette.tools.check;
 import static dev.vedette.tools.connection.ServerReader.number;
 import static dev.vedette.tools.connection.ServerReader.text;
 
-import dev.vedette.topology.Shard;
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.tools.servers.ServerConnections;
-import dev.vedette.tools.command.Table;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
 import dev.vedette.net.HostPort;
+import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.compare.Comparison;
 import dev.vedette.tools.compare.Differences;
@@ -21,6 +18,9 @@ import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.connection.ServerReader;
+import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
@@ -138,7 +138,8 @@ final class ReplicaCheck {
             replicas.forEach(replica -> compare(master.address(), replica, owner.getValue()));
             int disconnected = master.isClustered() ? 0 : replicasInMap(master) - replicas.size();
             if (disconnected > 0) {
-                out.println("NOT COMPARED: " + Table.count(disconnected, "disconnected replica") + " of " + master.address());
+                out.println("NOT COMPARED: " + Table.count(disconnected, "disconnected replica") + " of "
+                        + master.address());
                 status = ToolException.FAILED;
             }
         }
@@ -146,7 +147,8 @@ final class ReplicaCheck {
 
     /** Returns the number of replicas that belong to a group in quorum mode, or 0 for any other master. */
     private static int replicasInMap(ServerReader master) throws ToolException {
-        ClusterMap map = ServerConnections.parseMap(master.callIfAllowed("CONTROL", "MAP")).orElse(null);
+        ClusterMap map = ServerConnections.parseMap(master.callIfAllowed("CONTROL", "MAP"))
+                .orElse(null);
         Shard shard = map == null || map.released() ? null : map.onlyShard();
         return map == null || shard == null ? 0 : map.replicasOf(shard).size();
     }

@@ -1,11 +1,9 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.ReplyText;
-import dev.vedette.socket.Frame;
-import dev.vedette.syntax.Quoting;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -42,7 +40,8 @@ final class ReplyFormat {
 
     /** Keeps the server's spelling of numbers, which a decoded value would lose. */
     private static Reply toReply(Frame frame) {
-        List<Reply> elements = frame.elements().stream().map(ReplyFormat::toReply).toList();
+        List<Reply> elements =
+                frame.elements().stream().map(ReplyFormat::toReply).toList();
         return switch (frame.type()) {
             case '_' -> new Reply.Null(false);
             case '-' -> new Reply.Error(frame.text());

@@ -1,10 +1,9 @@
 package dev.vedette.tools.cluster;
 
-import picocli.CommandLine.Mixin;
-import dev.vedette.tools.command.Completeness;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.datafile.ShardMark;
@@ -26,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -21,7 +21,9 @@ public final class CompactionRules {
 
     /** Returns whether one of these series may be the source or the destination of a rule. Keys have one byte per char. */
     public static boolean mayInvolve(List<String> series, ReadBudget.Commands server) throws ToolException {
-        List<byte[][]> queries = series.stream().map(key -> ByteText.bytes(List.of("TS.INFO", key))).toList();
+        List<byte[][]> queries = series.stream()
+                .map(key -> ByteText.bytes(List.of("TS.INFO", key)))
+                .toList();
         return !queries.isEmpty() && server.pipeline(queries).stream().anyMatch(CompactionRules::mayHaveRule);
     }
 

@@ -150,7 +150,8 @@ public final class CredentialOptions {
     public static Login login(@Nullable String user, @Nullable String argument, @Nullable Path file)
             throws ToolException {
         String secret = secret(argument, file);
-        return Login.ofText(user, secret).withDoubt(file == null || secret == null ? null : SecretFile.flaw(secret, file));
+        return Login.ofText(user, secret)
+                .withDoubt(file == null || secret == null ? null : SecretFile.flaw(secret, file));
     }
 
     /** Appends any flaw of the key's password file to the message about a failed TLS setup. */

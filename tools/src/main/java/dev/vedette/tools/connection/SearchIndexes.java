@@ -1,10 +1,8 @@
 package dev.vedette.tools.connection;
 
 import dev.vedette.info.InfoFields;
-import dev.vedette.syntax.Quoting;
-import java.util.stream.Collectors;
-import java.util.Objects;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.wire.rdb.DefinitionRecord;
@@ -13,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The search indexes and aliases of some nodes or files. The first of each name applies. All strings have one byte per char. */
@@ -74,7 +74,8 @@ public final class SearchIndexes {
 
     /** Returns the number of indexes in INFO, which needs fewer permissions than FT._LIST, or -1. */
     private static long reportedCount(Node node) throws ToolException {
-        return InfoFields.parse(Objects.requireNonNullElse(node.send("INFO", "search").text(), ""))
+        return InfoFields.parse(
+                        Objects.requireNonNullElse(node.send("INFO", "search").text(), ""))
                 .number("search_number_of_indexes", -1);
     }
 

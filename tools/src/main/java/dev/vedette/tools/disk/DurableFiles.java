@@ -4,10 +4,10 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.vedette.file.Directories;
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.AtomicFile;
+import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.tools.command.ToolException;
 import java.io.EOFException;
 import java.io.IOException;

@@ -52,7 +52,8 @@ public record ServerAddress(String host, int port) {
     /** Returns the host's IP address, or its name if that cannot be resolved. */
     public String ip() {
         try {
-            return HostPort.canonical(HostNames.SHARED.resolveBlocking(host).getFirst().getHostAddress());
+            return HostPort.canonical(
+                    HostNames.SHARED.resolveBlocking(host).getFirst().getHostAddress());
         } catch (UnknownHostException unknown) {
             return host;
         }

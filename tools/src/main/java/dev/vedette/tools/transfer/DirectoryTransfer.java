@@ -21,7 +21,12 @@ final class DirectoryTransfer implements Transfer {
     private boolean swapStarted;
     private @Nullable Path previous;
 
-    DirectoryTransfer(OfflineRestore restore, Completeness completeness, Invocation invocation, StopSignals signals, PrintWriter out) {
+    DirectoryTransfer(
+            OfflineRestore restore,
+            Completeness completeness,
+            Invocation invocation,
+            StopSignals signals,
+            PrintWriter out) {
         this.restore = restore;
         this.completeness = completeness;
         this.invocation = invocation;

@@ -138,8 +138,7 @@ final class FileTransfer implements Transfer {
             new FileCopy(target, out).run(demands, spare::of, false, spare.deletions());
             return true;
         } catch (ToolException failure) {
-            if (!String.valueOf(failure.getMessage()).contains(": OOM ")
-                    || !spare.discard()) {
+            if (!String.valueOf(failure.getMessage()).contains(": OOM ") || !spare.discard()) {
                 throw failure;
             }
             out.println("The target cannot hold both datasets. Replacing its data in place.");

@@ -97,11 +97,7 @@ public final class ImportCommand extends Tool {
             Side source = new Side(others, ServerAddress.parse(from), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
             ServerAddress master = seed != null ? ServerAddress.parse(seed) : pipeline.lookUp(connector);
-            pipeline.move(
-                    source,
-                    new Side(nodes, master, access),
-                    live,
-                    Summary.IMPORT);
+            pipeline.move(source, new Side(nodes, master, access), live, Summary.IMPORT);
             return 0;
         }
     }

@@ -1,12 +1,10 @@
 package dev.vedette.tools.transfer;
 
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that import and export share. */

@@ -287,10 +287,7 @@ final class LiveTransfer implements Transfer {
             report.source("unchanged. It still accepts writes, and later ones are not copied.");
         }
         report.sourceEvictions(source.nodes().connector().evictions());
-        destination.finish(
-                succeeded,
-                target.exclusions().caveat() + omissions(),
-                report);
+        destination.finish(succeeded, target.exclusions().caveat() + omissions(), report);
         if (spool != null) {
             spool.close();
         }

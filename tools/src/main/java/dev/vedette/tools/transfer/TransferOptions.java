@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer;
 
-import picocli.CommandLine.Mixin;
 import dev.vedette.tools.command.Completeness;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of every transfer. */

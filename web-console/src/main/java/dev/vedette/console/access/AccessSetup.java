@@ -32,7 +32,8 @@ public final class AccessSetup {
     private String usersProblem = "";
 
     /** @param hasCertificate whether the console presents a client certificate to the nodes */
-    public AccessSetup(Vertx vertx, ConsoleSettings options, boolean hasCertificate, LongSupplier clock, System.Logger log) {
+    public AccessSetup(
+            Vertx vertx, ConsoleSettings options, boolean hasCertificate, LongSupplier clock, System.Logger log) {
         this.vertx = vertx;
         this.options = options;
         this.hasCertificate = hasCertificate;

@@ -58,12 +58,16 @@ final class NodePassword {
     /** Returns the distinct passwords for the servers, or for the sentinels if the servers have none. */
     private List<String> heldPasswords() {
         NodeLogins logins = settings.logins();
-        List<String> ofServers = passwords(Stream.concat(Stream.of(logins.servers()), logins.nodes().values().stream()));
+        List<String> ofServers =
+                passwords(Stream.concat(Stream.of(logins.servers()), logins.nodes().values().stream()));
         return ofServers.isEmpty() ? passwords(Stream.of(logins.sentinels())) : ofServers;
     }
 
     private static List<String> passwords(Stream<NodeLogin> logins) {
-        return logins.map(NodeLogin::password).filter(password -> !password.isEmpty()).distinct().toList();
+        return logins.map(NodeLogin::password)
+                .filter(password -> !password.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** Returns the role of a request without a login. A proxy's account is not that of its clients. */
@@ -102,6 +106,7 @@ final class NodePassword {
     private boolean accepts(String password) {
         List<String> held = heldPasswords();
         return (settings instanceof HostedSettings hosted && hosted.node().acceptsPassword(password))
-                || (held.size() == 1 && MessageDigest.isEqual(ByteText.bytes(held.getFirst()), ByteText.bytes(password)));
+                || (held.size() == 1
+                        && MessageDigest.isEqual(ByteText.bytes(held.getFirst()), ByteText.bytes(password)));
     }
 }

@@ -1,10 +1,9 @@
 package dev.vedette.console.access;
 
-import java.util.Objects;
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.text.Message;
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
 import dev.vedette.syntax.UnreadableTextException;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -108,7 +108,8 @@ public final class UsersFile {
         }
         if (file != null) {
             try {
-                PrivateFiles.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+                PrivateFiles.createDirectories(
+                        Objects.requireNonNull(file.toAbsolutePath().getParent()));
                 new ConfigurationFile(file).write((String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new IOException("cannot write " + file + ": " + ConfigurationFile.reason(e), e);

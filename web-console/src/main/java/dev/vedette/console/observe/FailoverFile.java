@@ -1,11 +1,11 @@
 package dev.vedette.console.observe;
 
-import java.nio.file.Path;
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.AtomicFile;
+import dev.vedette.file.PrivateFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.List;
 
 /**

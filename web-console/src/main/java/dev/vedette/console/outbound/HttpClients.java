@@ -4,7 +4,7 @@ import dev.vedette.net.HostNames;
 import dev.vedette.wire.tls.TrustedCas;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.RequestOptions;
@@ -24,17 +24,21 @@ public final class HttpClients {
 
     private final Vertx vertx;
     private final List<Path> caFiles;
-    private final HttpClient client;
+    private final HttpClientAgent client;
 
     private HttpClients(Vertx vertx, List<Path> caFiles, TrustOptions trust) {
         this.vertx = vertx;
         this.caFiles = caFiles;
-        client = vertx.createHttpClient(new HttpClientOptions().setKeepAlive(false).setTrustOptions(trust));
+        client = vertx.createHttpClient(
+                new HttpClientOptions().setKeepAlive(false).setTrustOptions(trust));
     }
 
     /** Creates a client without keep-alive, since requests are rare. Fails if one of {@code caFiles} is unusable. */
     public static Future<HttpClients> create(Vertx vertx, List<Path> caFiles, System.Logger log) {
-        return readCas(vertx, caFiles, problem -> log.log(System.Logger.Level.WARNING, "Skipped CA certificates: " + problem))
+        return readCas(
+                        vertx,
+                        caFiles,
+                        problem -> log.log(System.Logger.Level.WARNING, "Skipped CA certificates: " + problem))
                 .map(trust -> new HttpClients(vertx, caFiles, trust));
     }
 
@@ -47,8 +51,13 @@ public final class HttpClients {
         return connect(options)
                 .recover(failure -> failure instanceof SSLException
                         ? readCas(vertx, caFiles, _ -> {})
-                                .compose(trust -> client.updateSSLOptions(new ClientSSLOptions().setHostnameVerificationAlgorithm("HTTPS").setTrustOptions(trust), true))
-                                .transform(updated -> updated.failed() ? Future.failedFuture(failure) : connect(options))
+                                .compose(trust -> client.updateSSLOptions(
+                                        new ClientSSLOptions()
+                                                .setHostnameVerificationAlgorithm("HTTPS")
+                                                .setTrustOptions(trust),
+                                        true))
+                                .transform(
+                                        updated -> updated.failed() ? Future.failedFuture(failure) : connect(options))
                         : Future.failedFuture(failure));
     }
 

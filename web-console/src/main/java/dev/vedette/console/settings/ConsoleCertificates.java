@@ -42,7 +42,8 @@ public record ConsoleCertificates(
 
     /** Returns whether the console presents a client certificate to the nodes. */
     public boolean hasClientCertificate() {
-        return nodes != null && nodes.certificates().stream().anyMatch(info -> info.use().equals("client"));
+        return nodes != null
+                && nodes.certificates().stream().anyMatch(info -> info.use().equals("client"));
     }
 
     /** Describes every certificate that this process uses, including the event bus's. */

@@ -1,9 +1,7 @@
 package dev.vedette.console.shell;
 
-import dev.vedette.wire.resp.ReplyText;
-import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
+import dev.vedette.wire.resp.ReplyText;
 import java.util.List;
 import java.util.Locale;
 

@@ -86,15 +86,17 @@ public final class ConsoleServer {
         state.advance(cluster.view(clock.getAsLong()));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
-        return new AccessSetup(vertx, options, tls.hasClientCertificate(), clock, log).mount(router).compose(api -> {
-            mountState(router, api);
-            routes.accept(api);
-            mountPage(router);
-            return server.requestHandler(router)
-                    .listen()
-                    .map(HttpServer::actualPort)
-                    .recover(this::cannotListen);
-        });
+        return new AccessSetup(vertx, options, tls.hasClientCertificate(), clock, log)
+                .mount(router)
+                .compose(api -> {
+                    mountState(router, api);
+                    routes.accept(api);
+                    mountPage(router);
+                    return server.requestHandler(router)
+                            .listen()
+                            .map(HttpServer::actualPort)
+                            .recover(this::cannotListen);
+                });
     }
 
     private Future<Integer> cannotListen(Throwable cause) {

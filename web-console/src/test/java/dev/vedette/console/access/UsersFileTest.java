@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.console.api.Role;
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,7 +43,8 @@ class UsersFileTest {
     void aDiskFaultIsReportedAndKeepsTheUsers() throws IOException {
         StoredFileContract.check(
                 directory,
-                (disk, version) -> new UsersFile(disk.resolve("new/users")).put(new Account("user" + version, Role.ADMINISTRATOR, HASH)),
+                (disk, version) -> new UsersFile(disk.resolve("new/users"))
+                        .put(new Account("user" + version, Role.ADMINISTRATOR, HASH)),
                 disk -> {
                     UsersFile users = new UsersFile(disk.resolve("new/users"));
                     users.reload();

@@ -1,19 +1,19 @@
 package dev.vedette.vertx.impl;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
 import dev.vedette.file.AtomicFile;
 import dev.vedette.file.PrivateFiles;
-import java.nio.charset.StandardCharsets;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.NodeProcess;
 import dev.vedette.net.NodeProcess.Program;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.RandomId;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -79,7 +79,10 @@ final class DeployedNode {
     void writeConfig(String text) throws IOException {
         Files.createDirectories(directory);
         try (FileChannel file = PrivateFiles.open(
-                configFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+                configFile(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.TRUNCATE_EXISTING)) {
             AtomicFile.writeFully(file, StandardCharsets.UTF_8.encode(text));
         }
     }

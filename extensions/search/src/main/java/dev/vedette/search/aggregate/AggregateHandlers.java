@@ -18,7 +18,8 @@ public final class AggregateHandlers {
     public static void aggregate(ModuleCall call, Args args, QueryRunner queries, @Nullable Cursors cursors) {
         String index = args.text(1);
         ResultLimit limit = new ResultLimit(call.integerDirective("search-max-aggregate-results"));
-        Aggregation aggregation = AggregationParser.parse(args, (int) call.integerDirective("search-default-dialect"), limit);
+        Aggregation aggregation =
+                AggregationParser.parse(args, (int) call.integerDirective("search-default-dialect"), limit);
         queries.run(call, index, aggregation.timeoutMillis(), source -> {
             Result result = Pipeline.run(aggregation, source);
             CursorOptions options = aggregation.cursor();

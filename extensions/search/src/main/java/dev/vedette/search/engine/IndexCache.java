@@ -1,7 +1,7 @@
 package dev.vedette.search.engine;
 
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.AtomicFile;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.search.engine.storage.SegmentFiles;
 import java.io.Closeable;
 import java.io.IOException;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
-import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.limits.Deadline;
 import dev.vedette.search.limits.Limits;
+import dev.vedette.search.limits.ResultLimit;
 import dev.vedette.search.limits.SearchException;
 import dev.vedette.search.rows.IndexStatus;
 import dev.vedette.search.rows.RowRequest;
@@ -145,8 +145,8 @@ class PipelineTest {
     void aCursorIsChargedOnlyForItsFormattedRows() {
         documents = 1000;
         Args args = Args.of("FT.AGGREGATE idx * LOAD 1 @n WITHCURSOR".split(" "));
-        long bytes =
-                Pipeline.run(AggregationParser.parse(args, 2, ResultLimit.NONE), new Source()).bytes();
+        long bytes = Pipeline.run(AggregationParser.parse(args, 2, ResultLimit.NONE), new Source())
+                .bytes();
         assertTrue(bytes > 70 * documents && bytes < 150 * documents, bytes + " bytes");
     }
 

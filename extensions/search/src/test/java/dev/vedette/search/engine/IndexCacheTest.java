@@ -36,7 +36,8 @@ class IndexCacheTest {
                 cache.offer(reader);
                 cache.save(directory.resolve("cache"), 0, 0);
             } catch (AssertionError directoryFsync) {
-                throw new IOException("with assertions on, Lucene reports a failed fsync of a directory this way", directoryFsync);
+                throw new IOException(
+                        "with assertions on, Lucene reports a failed fsync of a directory this way", directoryFsync);
             } finally {
                 IndexCache.deleteOthers(directory.resolve("cache"), Set.of(cache.fileName()), log);
             }

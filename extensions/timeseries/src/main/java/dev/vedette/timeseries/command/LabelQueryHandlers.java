@@ -93,7 +93,8 @@ final class LabelQueryHandlers {
         List<SeriesValue> selected = select(call, query).stream()
                 .filter(series -> slots.get(HashSlot.of(ByteText.bytes(series.key()))))
                 .toList();
-        List<Match> matches = permitted(query, matches(call, query, selected), call.otherKeys().readAccess());
+        List<Match> matches = permitted(
+                query, matches(call, query, selected), call.otherKeys().readAccess());
         // Assumes that the merging server has as much free heap as this one, and that each shard sends as much.
         int senders = shards.all().size();
         QueryMemory memory = new QueryMemory(call, query);
@@ -114,7 +115,8 @@ final class LabelQueryHandlers {
             } else {
                 out.array(3);
                 SeriesReplies.text(out, match.key());
-                SeriesReplies.labels(out, match.labels().stream().filter(query::needs).toList());
+                SeriesReplies.labels(
+                        out, match.labels().stream().filter(query::needs).toList());
                 out.bulk(rows);
             }
         }

@@ -56,7 +56,8 @@ record QueryMemory(ModuleCall call, LabelQuery query) {
             bytes += SHARD_MATCH_BYTES + 2L * match.key().length();
             for (Label label : match.labels()) {
                 bytes += query.needs(label)
-                        ? SHARD_LABEL_BYTES + 2L * (label.name().length() + label.value().length())
+                        ? SHARD_LABEL_BYTES
+                                + 2L * (label.name().length() + label.value().length())
                         : 0;
             }
         }

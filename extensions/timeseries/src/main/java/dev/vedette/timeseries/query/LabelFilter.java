@@ -87,7 +87,8 @@ public record LabelFilter(List<Condition> conditions) {
         found.sort(Comparator.comparing(SeriesValue::key));
         // A series that repeats a label's name may have several of the terms.
         return IntStream.range(0, found.size())
-                .filter(i -> i == 0 || !found.get(i).key().equals(found.get(i - 1).key()))
+                .filter(i ->
+                        i == 0 || !found.get(i).key().equals(found.get(i - 1).key()))
                 .mapToObj(found::get)
                 .toList();
     }

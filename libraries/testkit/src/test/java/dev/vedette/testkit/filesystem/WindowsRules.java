@@ -2,7 +2,6 @@ package dev.vedette.testkit.filesystem;
 
 import static dev.vedette.testkit.filesystem.WrappedPath.unwrap;
 
-import java.nio.file.InvalidPathException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.AsynchronousFileChannel;
@@ -12,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.CopyOption;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;

@@ -86,7 +86,8 @@ public final class Encryption implements Reloadable {
         return ofClient(caFile, identity, System.getenv(), Handshakes.POOL);
     }
 
-    static Encryption ofClient(@Nullable Path caFile, @Nullable Identity identity, Map<String, String> environment, Executor handshakes)
+    static Encryption ofClient(
+            @Nullable Path caFile, @Nullable Identity identity, Map<String, String> environment, Executor handshakes)
             throws TlsException {
         return new Encryption(new LoadedFiles<>(
                 previous -> Engines.ofClient(caFile, identity, environment, previous, handshakes),

@@ -73,7 +73,11 @@ record Engines(
     }
 
     static Engines ofClient(
-            @Nullable Path caFile, @Nullable Identity identity, Map<String, String> environment, @Nullable Engines previous, Executor handshakes)
+            @Nullable Path caFile,
+            @Nullable Identity identity,
+            Map<String, String> environment,
+            @Nullable Engines previous,
+            Executor handshakes)
             throws TlsException {
         JdkPolicy.beforeTlsUse();
         SecurityLevel level = SecurityLevel.UNRESTRICTED;

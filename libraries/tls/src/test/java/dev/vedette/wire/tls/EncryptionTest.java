@@ -88,7 +88,8 @@ class EncryptionTest {
     @Test
     void withTheSystemsCasTheCertificateMustNameTheHost() throws Exception {
         Encryption server = with("jdk").server("tls-auth-clients", "no");
-        Map<String, String> environment = Map.of("SSL_CERT_FILE", directory.resolve("ca.crt").toString());
+        Map<String, String> environment =
+                Map.of("SSL_CERT_FILE", directory.resolve("ca.crt").toString());
         Encryption client = Encryption.ofClient(null, null, environment, Runnable::run);
         for (String named : List.of("localhost", "127.0.0.1")) {
             assertEquals("up", Handshake.of(server, client, named).outcome());

@@ -30,7 +30,9 @@ final class CopyPropagation {
                     .command(COPY, call.bytes(1), call.bytes(2), DB, number(targetDatabase), REPLACE, REPLACE);
         } else {
             byte[] ttl = number(Math.max(0, expireAt));
-            byte[] payload = new EntryPayloads(false, call.nowMillis()).withoutReferences(value).toArray();
+            byte[] payload = new EntryPayloads(false, call.nowMillis())
+                    .withoutReferences(value)
+                    .toArray();
             call.propagation().commandIn(targetDatabase, RESTORE, call.bytes(2), ttl, payload, REPLACE, ABSTTL);
         }
     }

@@ -5,10 +5,10 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.vedette.file.AtomicFile;
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.Fsync;
 import dev.vedette.file.PortableFiles;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.syntax.BytePath;
 import java.io.IOException;
@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 
 /** A {@link AofDisk} backed by a real directory. Every exception names the affected path. */

@@ -24,9 +24,13 @@ public final class ExposedFiles {
     public static void restrict(Path directory, List<Path> configured, System.Logger log) {
         try {
             for (Path file : Directories.list(directory)) {
-                boolean isData = configured.contains(file) || NAME.matcher(file.getFileName().toString()).matches();
+                boolean isData = configured.contains(file)
+                        || NAME.matcher(file.getFileName().toString()).matches();
                 if (isData && !PrivateFiles.restrict(file) && Files.isWritable(directory)) {
-                    log.log(WARNING, "Cannot change the permissions of " + file + ", which every account can read. Run chmod -R go= on it.");
+                    log.log(
+                            WARNING,
+                            "Cannot change the permissions of " + file
+                                    + ", which every account can read. Run chmod -R go= on it.");
                 }
             }
         } catch (IOException e) {

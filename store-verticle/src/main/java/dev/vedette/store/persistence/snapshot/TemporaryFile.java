@@ -1,8 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.file.AtomicFile;
-import dev.vedette.file.PrivateFiles;
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.file.PrivateFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;

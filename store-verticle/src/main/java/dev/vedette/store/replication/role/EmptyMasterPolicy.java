@@ -58,7 +58,8 @@ public final class EmptyMasterPolicy {
         boolean chosen = chosenTerm == loss.term();
         boolean protects = hasMode("yes") || (hasMode("auto") && !chosen && monitored.getAsBoolean());
         long keys = protects ? dataset.keyspace.size() : 0;
-        // The sentinels promote a replica that reports this, so data that a client has brought into the group must not count.
+        // The sentinels promote a replica that reports this, so data that a client has brought into the group must not
+        // count.
         String refused = keys > 0 && !chosen ? loss.replid() : "";
         if (state.isReplicaIn(loss.term()) && !refused.equals(state.refusedReplid())) {
             state.refuse(refused);

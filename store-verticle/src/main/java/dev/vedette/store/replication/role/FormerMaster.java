@@ -1,7 +1,5 @@
 package dev.vedette.store.replication.role;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.ClientWatch;
 import dev.vedette.store.command.Command;
@@ -10,6 +8,8 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps applications from staying on a former master. Many clients query a sentinel only when their connection closes, and a

@@ -1,11 +1,11 @@
 package dev.vedette.store.replication.role;
 
-import java.util.stream.Stream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tracks the highest configuration epoch that each sentinel has announced on the hello channel. */
 final class SentinelViews {

@@ -155,8 +155,9 @@ final class RandomFields {
         long size = hash.size();
         if (count == size) {
             hash.forEach(pairs);
-        } else if (hash.isPacked() || count * SCAN_FACTOR > size
- || !WorkingMemory.isAvailable(call, count * (CHOSEN_BYTES + hash.memoryBytes() / size))) {
+        } else if (hash.isPacked()
+                || count * SCAN_FACTOR > size
+                || !WorkingMemory.isAvailable(call, count * (CHOSEN_BYTES + hash.memoryBytes() / size))) {
             hash.forEach(new Selection(pairs, count, size));
         } else {
             Set<ByteKey> chosen = new HashSet<>();

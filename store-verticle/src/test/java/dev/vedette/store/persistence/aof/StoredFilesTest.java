@@ -3,12 +3,12 @@ package dev.vedette.store.persistence.aof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
+import dev.vedette.net.HostPort;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.filesystem.StoredFileContract;
-import dev.vedette.net.HostPort;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,9 @@ class StoredFilesTest {
     void aDiskFaultInARewriteIsReportedAndKeepsTheData() throws IOException {
         StoredFileContract.check(folder, StoredFilesTest::rewrite, directory -> {
             StringBuilder data = new StringBuilder();
-            for (StoredFiles.Part part : StoredFiles.in(directory.resolve("aof"), "a", directory.resolve("a"), new RecordingLog()).parts()) {
+            for (StoredFiles.Part part : StoredFiles.in(
+                            directory.resolve("aof"), "a", directory.resolve("a"), new RecordingLog())
+                    .parts()) {
                 data.append(Files.readString(part.file()));
             }
             return data.toString();

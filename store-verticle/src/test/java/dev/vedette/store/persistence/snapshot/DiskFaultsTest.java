@@ -31,7 +31,11 @@ class DiskFaultsTest {
                 home,
                 (directory, version) -> {
                     DumpFile dump = new DumpFile(
-                            directory.resolve("dump.rdb"), directory.resolve("temp.rdb"), new DumpReplacement(), false, new RecordingLog());
+                            directory.resolve("dump.rdb"),
+                            directory.resolve("temp.rdb"),
+                            new DumpReplacement(),
+                            false,
+                            new RecordingLog());
                     try {
                         dump.open();
                         for (String chunk : List.of("REDIS", "version " + version)) {
@@ -53,7 +57,8 @@ class DiskFaultsTest {
                 home,
                 (directory, version) -> {
                     disk.createDirectories(directory.resolve("quorum/group"));
-                    disk.replace(directory.resolve("quorum/group/state"), ("version " + version + "\n").repeat(version));
+                    disk.replace(
+                            directory.resolve("quorum/group/state"), ("version " + version + "\n").repeat(version));
                 },
                 directory -> Objects.toString(disk.read(directory.resolve("quorum/group/state"))));
     }
@@ -63,8 +68,9 @@ class DiskFaultsTest {
     void aPublishedFile() throws IOException {
         StoredFileContract.check(
                 home,
-                (directory, version) ->
-                        AtomicFile.publish(Files.writeString(directory.resolve("partial"), "version " + version), directory.resolve("backup")),
+                (directory, version) -> AtomicFile.publish(
+                        Files.writeString(directory.resolve("partial"), "version " + version),
+                        directory.resolve("backup")),
                 directory -> StoredFileContract.text(directory.resolve("backup")));
     }
 
@@ -81,7 +87,8 @@ class DiskFaultsTest {
                 "search-cache-1f/index-1/_0.cfs",
                 "notes.txt")) {
             Files.createDirectories(home.resolve(name).getParent());
-            Files.setPosixFilePermissions(Files.createFile(home.resolve(name)), PosixFilePermissions.fromString("rw-r--r--"));
+            Files.setPosixFilePermissions(
+                    Files.createFile(home.resolve(name)), PosixFilePermissions.fromString("rw-r--r--"));
         }
         Path shared = Files.createFile(home.resolve("lost-writes-ab-2.resp"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rw-r-----"));

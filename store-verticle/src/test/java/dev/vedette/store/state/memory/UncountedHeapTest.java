@@ -7,7 +7,6 @@ import dev.vedette.commands.Errors;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-
 import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.wire.resp.Reply;
 import org.junit.jupiter.api.AfterEach;

@@ -1,19 +1,18 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.wire.rdb.ServerVersion;
-import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
+import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.destination.TransferTarget;
+import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.rdb.ServerVersion;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.tools.datafile.RdbKeys;
 import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;

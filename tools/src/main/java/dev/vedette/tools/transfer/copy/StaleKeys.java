@@ -1,9 +1,8 @@
 package dev.vedette.tools.transfer.copy;
 
-import java.util.stream.IntStream;
-import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.tools.connection.ReadBudget;
 import dev.vedette.tools.datafile.RdbExcerpt;
 import dev.vedette.tools.servers.ServerAddress;
@@ -33,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -288,7 +288,8 @@ final class StaleKeys implements AutoCloseable {
     /** Must follow {@link #read}, which has selected the database. */
     private void noteRules(List<Key> keys, List<Reply> values) throws ToolException {
         List<String> series = IntStream.range(0, keys.size())
-                .filter(i -> values.get(2 * i + 1) instanceof Reply.Bulk(byte[] payload) && CompactionRules.isSeries(payload))
+                .filter(i -> values.get(2 * i + 1) instanceof Reply.Bulk(byte[] payload)
+                        && CompactionRules.isSeries(payload))
                 .mapToObj(i -> keys.get(i).name())
                 .toList();
         if (CompactionRules.mayInvolve(series, commands -> nodes.pipeline(master, commands))) {

@@ -158,8 +158,7 @@ final class StreamRouter {
             // The stream may lack the deletions of the indexed keys.
             throw fullSyncFor(command);
         } else if (command.name.matches(".*(syn|dict|config).*")) {
-            context.omit("the source ran " + command.name.toUpperCase(Locale.ROOT)
-                            + ", which is not copied.");
+            context.omit("the source ran " + command.name.toUpperCase(Locale.ROOT) + ", which is not copied.");
         } else {
             reportOnce("indexes", "The source ran " + command + ". Its search indexes are copied in the Verify step.");
         }

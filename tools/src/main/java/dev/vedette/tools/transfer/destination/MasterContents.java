@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.destination;
 
-import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;

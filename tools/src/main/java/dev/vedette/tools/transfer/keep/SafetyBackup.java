@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.keep;
 
-import dev.vedette.tools.command.Completeness;
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.disk.DurableFiles;
 import dev.vedette.tools.disk.Staging;
@@ -19,10 +19,8 @@ import dev.vedette.tools.transfer.destination.MasterContents;
 import dev.vedette.tools.transfer.destination.SizeCheck;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -54,7 +52,12 @@ public final class SafetyBackup {
     private @Nullable Path path;
     private boolean empty;
 
-    public SafetyBackup(TransferTarget target, @Nullable Path requestedDirectory, boolean waived, Completeness completeness, PrintWriter out) {
+    public SafetyBackup(
+            TransferTarget target,
+            @Nullable Path requestedDirectory,
+            boolean waived,
+            Completeness completeness,
+            PrintWriter out) {
         this.target = target;
         // Another thread may be using the side's connections during takeAnother.
         this.nodes = target.side().nodes().fork();

@@ -1,9 +1,7 @@
 package dev.vedette.tools.transfer.offline;
 
-import dev.vedette.tools.transfer.destination.Demands;
-import dev.vedette.tools.servers.BackupManifest;
-import dev.vedette.tools.command.Completeness;
 import dev.vedette.file.Fsync;
+import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.datafile.ActiveServers;
@@ -14,6 +12,8 @@ import dev.vedette.tools.datafile.VerifiedRdb;
 import dev.vedette.tools.disk.DurableFiles;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.host.ServerDirectives;
+import dev.vedette.tools.servers.BackupManifest;
+import dev.vedette.tools.transfer.destination.Demands;
 import dev.vedette.topology.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;

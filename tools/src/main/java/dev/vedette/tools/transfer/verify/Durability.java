@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,11 +78,13 @@ public final class Durability {
                 checkSaves(server, deletes && persistence == Persistence.SAVE_POINTS, findings);
             }
             checkPermission(server, server, findings);
-            for (ServerAddress replica : ConnectedReplicas.offsets(nodes.info(server)).keySet()) {
+            for (ServerAddress replica :
+                    ConnectedReplicas.offsets(nodes.info(server)).keySet()) {
                 try {
                     checkPermission(replica, server, findings);
                 } catch (ToolException failure) {
-                    findings.omission("cannot save the data on the replica " + replica + " (" + failure.getMessage() + ").");
+                    findings.omission(
+                            "cannot save the data on the replica " + replica + " (" + failure.getMessage() + ").");
                 }
             }
         }
@@ -116,7 +117,8 @@ public final class Durability {
     }
 
     private boolean refuses(ServerAddress server, String... command) throws ToolException {
-        return !CommandProbe.unavailable(nodes, server, List.<byte[][]>of(ServerConnections.utf8(command))).isEmpty();
+        return !CommandProbe.unavailable(nodes, server, List.<byte[][]>of(ServerConnections.utf8(command)))
+                .isEmpty();
     }
 
     /**
@@ -159,7 +161,8 @@ public final class Durability {
         }
         boolean saved = persistence == Persistence.AOF
                 ? fsyncAof(server)
-                : snapshot(server, "BGSAVE", "rdb_last_bgsave_status") || snapshot(server, "SAVE", "rdb_last_bgsave_status");
+                : snapshot(server, "BGSAVE", "rdb_last_bgsave_status")
+                        || snapshot(server, "SAVE", "rdb_last_bgsave_status");
         if (!saved) {
             unsaved.add(name);
         }
@@ -168,7 +171,8 @@ public final class Durability {
 
     /** Returns the end of a sentence about the target's data. */
     public String describe() {
-        String memory = inMemory.isEmpty() ? "" : ", in memory only (persistence is off) on " + String.join(", ", inMemory);
+        String memory =
+                inMemory.isEmpty() ? "" : ", in memory only (persistence is off) on " + String.join(", ", inMemory);
         if (!unsaved.isEmpty()) {
             return memory + ", but it is not saved to disk on " + String.join(", ", unsaved);
         }
