@@ -5,19 +5,21 @@ NEED = scripts/needs.sh require
 KEEP_BUILD := $(if $(shell command -v flock 2> /dev/null),flock -s -o .) env VEDETTE_NO_BUILD=1
 # Only a whole build with Error Prone runs long enough to gain from the optimizing compiler.
 MAVEN_JIT = -XX:TieredStopAtLevel=1
-build check test: MAVEN_JIT =
+build check test-first-round: MAVEN_JIT =
 MAVEN_ENV = $(TOOLS) $(KEEP_BUILD) JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="$(MAVEN_JIT) -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 # The short rounds run the simulations with their first seeds, omit the tests with @LongRound, and sample the cases of slow ones.
 FIRST_SEEDS = -Dvedette.sim.seeds=1000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
-SAMPLE = $(or $(SEED),$(shell git rev-parse HEAD 2> /dev/null | cksum | cut -d ' ' -f 1))
+# The sample follows the day on which the commit was written, so amending a failed commit selects the same cases again.
+SAMPLE = $(or $(SEED),$(shell git log -1 --format=%as 2> /dev/null | cksum | cut -d ' ' -f 1))
 ROUND = -DexcludedGroups=long-round -Dvedette.short=true -Dvedette.sample=$(SAMPLE)
 VERIFY = -T 2 verify -Dvedette.caches.options=--quick $(FIRST_SEEDS) $(ROUND) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 WITH_PEERS = $(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp $(if $(SEED),-Dvedette.peers.seed=$(SEED)) \
 	-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 # With hybrid cgroups, buildah cannot start containers.
 BUILDAH_ENV = BUILDAH_ISOLATION=$(or $(BUILDAH_ISOLATION),chroot)
+PHASE = scripts/phase.sh $(1) $(MAKE) --no-print-directory $(2) $(1)
 LONG = $(MAVEN_ENV) $(BUILDAH_ENV) scripts/long/runner.py
 UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
 	transfers search large-quorum jobs embedded-soak gradle hosts history redis-suite upgrade packages image kubernetes)
@@ -43,18 +45,29 @@ test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. 
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
 test: tools ## Run the linters, the unit tests, the tutorial and a failover in each mode. Lists the checks that cannot run here.
-	@rm -f target/not-run
-	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) $(VERIFY) -Dit.groups=quick-round $$($(NEED) linux 'the integration tests' || echo -DskipITs)
+	@rm -f target/not-run target/phases
+	@$(call PHASE,lint)
+	@$(call PHASE,test-checker)
+	@$(call PHASE,test-first-round)
+	@scripts/phase.sh
 	@scripts/needs.sh report
+
+test-first-round:
+	$(MVN) $(VERIFY) -Dit.groups=quick-round $$($(NEED) linux 'the integration tests' || echo -DskipITs)
 
 ##@ Further test rounds
 
 test-system: tools ## Run the rest of .ci/run: the other integration tests, the comparisons with Redis, the chart and the history checker.
 	@rm -f target/not-run
-	$(WITH_PEERS) $(VERIFY) -Dit.test='*IT,*Live' -Dit.groups='!quick-round'
-	@$(MAKE) --no-print-directory test-chart test-history-round test-times
+	@$(call PHASE,test-second-round)
+	@$(call PHASE,test-chart)
+	@$(call PHASE,test-history-round,-j 2)
+	@$(MAKE) --no-print-directory test-times
+	@scripts/phase.sh
 	@scripts/needs.sh report
+
+test-second-round:
+	$(WITH_PEERS) $(VERIFY) -Dit.test='*IT,*Live' -Dit.groups='!quick-round'
 
 test-long: tools ## Run the long units that have not passed on this source tree. UNITS="sim drill", SKIP=kubernetes, SHARD=2/8.
 	@export BASE=$(or $(BASE),mmdebstrap); $(LONG) $(UNITS) --skip $(SKIP) --shard $(or $(SHARD),1/1)
@@ -103,11 +116,13 @@ test-peers: ## Run only the comparisons with Redis 8.8 and Valkey 9.1, which mic
 	$(WITH_PEERS) -Dquick -pl system-tests -am verify -Dit.test='*Live' $(ROUND)
 	@scripts/needs.sh report
 
-test-history-round:
+# The rounds mostly wait, and each deployment has its own network namespaces, so two can run at a time.
+test-history-round: test-history-round-servers test-history-round-nodes
+test-history-round-servers: HISTORY = --kinds quorum,shards --cases partition,kill-master,pause --pause 8
+test-history-round-nodes: HISTORY = --kinds nodes --cases planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host
+test-history-round-servers test-history-round-nodes:
 	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
-		$(KEEP_BUILD) system-tests/check_history.py --kinds quorum,shards --cases partition,kill-master,pause --pause 8 --rounds 1 && \
-		$(KEEP_BUILD) system-tests/check_history.py --kinds nodes --rounds 1 \
-			--cases planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host; fi
+		$(KEEP_BUILD) system-tests/check_history.py --rounds 1 $(HISTORY); fi
 
 coverage: ## Run the Java tests, or only T=Class,Class, and write a JaCoCo report to target/coverage.
 	@$(MAVEN_ENV) scripts/coverage.sh '$(T)' $(FIRST_SEEDS) $(ARGS)
