@@ -20,7 +20,7 @@ fi
 
 if [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
   missing=
-  for pair in make:make redis-server:redis-tools chromium:chromium chromedriver:chromium-driver node:nodejs npm:npm \
+  for pair in make:make redis-server:redis-tools chromium:chromium chromedriver:chromium-driver \
       openssl:openssl ip:iproute2 nft:nftables mkfs.ext4:e2fsprogs python3:python3 flake8:flake8 mypy:mypy \
       shellcheck:shellcheck; do
     command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
@@ -67,7 +67,7 @@ from_conda() {
 
 from_conda redis redis-server=7.0 redis-server redis-sentinel redis-cli redis-benchmark redis-check-rdb redis-check-aof
 from_conda python python=3.11 python3
-from_conda node nodejs=20 node npm
+from_conda node nodejs=26 node npm
 from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
 from_conda helm kubernetes-helm helm
@@ -84,7 +84,7 @@ if [ ! -d "$VEDETTE_TOOLS/npm" ] && ! lacks node; then
   # Renamed when complete, so that an interrupted installation is repeated.
   mkdir -p "$VEDETTE_TOOLS/npm.new"
   cp scripts/lint/package.json scripts/lint/package-lock.json "$VEDETTE_TOOLS/npm.new"
-  (cd "$VEDETTE_TOOLS/npm.new" && npm ci --ignore-scripts --omit=optional --no-audit --no-fund) \
+  (cd "$VEDETTE_TOOLS/npm.new" && npm ci --ignore-scripts --no-audit --no-fund) \
     && mv "$VEDETTE_TOOLS/npm.new" "$VEDETTE_TOOLS/npm"
 fi
 exit 0

@@ -44,8 +44,8 @@ probe() {
       remedy="Python 3.11 or later. $tools"
       python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' ;;
     node)
-      remedy="Node.js 20 or later, with npm. Install it, or run 'make tools' with micromamba on PATH."
-      on_path npm && node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' ;;
+      remedy="Node.js 26 or later, with npm. Install it, or run 'make tools' with micromamba on PATH."
+      on_path npm && node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' ;;
     openssl)
       remedy="The openssl command of OpenSSL 3.0 or 3.1; later ones differ in the certificates they issue. $tools"
       openssl version | grep '^OpenSSL 3\.[01]\.' ;;
@@ -77,7 +77,7 @@ probe() {
       remedy="$1. Install it, or run 'make tools' with micromamba on PATH."
       on_path "$1" ;;
     eslint | tsc)
-      remedy="The JavaScript linters. Run 'make tools' with Node.js 20 or micromamba on PATH."
+      remedy="The JavaScript linters. Run 'make tools' with Node.js 26 or micromamba on PATH."
       "${VEDETTE_TOOLS:-/none}/npm/node_modules/.bin/$1" --version ;;
     browser)
       remedy="chromium and chromedriver. On Debian, install chromium, chromium-sandbox and chromium-driver."

@@ -30,7 +30,7 @@ jobs:
       options: --privileged --init
     steps:
       - name: Install the build tools
-        run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git make maven procps
+        run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git make procps
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # The upgrade tests build released commits.
@@ -40,9 +40,12 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -90,6 +93,9 @@ jobs:
             17
             25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - name: Run the scenarios that depend on the OS
         run: >-
           mvn -B -ntp install -Dquick -pl embedding/junit5 -am -Dtest=none -Dit.test=PlatformScenarios
