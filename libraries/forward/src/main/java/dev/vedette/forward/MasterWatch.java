@@ -4,6 +4,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ConnectFailures;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostNames;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
@@ -105,8 +106,8 @@ final class MasterWatch {
 
     private void poll(Sentinel sentinel) {
         // During a failover, Redis's SENTINEL MASTER shows the new epoch with the old address.
-        List<List<String>> commands = Stream.of("MASTER", "GET-MASTER-ADDR-BY-NAME", "SENTINELS")
-                .limit(sentinel.failures > 0 || sentinel.polls % POLLS_PER_DISCOVERY == 0 ? 3 : 2)
+        List<List<String>> commands = Stream.of("MASTER", "GET-MASTER-ADDR-BY-NAME", "SENTINELS", "REPLICAS")
+                .limit(sentinel.failures > 0 || sentinel.polls % POLLS_PER_DISCOVERY == 0 ? 4 : 2)
                 .map(subcommand -> List.of("SENTINEL", subcommand, options.masterName()))
                 .toList();
         sentinel.polling = true;
@@ -141,7 +142,10 @@ final class MasterWatch {
             }
         }
         if (replies.size() > 2) {
-            discover(replies.getLast());
+            discover(replies.get(2));
+            replies.get(3).elements().stream()
+                    .flatMap(replica -> Stream.ofNullable(replica.fields().get("ip")))
+                    .forEach(HostNames.SHARED::prefetch);
         }
         List<Reply> address = replies.get(1).elements();
         long epoch = InfoFields.whole(replies.getFirst().fields().getOrDefault("config-epoch", ""), 0);

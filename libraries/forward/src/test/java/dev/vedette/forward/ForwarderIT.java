@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.forward.MockNode.View;
+import dev.vedette.net.HostNames;
 import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.process.ProcessVertx;
@@ -356,6 +357,13 @@ class ForwarderIT {
             }
             assertTrue(sourcePorts.size() < 10_000, "no port is reused");
         }
+    }
+
+    @Test
+    void resolvesAReplicasNameBeforeAnyFailover() {
+        sentinel.replicaHost = "localhost";
+        start("nio");
+        Eventually.equal("whether the name is known", true, () -> HostNames.SHARED.isKnown("localhost"));
     }
 
     @Test

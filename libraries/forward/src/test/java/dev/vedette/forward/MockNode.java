@@ -26,6 +26,7 @@ final class MockNode implements AutoCloseable {
     volatile String info = "role:master";
     volatile String refusal = "";
     volatile String infoError = "";
+    volatile String replicaHost = "127.0.0.1";
     volatile boolean announces;
     volatile View view = new View(this, 0);
     volatile List<MockNode> sentinels = List.of();
@@ -96,6 +97,10 @@ final class MockNode implements AutoCloseable {
                     for (MockNode other : sentinels) {
                         peer.send("ip", "127.0.0.1", "port", "" + other.port);
                     }
+                }
+                case "REPLICAS" -> {
+                    writeLine(peer, "*1");
+                    peer.send("ip", replicaHost);
                 }
                 case "INFO" -> {
                     String text = "# Replication\r\n" + info + "\r\n";

@@ -63,6 +63,11 @@ public final class HostNames {
         return with(host, HostName::resolve);
     }
 
+    /** Resolves the name of a possible future master in the background, so that a failover to it needs no name server. */
+    public void prefetch(String host) {
+        var _ = resolve(host);
+    }
+
     /** Like {@link #resolve}, but blocks. It waits briefly for a refresh, and queries an unknown name on the calling thread. */
     public List<InetAddress> resolveBlocking(String host) throws UnknownHostException {
         InetAddress literal = literal(host);

@@ -9,6 +9,7 @@ import dev.vedette.controller.agent.Store;
 import dev.vedette.file.Disk;
 import dev.vedette.file.LocalDisk;
 import dev.vedette.net.FailureClock;
+import dev.vedette.net.HostNames;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
@@ -111,6 +112,9 @@ public final class ControlledStore implements Store {
         failover.delegate(replicas);
         outbox.onRejected(agent::streamRejected);
         agent.onMap(map -> failover.mapChanged());
+        agent.onMap(map -> map.nodes()
+                .values()
+                .forEach(node -> HostNames.SHARED.prefetch(node.endpoint().host())));
         dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
         dataset.control.attachAgent(
                 () -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0),
