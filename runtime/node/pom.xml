@@ -12,12 +12,18 @@
   <name>Vedette: node</name>
   <description>Runs one host of a replication group: vedette node.</description>
 
+  <properties>
+    <!-- The test kit creates certificates with it. -->
+    <indirectly.used>:netty-pkitesting</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-server</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-training</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

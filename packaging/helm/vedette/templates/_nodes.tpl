@@ -37,7 +37,6 @@ address while DNS caches still have the previous one.
     - --tls-cert-file=/tls/tls.crt
     - --tls-key-file=/tls/tls.key
     - --tls-ca-cert-file=/tls/ca.crt
-    - --tls-auto-reload-interval=60
     {{- else }}
     - --port=6379
     {{- end }}

@@ -57,7 +57,9 @@ public final class SentinelVerticle extends VerticleBase {
         Encryption encryption = null;
         if (options.config().encrypts()) {
             try {
-                encryption = Encryption.of(options.config().tls());
+                Encryption shared = host.encryption();
+                encryption =
+                        shared != null ? shared : Encryption.of(options.config().tls());
             } catch (TlsException e) {
                 log.log(Logger.Level.WARNING, e.getMessage());
                 return Future.failedFuture("Failed to configure TLS. Check logs for more info.");

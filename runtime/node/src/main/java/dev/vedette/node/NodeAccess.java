@@ -11,7 +11,6 @@ import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeAccess {
 
     private final int serverPort;
-    private volatile @Nullable Encryption encryption;
+    private final @Nullable Encryption encryption;
     private final List<String> memberPasswords;
     private volatile Configured configured;
     private volatile boolean usesMemberLogin;
@@ -36,27 +35,17 @@ final class NodeAccess {
     NodeAccess(ServerConfig config, List<String> memberPasswords) throws TlsException {
         boolean tls = config.getBool("tls-replication");
         serverPort = config.getInt(tls ? "tls-port" : "port");
-        if (tls) {
-            encryption = readEncryption(config);
-            Stream<String> directives =
-                    Stream.concat(TlsSettings.DIRECTIVES.stream(), Stream.of("tls-auto-reload-interval"));
-            config.afterChange(() -> replaceEncryption(config), directives.toArray(String[]::new));
-        }
+        encryption = tls ? Encryption.of(config.tls()) : null;
+        config.afterChange(() -> reconfigure(config.tls()), TlsSettings.DIRECTIVES.toArray(String[]::new));
         this.memberPasswords = memberPasswords;
         configured = read(config);
         config.afterChange(() -> configured = read(config), "masteruser", "masterauth", "requirepass");
     }
 
-    /** The server reads the same files, and logs their problems. */
-    private static Encryption readEncryption(ServerConfig config) throws TlsException {
-        Encryption read = Encryption.of(config.tls());
-        return config.getInt("tls-auto-reload-interval") > 0 ? read.reloadOnConnect(null) : read;
-    }
-
-    private void replaceEncryption(ServerConfig config) {
+    private void reconfigure(TlsSettings settings) {
         try {
-            if (config.tls().outgoing()) {
-                encryption = readEncryption(config);
+            if (encryption != null && settings.outgoing()) {
+                encryption.reconfigure(settings);
             }
         } catch (TlsException unusable) {
             // The server refuses the change for the same reason.
@@ -77,6 +66,7 @@ final class NodeAccess {
         return serverPort;
     }
 
+    /** Returns the TLS setup of the sentinel and the master port, or null for plain text. The sentinel reloads its files. */
     @Nullable
     Encryption encryption() {
         return encryption;

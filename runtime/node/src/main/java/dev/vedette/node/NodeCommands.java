@@ -9,6 +9,7 @@ import dev.vedette.store.StoreVerticle;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -64,6 +65,11 @@ final class NodeCommands implements HostProcess {
     @Override
     public ManagedUsers users() {
         return keeper.sentinelUsers();
+    }
+
+    @Override
+    public @Nullable Encryption encryption() {
+        return access.encryption();
     }
 
     @Override

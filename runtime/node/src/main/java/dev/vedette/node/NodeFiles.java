@@ -38,6 +38,7 @@ final class NodeFiles {
                             "protected-mode",
                             "loglevel",
                             "bind-source-addr",
+                            "tcp-keepalive",
                             "availability-zone",
                             "voter-election-timeout",
                             "tls-auto-reload-interval"),

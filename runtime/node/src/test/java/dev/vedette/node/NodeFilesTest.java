@@ -88,6 +88,13 @@ class NodeFilesTest {
     }
 
     @Test
+    void theSentinelsPortHasTheNodesKeepAlive() throws Exception {
+        NodeFiles files = files("m", "tcp-keepalive 7");
+        files.open();
+        assertEquals(7, files.configureSentinel().tcpKeepaliveSeconds());
+    }
+
+    @Test
     void theFilesOfARemovedNodeLoseTheirPasswords() throws Exception {
         Path file = Files.createDirectory(directory.resolve("removed-abc")).resolve("sentinel.conf");
         Files.writeString(file, "requirepass hush\nsentinel myid abc\nsentinel auth-pass m hush\n");

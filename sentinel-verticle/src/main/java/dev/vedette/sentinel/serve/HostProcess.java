@@ -3,8 +3,10 @@ package dev.vedette.sentinel.serve;
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The rest of a process that runs more than a sentinel. Called on the sentinel's event loop. */
 public interface HostProcess {
@@ -19,6 +21,11 @@ public interface HostProcess {
     /** Returns the users that apply before the first client connects. */
     default ManagedUsers users() {
         return ManagedUsers.NONE;
+    }
+
+    /** Returns the process's TLS setup, which follows CONFIG SET at its server. With null, the sentinel's own directives apply. */
+    default @Nullable Encryption encryption() {
+        return null;
     }
 
     /** Runs SENTINEL NODE. The future must complete on the sentinel's event loop. */

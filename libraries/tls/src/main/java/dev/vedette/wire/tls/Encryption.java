@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds TLS to incoming and outgoing connections. The settings are fixed; {@link #reload} replaces the certificates for new
- * connections and leaves established ones alone. As in Redis, a peer's certificate must be signed by a configured CA, and its
+ * Adds TLS to incoming and outgoing connections. {@link #reload} and {@link #reconfigure} apply to new
+ * connections and leave established ones alone. As in Redis, a peer's certificate must be signed by a configured CA, and its
  * host name is not checked. Thread-safe.
  */
 public final class Encryption implements Reloadable {
@@ -52,7 +52,7 @@ public final class Encryption implements Reloadable {
         }
     }
 
-    private final LoadedFiles<Engines> engines;
+    private volatile LoadedFiles<Engines> engines;
     private volatile @Nullable Reloader onConnect;
 
     private Encryption(LoadedFiles<Engines> engines) {
@@ -74,6 +74,11 @@ public final class Encryption implements Reloadable {
                 client.certificate(),
                 client.key(),
                 settings.caFile()));
+    }
+
+    /** Switches to other settings, and reads their files. After an exception, the previous ones stay in use. */
+    public void reconfigure(TlsSettings settings) throws TlsException {
+        engines = of(settings).engines;
     }
 
     /**
