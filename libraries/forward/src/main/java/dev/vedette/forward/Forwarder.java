@@ -205,7 +205,7 @@ public final class Forwarder {
     /** Closes the clients that have found no source port, and notices the end of the shortage even if no client connects. */
     private void handleShortage(RoleCheck target, long now) {
         List.copyOf(queue).stream()
-                .filter(relay -> relay.ageMillis() > PortShortage.WAIT_MILLIS)
+                .filter(relay -> relay.isAbandoned() || relay.ageMillis() > PortShortage.WAIT_MILLIS)
                 .forEach(relay -> reject(relay, shortage.reason()));
         if (shortage.startProbe(now)) {
             masterSockets.probe(target.endpoint()).onSuccess(_ -> shortage.end());
