@@ -155,7 +155,7 @@ public final class ConsoleMain implements Callable<Integer> {
                 names = "--cacert",
                 paramLabel = "FILE",
                 description =
-                        "CA certificates (PEM) for verifying nodes. Default: Java's trust store, or the system's if Java has no CAs")
+                        "CA certificates (PEM) for verifying nodes. Default: the system's, with a check of the host name")
         @Nullable
         Path ca;
 

@@ -7,11 +7,13 @@ import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Makes {@link InetAddress} query {@link HostNames}, for the code that cannot call it: Hazelcast, Vert.x and the blocking sockets. Only
  * the programs in {@code bin/} enable it, so another application's JVM keeps its resolver.
  */
+@ApiStatus.Internal
 public final class SharedResolver extends InetAddressResolverProvider {
 
     @Override

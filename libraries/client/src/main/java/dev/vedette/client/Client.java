@@ -12,6 +12,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
@@ -60,7 +61,7 @@ public final class Client {
 
     private Throwable blameLookup(Endpoint endpoint, Throwable failure) {
         return failure instanceof TimeoutException && endpoint instanceof Endpoint.Tcp tcp && !names.isKnown(tcp.host())
-                ? new TimeoutException("the DNS lookup of " + tcp.host() + " timed out")
+                ? new UnknownHostException(tcp.host() + ": the DNS lookup timed out")
                 : failure;
     }
 

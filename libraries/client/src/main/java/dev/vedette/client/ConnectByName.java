@@ -32,6 +32,7 @@ final class ConnectByName {
     private final String host;
     private final int port;
     private final Promise<NetSocket> result = Promise.promise();
+    private long timer = -1;
     private boolean decided;
 
     ConnectByName(Context context, NetClient client, HostNames names, String host, int port) {
@@ -46,7 +47,7 @@ final class ConnectByName {
     Future<NetSocket> start() {
         return onContext(names.beforeConnect(host, port)).compose(addresses -> {
             Future<NetSocket> first = connectToAny(addresses);
-            long timer = context.owner()
+            timer = context.owner()
                     .setPeriodic(
                             SLOW_MILLIS,
                             _ -> report(false).onSuccess(latest -> {
@@ -85,6 +86,7 @@ final class ConnectByName {
     private void startOver(Future<NetSocket> first, List<InetAddress> latest) {
         if (!decided) {
             decided = true;
+            context.owner().cancelTimer(timer);
             first.onSuccess(NetSocket::close);
             connectToAny(latest).onComplete(result);
         }

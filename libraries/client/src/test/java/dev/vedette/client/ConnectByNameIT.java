@@ -103,7 +103,7 @@ class ConnectByNameIT {
     void aNameThatHasNeverResolvedIsNamedAsTheCause() {
         record = new CompletableFuture<>();
         Exception silent = assertThrows(Exception.class, () -> await(client.connect(endpoint, Login.NONE, 50)));
-        assertEquals("the DNS lookup of db.test timed out", ConnectFailures.describe(silent));
+        assertEquals("its name does not resolve (db.test: the DNS lookup timed out)", ConnectFailures.describe(silent));
         record.complete("");
         assertThrows(UnknownHostException.class, () -> await(connect()));
     }

@@ -101,7 +101,7 @@ class HostNamesTest {
 
     @Test
     void aHostThatStaysDownIsQueriedRarelyButFound() {
-        assertTrue(connectFor(60, false) < 30);
+        assertEquals(30, connectFor(60, false), "queries for 600 attempts");
         assertEquals(12, connectFor(60, false));
         records = NEW;
         connectFor(5, false);

@@ -1,5 +1,6 @@
 package dev.vedette.node;
 
+import dev.vedette.client.ConnectFailures;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -79,7 +80,7 @@ final class GroupStart {
                 absent.add(host + " ("
                         + (poll.cause() instanceof SocketException || poll.cause() instanceof TimeoutException
                                 ? "unreachable"
-                                : poll.cause().getMessage())
+                                : ConnectFailures.describe(poll.cause()))
                         + ")");
             }
         });

@@ -49,10 +49,15 @@ public record Peers(List<String> hosts, String self, InetAddress ownAddress) {
                 }
             }
         }
+        List<String> unresolved =
+                hosts.stream().filter(host -> !HostNames.SHARED.isKnown(host)).toList();
         if (byLoopback.size() > 1) {
             throw new IOException(
                     byLoopback.get(true) + " in --peers is a loopback address here, which other hosts cannot reach."
                             + " Use the host's network address, or correct /etc/hosts.");
+        } else if (own.isEmpty() && !unresolved.isEmpty()) {
+            throw new IOException("Cannot find this host in --peers, because these names do not resolve: "
+                    + String.join(", ", unresolved) + ". Check the name server, or add them to /etc/hosts.");
         } else if (own.size() != 1) {
             throw new IOException("Exactly one of --peers must be an address that this node listens at, but 'bind "
                     + String.join(" ", bindAddresses) + "' matches "

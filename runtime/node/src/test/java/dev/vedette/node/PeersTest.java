@@ -46,6 +46,7 @@ class PeersTest {
         assertRefused("Omit ports", "10.0.0.1,10.0.0.2,10.0.0.3:6379", "10.0.0.1");
         assertRefused("matches none", "10.0.0.1,10.0.0.2,10.0.0.3", "10.0.0.4", "10.0.0.5");
         assertRefused("matches none", "10.0.0.1,10.0.0.2,10.0.0.3", "127.0.0.1");
+        assertRefused("do not resolve: node..invalid", "10.0.0.1,10.0.0.2,node..invalid", "*");
         assertRefused("127.0.0.1 and 127.0.0.2", "127.0.0.1,127.0.0.2,127.0.0.3", "*");
         assertRefused("/etc/hosts", "localhost,10.0.0.2,10.0.0.3", "10.0.0.1");
     }

@@ -37,7 +37,7 @@ public final class CredentialOptions {
     @Option(names = "--tls", description = "Connect over TLS. The host name is verified only without --cacert.")
     boolean tls;
 
-    @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: those of the JDK")
+    @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: the system's")
     private @Nullable Path caFile;
 
     @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate (PEM).")

@@ -259,7 +259,7 @@ public final class Encryption implements Reloadable {
     /** Returns the message of the root cause of a failure. */
     public static String reason(Throwable failure) {
         Throwable cause = failure;
-        while (cause.getCause() != null && cause.getCause() != cause) {
+        while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         return cause.getMessage() == null ? "the connection was closed" : cause.getMessage();
