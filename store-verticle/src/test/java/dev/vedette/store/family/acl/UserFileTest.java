@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.acl.Acl;
+import dev.vedette.acl.AclException;
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
@@ -81,6 +83,15 @@ class UserFileTest {
         assertTrue(text(client, "PING").startsWith("NOAUTH"));
         assertEquals("OK", text(client, "AUTH", "p"));
         assertTrue(text(client, "KEYS", "*").startsWith("NOPERM"));
+    }
+
+    @Test
+    void aRewriteDoesNotShadowAnEnforcedPassword() throws AclException {
+        Acl acl = new MemoryServer("requirepass p").store.users.acl();
+        assertEquals(1, acl.describeForRewrite().size());
+        acl.enforceRequirepass();
+        acl.load(List.of(), false);
+        assertEquals(List.of(), acl.describeForRewrite());
     }
 
     @Test
