@@ -33,10 +33,13 @@ class CommandLinesTest(unittest.TestCase):
         return self.attempt(*(f"{variable}={SECRET}" for variable in service["environment"]), *service["command"], *fault)
 
     def test_a_node_of_the_compose_file(self) -> None:
-        self.assertIn("'bind 127.0.0.1' matches none", self.service("node-1", *NOT_A_PEER).stdout)
-        self.assertEqual(SECRET + "\n", (self.data / "cluster.secret").read_text())
+        (self.data / "hosts").write_text("".join(f"127.0.0.{number} node-{number}\n" for number in (1, 2, 3)))
+        (self.data / "cluster.secret").write_text(SECRET)  # As an earlier release has left it.
+        # The node reads the secret just before the files for TLS.
+        self.assertIn("also needs --cluster-key-file", self.service("node-1", "--bind", "127.0.0.1", "--cluster-cert-file", "none").stdout)
+        self.assertEqual([], [file.name for file in self.data.rglob("*") if file.is_file() and "32 characters" in file.read_text()])
         self.assertNotIn("requirepass", (self.data / "redis.conf").read_text())
-        self.assertEqual([0o600] * 2, [(self.data / name).stat().st_mode & 0o777 for name in ("cluster.secret", "redis.conf")])
+        self.assertEqual(0o600, (self.data / "redis.conf").stat().st_mode & 0o777)
 
     def test_the_forwarder_of_the_compose_file(self) -> None:
         self.assertRegex(self.service("master", "--maxclients=0").stdout, "^vedette forward: .*--maxclients")

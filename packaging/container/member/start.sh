@@ -27,8 +27,13 @@ start_server() {
 
 start_node() {
   if [ -n "${CLUSTER_SECRET:-}" ]; then
-    export VEDETTE_CLUSTER_SECRET_FILE=$data/cluster.secret
-    write "$VEDETTE_CLUSTER_SECRET_FILE" "$CLUSTER_SECRET"
+    # A pipe keeps the secret off the volume, where an earlier release has left a copy.
+    rm -f "$data/cluster.secret"
+    local pipe
+    exec {pipe}<<< "$CLUSTER_SECRET"
+    export VEDETTE_CLUSTER_SECRET_FILE=/dev/fd/$pipe
+    # The node opens it after `launch` has changed the user. Only a process that has the descriptor can reach it.
+    [ $EUID != 0 ] || chmod a+r "$VEDETTE_CLUSTER_SECRET_FILE"
   fi
   program=(vedette node)
   start_server "$@"
