@@ -3,7 +3,7 @@
 #   VEDETTE_PASSWORD=secret docker compose up -d
 #
 # Nodes announce their service names, so Sentinel clients must run in this network. The console is at http://localhost:8080;
-# `docker compose logs console` shows the password of its user "admin".
+# `docker compose exec console cat console-admin-password` shows the password of its user "admin".
 name: vedette
 
 x-node: &node

@@ -4,7 +4,7 @@
 #   docker compose -f nodes.yaml up -d --wait
 #
 # Clients use redis://:PASSWORD@master:6390 in this network, and localhost:6390 on the host. The consoles are at
-# http://localhost:8081 to 8083; each node's first log has the password of its user "admin".
+# http://localhost:8081 to 8083; each node's /data/console/console-admin-password has the password of its user "admin".
 name: vedette-nodes
 
 x-container: &container

@@ -16,7 +16,7 @@ spec:
   ports:
     - {name: http, port: 8080}
 ---
-# The first start logs the password of the user "admin".
+# The first start writes the password of the user "admin" to /data/console-admin-password.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -53,6 +53,7 @@ spec:
             - vedette-console
             - --host=0.0.0.0
             - --dir=/data
+            - --password-file=/secrets/password
             - --allowed-host=vedette-console
             - --allowed-host=vedette-console.$(NAMESPACE).svc
             - --allowed-host=vedette-console.$(NAMESPACE).svc.cluster.local
@@ -84,7 +85,7 @@ spec:
           readinessProbe:
             httpGet: {path: /health/ready, port: http}
             timeoutSeconds: 5
-          # The console reads the password once, so this restarts it after a change.
+          # The console reads the password once, so this restarts it when the file no longer matches REDISCLI_AUTH.
           livenessProbe:
             exec:
               command: [bash, -c, '[ "$(< /secrets/password)" = "$(printf %s "$REDISCLI_AUTH")" ] && : < /dev/tcp/127.0.0.1/8080']

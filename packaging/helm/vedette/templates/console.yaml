@@ -17,7 +17,7 @@ spec:
     - {name: http, port: 8080}
 {{- if ne (include "vedette.mode" .) "nodes" }}
 ---
-# The first start logs the password of the user "admin".
+# The first start writes the password of the user "admin" to /data/console-admin-password.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "vedette.metadata" (list . "-console" "console") | nindent 2 }}
@@ -41,6 +41,7 @@ spec:
             - vedette-console
             - --host=0.0.0.0
             - --dir=/data
+            - --password-file=/secrets/password
             - --allowed-host={{ $name }}
             - --allowed-host={{ $name }}.$(NAMESPACE).svc
             - --allowed-host={{ $name }}.$(NAMESPACE).svc.cluster.local
@@ -80,7 +81,7 @@ spec:
           readinessProbe:
             httpGet: {path: /health/ready, port: http}
             timeoutSeconds: 5
-          # The console reads the password once, so this restarts it after a change.
+          # The console reads the password once, so this restarts it when the file no longer matches REDISCLI_AUTH.
           livenessProbe:
             exec:
               command: [bash, -c, '[ "$(< /secrets/password)" = "$(printf %s "$REDISCLI_AUTH")" ] && : < /dev/tcp/127.0.0.1/8080']

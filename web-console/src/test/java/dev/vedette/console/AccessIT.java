@@ -25,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +138,15 @@ class AccessIT {
                 .forEach(host -> assertTrue(new ConsoleOptions().withHost(host).needsLogin(), host));
         Stream.of("localhost", "127.0.0.2", "::1")
                 .forEach(host -> assertFalse(new ConsoleOptions().withHost(host).needsLogin(), host));
+    }
+
+    @Test
+    void theFirstAdministratorsPasswordIsInAPrivateFile() throws Exception {
+        start(new ConsoleOptions().withAccess(new AccessOptions(directory.resolve("new-users"), null, null, false)));
+        Path file = directory.resolve("console-admin-password");
+        assertEquals(200, logIn("admin", Files.readString(file).strip()));
+        assertEquals("administrator", role());
+        assertTrue(OS.WINDOWS.isCurrentOs() || !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ));
     }
 
     /** A proxy's request is treated like that of another account. */

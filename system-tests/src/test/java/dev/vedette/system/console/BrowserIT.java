@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -114,12 +113,10 @@ class BrowserIT {
     @Test
     @Order(1)
     void theFirstAdministratorLogsInAndAddsAUser() throws IOException {
-        password = Pattern.compile("Password: (\\w+)")
-                .matcher(console.out())
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+        Path passwordFile = directory.resolve("console-admin-password");
+        password = Files.readString(passwordFile).strip();
+        assertTrue(console.out().contains(passwordFile.toString()), console.out());
+        assertFalse(console.out().contains(password));
         assertFalse(Files.readString(directory.resolve("users")).contains(password));
         browser.open(URL + "/#users");
         browser.screenshots("login");

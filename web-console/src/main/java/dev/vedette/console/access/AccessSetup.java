@@ -5,6 +5,9 @@ import dev.vedette.console.api.Role;
 import dev.vedette.console.outbound.HttpClients;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.OpenIdSettings;
+import dev.vedette.file.AtomicFile;
+import dev.vedette.file.ConfigurationFile;
+import dev.vedette.file.PrivateFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -12,7 +15,11 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -21,6 +28,7 @@ public final class AccessSetup {
 
     private static final String AUDIT_FILE = "console-audit.log";
     private static final String FIRST_USER = "admin";
+    private static final String FIRST_PASSWORD_FILE = "console-admin-password";
     private static final long RELOAD_MILLIS = 1000;
 
     private final Vertx vertx;
@@ -88,6 +96,8 @@ public final class AccessSetup {
             return users;
         }
         String password = HexFormat.of().formatHex(Tokens.bytes(12));
+        // Stored before the user, so that a crash cannot leave an administrator whose password nobody knows.
+        Path passwordFile = store((password + "\n").getBytes(StandardCharsets.UTF_8));
         Account first = Account.create(FIRST_USER, Role.ADMINISTRATOR, password);
         try {
             users.put(first);
@@ -103,9 +113,26 @@ public final class AccessSetup {
         }
         log.log(
                 System.Logger.Level.WARNING,
-                "Created the initial administrator. The password is shown only once. User: " + FIRST_USER
-                        + " Password: " + password);
+                "Created the initial administrator " + FIRST_USER + ". Read its password, and then delete the file "
+                        + passwordFile.toAbsolutePath().normalize());
         return users;
+    }
+
+    /** Writes the first password to a private file, because logs have many readers. Without a writable directory, the file is temporary. */
+    private Path store(byte[] password) throws IOException {
+        Path file = options.besideHistory(FIRST_PASSWORD_FILE);
+        if (file != null) {
+            try {
+                PrivateFiles.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+                AtomicFile.write(file, password);
+                return file;
+            } catch (IOException e) {
+                log.log(System.Logger.Level.WARNING, "Cannot write " + file + ": " + ConfigurationFile.reason(e));
+            }
+        }
+        Path temporary = Files.createTempFile(FIRST_PASSWORD_FILE + "-", "");
+        temporary.toFile().deleteOnExit();
+        return Files.write(temporary, password);
     }
 
     private void reloadSoon(UsersFile users) {
