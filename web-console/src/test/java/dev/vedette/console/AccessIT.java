@@ -146,7 +146,8 @@ class AccessIT {
         Path file = directory.resolve("console-admin-password");
         assertEquals(200, logIn("admin", Files.readString(file).strip()));
         assertEquals("administrator", role());
-        assertTrue(OS.WINDOWS.isCurrentOs() || !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ));
+        assertTrue(OS.WINDOWS.isCurrentOs()
+                || !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ));
     }
 
     /** A proxy's request is treated like that of another account. */

@@ -69,7 +69,8 @@ public final class Acl {
      */
     public void load(List<UserLine> declared, boolean passwordIncluded) throws AclException {
         applyRequirepass();
-        // A rewrite would otherwise add a line for the default user, which would override an edited requirepass at the next start.
+        // A rewrite would otherwise add a line for the default user, which would override an edited requirepass at the
+        // next start.
         lines = UserLines.load(this, declared, passwordIncluded || enforcesRequirepass);
         String errors = hasFile() ? UserFile.load(this, null) : ManagedPasswords.applyTo(defaultUser);
         if (errors != null) {

@@ -123,7 +123,8 @@ public final class AccessSetup {
         Path file = options.besideHistory(FIRST_PASSWORD_FILE);
         if (file != null) {
             try {
-                PrivateFiles.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+                PrivateFiles.createDirectories(
+                        Objects.requireNonNull(file.toAbsolutePath().getParent()));
                 AtomicFile.write(file, password);
                 return file;
             } catch (IOException e) {
