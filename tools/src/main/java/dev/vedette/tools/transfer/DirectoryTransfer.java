@@ -37,6 +37,7 @@ final class DirectoryTransfer implements Transfer {
     @Override
     public void check(Findings findings) {
         findings.attempt(restore::checkDirectory);
+        restore.checkConfiguration(findings);
         findings.attempt(restore::checkSource);
     }
 

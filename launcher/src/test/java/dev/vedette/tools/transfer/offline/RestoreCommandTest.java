@@ -111,7 +111,8 @@ class RestoreCommandTest {
         Path config = write(
                 scratch.resolve("redis.conf"),
                 "dir " + data + "\ndbfilename 6380.db\nappenddirname aof\nlogfile log\nreplicaof 127.0.0.1 1\n");
-        Run.restore(backup, "--config", config).expect(0, "has 'replicaof'");
+        Run.restore(backup, "--config", config).expect(4, "has 'replicaof'", "--allow-incomplete");
+        Run.restore(backup, "--config", config, "--allow-incomplete").expect(0, "has 'replicaof'");
         assertEquals(List.of(data.resolve("6380.db"), Samples.entry(data, "replaced-")), DurableFiles.list(data));
     }
 

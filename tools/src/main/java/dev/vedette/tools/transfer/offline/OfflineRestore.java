@@ -14,6 +14,7 @@ import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.host.ServerDirectives;
 import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.transfer.destination.Demands;
+import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.topology.SlotSet;
 import java.io.Closeable;
 import java.io.IOException;
@@ -70,6 +71,14 @@ public final class OfflineRestore {
             }
         } catch (IOException failure) {
             throw failed(failure);
+        }
+    }
+
+    /** Reports a configuration with which the server would discard the restored data. */
+    public void checkConfiguration(Findings findings) {
+        if (config.hasMaster()) {
+            findings.omission(config.file()
+                    + " has 'replicaof'. Remove it, or the master's data will replace the restored data.");
         }
     }
 
@@ -178,10 +187,7 @@ public final class OfflineRestore {
             out.println(
                     "Warning: in quorum mode this data can only start a new group. An existing group would replace it.");
         }
-        if (config.hasMaster()) {
-            out.println("Warning: " + config.file()
-                    + " has 'replicaof'. Remove it, or the master's data will replace the restored data.");
-        } else {
+        if (!config.hasMaster()) {
             out.println("Start the server as a master. It gets a new replication ID, so its replicas do a full sync.");
         }
     }
