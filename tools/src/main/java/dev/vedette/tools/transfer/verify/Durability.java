@@ -83,8 +83,11 @@ public final class Durability {
                 try {
                     checkPermission(replica, server, findings);
                 } catch (ToolException failure) {
-                    findings.omission(
-                            "cannot save the data on the replica " + replica + " (" + failure.getMessage() + ").");
+                    // The master's WAITAOF confirms the fsyncs of replicas that the tool cannot query.
+                    if (persistence != Persistence.AOF || refuses(server, "WAITAOF", "0", "0", "1")) {
+                        findings.omission(
+                                "cannot save the data on the replica " + replica + " (" + failure.getMessage() + ").");
+                    }
                 }
             }
         }
@@ -190,7 +193,9 @@ public final class Durability {
     private void persistReplica(ServerAddress replica) {
         String name = "the replica " + replica;
         try {
-            persist(replica, name);
+            if (!fsynced.contains(replica)) {
+                persist(replica, name);
+            }
         } catch (ToolException failure) {
             out.println("Warning: cannot save on " + name + ": " + failure.getMessage());
             unsaved.add(name);
@@ -253,7 +258,7 @@ public final class Durability {
         }
     }
 
-    /** Returns whether the server has an AOF that it may fsync. {@link #persist} reports an unreachable one. */
+    /** Returns whether the server may have an AOF that it fsyncs. For one that cannot be queried, WAITAOF decides. */
     private boolean enableFsync(ServerAddress server) {
         try {
             boolean hasAof = persistence(server) == Persistence.AOF;
@@ -261,7 +266,7 @@ public final class Durability {
                 return hasAof;
             }
         } catch (ToolException unreachable) {
-            return false;
+            return true;
         }
         // The first change has no effect, and only tests the permission.
         if (!setPolicy(server, "no")) {
