@@ -55,6 +55,9 @@ final class MemoryEstimate {
             noteSource(shard, current);
         }
         InfoFields future = node.equals(master) ? current : nodes.info(node);
+        if (future.text("maxmemory").isEmpty() && warned.add(node)) {
+            out.println("Warning: " + node + " refuses INFO, so its memory and its evictions are not checked.");
+        }
         long added = addedBytes.getOrDefault(shard, 0L);
         long needed = countedBytes(current) + added;
         long limit = future.number("maxmemory", 0);
