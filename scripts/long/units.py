@@ -14,7 +14,7 @@ SIMULATED = "-Dvedette.sim.first=$FIRST_SEED ${SEED:+-Dvedette.sim.seed=$SEED}"
 PEERS = "scripts/with-peers.sh "
 PACKAGING = "cd packaging/tests && python3 -m unittest -v $ARGS "
 SANDBOXED = "cd packaging/tests && sandbox/run.sh {} python3 -m unittest -v $ARGS "
-PREVIOUS_CHART = "2b06c35"
+PREVIOUS_CHART = "7b429bc5"
 
 
 class Unit(NamedTuple):
