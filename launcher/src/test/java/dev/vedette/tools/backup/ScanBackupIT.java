@@ -1,11 +1,13 @@
 package dev.vedette.tools.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.Completeness;
+import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.datafile.VerifiedRdb;
@@ -35,10 +37,14 @@ class ScanBackupIT {
         try (ScriptedServer server = new ScriptedServer(replies, () -> "");
                 Connector connector = new Connector(new CredentialOptions())) {
             StringWriter output = new StringWriter();
-            VerifiedRdb file = new ScanBackup(
-                            connector,
-                            connector.open(Endpoint.of("127.0.0.1", server.port())),
-                            directory.resolve("scan.rdb"))
+            Endpoint source = Endpoint.of("127.0.0.1", server.port());
+            ScanBackup strict = new ScanBackup(connector, connector.open(source), directory.resolve("refused.rdb"));
+            ToolException refusal = assertThrows(
+                    ToolException.class, () -> strict.writeVerified(new Completeness(), new PrintWriter(output)));
+            assertEquals(ToolException.REFUSED, refusal.status());
+            assertTrue(String.valueOf(refusal.getMessage()).contains("function libraries are omitted"));
+
+            VerifiedRdb file = new ScanBackup(connector, connector.open(source), directory.resolve("scan.rdb"))
                     .writeVerified(
                             CommandLine.populateCommand(new Completeness(), Completeness.OPTION),
                             new PrintWriter(output));

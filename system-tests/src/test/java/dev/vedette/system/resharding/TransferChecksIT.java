@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.inprocess.Tools;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
@@ -23,6 +24,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,15 +41,19 @@ class TransferChecksIT {
 
     private final Path directory;
     private final Servers servers;
+    private final Servers embedded;
 
     TransferChecksIT(@TempDir Path directory) {
         this.directory = directory;
         this.servers = new Servers(directory);
+        this.embedded = InProcess.servers(directory.resolve("embedded"));
     }
 
     @AfterEach
     void stopServers() throws IOException {
-        servers.close();
+        try (embedded) {
+            servers.close();
+        }
     }
 
     @Test
@@ -135,6 +142,21 @@ class TransferChecksIT {
         send(replica, "ACL SETUSER default -info");
         assertContains(restore(4, arguments), "cannot save the data on the replica", WAIVER);
         assertContains(restore(0, waived(arguments)), "not saved to disk on the replica");
+    }
+
+    @Test
+    void theMasterConfirmsTheFsyncOfAReplicaThatCannotBeQueried() throws IOException {
+        Node target = embedded.start(Maker.VEDETTE, "appendonly yes", "repl-diskless-sync-delay 0");
+        send(target, "SET k v");
+        Node replica = embedded.start(Maker.VEDETTE, "appendonly yes", "replicaof 127.0.0.1 " + target.port());
+        replica.awaitSynced(target);
+        replica.awaitInfo("persistence", "aof_rewrite_in_progress", "0");
+        send(replica, "ACL SETUSER default -info");
+        Object[] arguments = {dump(target), "-p", target.port(), "--yes", "--no-backup"};
+
+        assertContains(restore(0, arguments), "Target: has the source's data, saved to disk.");
+        assertEquals("OK", send(replica, "CONFIG SET appendonly no"));
+        assertContains(restore(3, arguments), "could not be saved on the replica", WAIVER);
     }
 
     @Test
@@ -269,8 +291,8 @@ class TransferChecksIT {
 
     @Test
     void anImportIsRefusedIfAnIndexOrAliasWouldBeMissing() throws IOException {
-        Node source = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
-        Node target = servers.start(Maker.VEDETTE);
+        Node source = embedded.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+        Node target = embedded.start(Maker.VEDETTE);
         Object[] arguments = {address(target), "--from", address(source), "--spool-dir", directory};
         // INFO proves that there is no index.
         send(source, "ACL SETUSER default -ft._list");
@@ -282,6 +304,37 @@ class TransferChecksIT {
         send(target, "FT.CREATE users SCHEMA n NUMERIC", "FT.CREATE other SCHEMA n TAG", "FT.ALIASADD people other");
         assertContains(run(4, new ImportCommand(), arguments), "its own index", "its own alias");
         assertEquals("0", send(target, "DBSIZE"));
+    }
+
+    @Test
+    void aTransferSucceedsOnlyOnceItsIndexesAreBuilt() throws IOException {
+        Node source = embedded.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+        // The keys take 4 MB, and so does each of the index's five attributes.
+        String fill = "for i = 1, 2000 do redis.call('HSET', i, 'v', string.rep(string.format('%04d', i), 512)) end";
+        TestClient.text(source.port(), "EVAL", fill, "0");
+        String attribute = " v AS %s VECTOR FLAT 6 TYPE FLOAT32 DIM 512 DISTANCE_METRIC L2";
+        String schema =
+                Stream.of("a", "b", "c", "d", "e").map(attribute::formatted).collect(Collectors.joining());
+        assertEquals("OK", send(source, "FT.CREATE wide SCHEMA" + schema));
+        Node target = embedded.start(Maker.VEDETTE);
+        long limit = Long.parseLong(target.info("memory", "used_memory")) + 12_000_000;
+        Object[] live = {
+            address(target), "--from", address(source), "--replace", "--no-backup", "--spool-dir", directory
+        };
+        Object[] file = {dump(source), "-p", target.port(), "--yes", "--no-backup"};
+
+        send(target, "CONFIG SET maxmemory " + limit);
+        Object[] fenced = Stream.concat(Stream.of(live), Stream.of("--fence")).toArray();
+        String output = run(3, new ImportCommand(), fenced);
+        assertContains(output, "cannot build it: OOM", WAIVER);
+        assertFalse(output.contains("[4/5]"), output);
+        assertContains(restore(3, file), "cannot build it: OOM", WAIVER);
+
+        send(target, "CONFIG SET maxmemory 0");
+        run(0, new ImportCommand(), live);
+        Map<String, String> info = TestClient.fields(target.port(), "FT.INFO", "wide");
+        assertEquals("0", info.get("indexing"));
+        assertEquals("2000", info.get("num_docs"));
     }
 
     private static Object[] waived(Object[] arguments) {

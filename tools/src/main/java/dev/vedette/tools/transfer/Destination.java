@@ -23,6 +23,7 @@ import dev.vedette.tools.transfer.report.Invocation;
 import dev.vedette.tools.transfer.verify.Durability;
 import dev.vedette.tools.transfer.verify.TargetReplicas;
 import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.rdb.ServerVersion;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -139,6 +140,12 @@ final class Destination {
 
     void checkBackup(Findings findings) {
         findings.attempt(() -> backup.check(contents, findings));
+        boolean deletesIndexes = mode.deletes()
+                && mode != WriteMode.UNDO
+                && contents.stream().anyMatch(MasterContents::hasSearchIndexes);
+        if (deletesIndexes && !backup.isWaived() && !target.version().equals(ServerVersion.VEDETTE)) {
+            findings.omission("the target is not Vedette, so its backup cannot put its search indexes back.");
+        }
         if (mode == WriteMode.MERGE && hadData() && !backup.isWaived()) {
             findings.warning(
                     "putting the previous data back reverts the merged databases whole, with any later writes to them.");

@@ -163,6 +163,9 @@ final class FileTransfer implements Transfer {
         }
         indexes.apply(demands.indexes());
         destination.makeDurable();
+        indexes.awaitBuilt();
+        // A build can evict keys.
+        destination.continuity().require();
         if (spare == null) {
             verification.requireNoLaterFlush();
         }

@@ -133,10 +133,12 @@ final class LiveTransfer implements Transfer {
         copy.deferWrites(this::prepareTarget);
         copy.start(snapshots);
         requireUsable();
-        if (options.follow) {
-            // The target can then build its indexes before the cutover.
+        if (options.follow || options.fences()) {
+            // The build of the indexes must not prolong the outage.
             copyIndexes();
             destination.requireComplete(omissions());
+        }
+        if (options.follow) {
             follow();
         }
         if (options.fences()) {
@@ -174,6 +176,12 @@ final class LiveTransfer implements Transfer {
                 continue;
             }
             indexes.apply(current);
+            if (indexes.hasCreatedAny()) {
+                copy.whilePolling(() -> {
+                    indexes.awaitBuilt();
+                    return true;
+                });
+            }
             return;
         }
     }

@@ -52,10 +52,8 @@ public record MasterCheck(
             problem("has keys; use --replace to delete them, or --merge to replace only keys of the same name");
         }
         if (mode.deletes() && mode != WriteMode.UNDO && master.hasSearchIndexes()) {
-            findings.warning(master.address()
-                    + " has search indexes. They are deleted"
-                    + (target.version().equals(ServerVersion.VEDETTE) ? "" : " and not backed up")
-                    + ", and only the source's are created.");
+            findings.warning(
+                    master.address() + " has search indexes. They are deleted, and only the source's are created.");
         }
         checkDatabases();
         checkMemory();

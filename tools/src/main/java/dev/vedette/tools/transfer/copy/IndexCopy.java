@@ -1,6 +1,10 @@
 package dev.vedette.tools.transfer.copy;
 
+import static dev.vedette.tools.connection.ServerReader.field;
+import static dev.vedette.tools.connection.ServerReader.pairs;
+
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
@@ -22,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the source's search indexes and aliases on the target's masters. The target keeps its own index or alias of the same
@@ -43,6 +48,9 @@ public final class IndexCopy {
     // The indexes and aliases that this transfer has created, and may therefore replace.
     private final Map<String, List<String>> ownIndexes = new HashMap<>();
     private final Map<String, String> ownAliases = new HashMap<>();
+
+    /** The reason for each created index that is not known to serve queries. */
+    private volatile Map<String, String> unbuilt = Map.of();
 
     private List<String> warnings = List.of();
 
@@ -100,14 +108,47 @@ public final class IndexCopy {
         }
     }
 
-    /** Returns sentences with a leading space about the indexes that the last {@link #apply} did not copy, or an empty string. */
+    public boolean hasCreatedAny() {
+        return !ownIndexes.isEmpty();
+    }
+
+    /** Waits until the masters have built the created indexes, or have given up. Another thread may call this between two applies. */
+    public void awaitBuilt() throws ToolException {
+        target.side().nodes().await(this::buildInProgress);
+    }
+
+    private @Nullable String buildInProgress() throws ToolException {
+        Map<String, String> failed = new TreeMap<>();
+        for (String name : ownIndexes.keySet()) {
+            for (Member master : target.masters()) {
+                Reply info = target.side().query(master.address(), List.of("FT.INFO", name));
+                String fraction = field(info, "percent_indexed");
+                if (info instanceof Reply.Error(String error)) {
+                    failed.put(name, master.address() + " replies to FT.INFO: " + error);
+                } else if (field(info, "indexing").equals("1")) {
+                    return master.address() + " is building the search index " + Quoting.quote(name)
+                            + "; percent_indexed is " + fraction + ", num_docs " + field(info, "num_docs");
+                } else if (fraction.startsWith("0")) {
+                    Reply errors = pairs(info).getOrDefault("Index Errors", Reply.Array.of());
+                    failed.put(name, master.address() + " cannot build it: " + field(errors, "last indexing error"));
+                }
+            }
+        }
+        unbuilt = failed;
+        return null;
+    }
+
+    /** Returns sentences with a leading space about the indexes that are not copied or not built, or an empty string. */
     public String caveat() {
-        return warnings.stream().map(warning -> " Warning: " + warning).collect(Collectors.joining());
+        String failed =
+                unbuilt.isEmpty() ? "" : " Warning: " + SearchIndexes.describeOmitted("search indexes", unbuilt);
+        return warnings.stream().map(warning -> " Warning: " + warning).collect(Collectors.joining()) + failed;
     }
 
     private void tryToApply(SearchIndexes source) throws ToolException {
         Map<String, String> omitted = new TreeMap<>();
         Map<String, String> omittedAliases = new TreeMap<>();
+        unbuilt = Map.of();
         if (!source.isDenied()) {
             removeOutdated(source, omitted, omittedAliases);
         }
