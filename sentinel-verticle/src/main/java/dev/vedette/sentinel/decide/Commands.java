@@ -4,6 +4,7 @@ import dev.vedette.sentinel.decide.Effect.Level;
 import dev.vedette.sentinel.decide.Effect.Outcome;
 import dev.vedette.sentinel.decide.Event.Setting;
 import dev.vedette.sentinel.decide.LinkId.Channel;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Handles the SENTINEL commands that change state. The read-only commands are in the {@code serve} package. */
@@ -108,35 +109,40 @@ final class Commands {
             return withoutUnreachable(t, master);
         }
         disconnect(t, master);
+        List<Address> reachable = new ArrayList<>();
+        for (Replica replica : master.replicas()) {
+            if (!isUnreachable(replica)) {
+                reachable.add(replica.address());
+            }
+        }
         return Master.created(
                         master.name(),
                         master.settings(),
                         MonitoredServer.created(master.node().address(), Info.Role.MASTER, t.now()),
                         master.configEpoch(),
                         new Vote(null, master.vote().epoch()))
+                .withForgotten(List.copyOf(reachable))
                 .withQuorum(master.quorum());
     }
 
     private static boolean isChangingMaster(Master master) {
         Address deposed = master.deposed();
-        MonitoredServer former = deposed == null ? null : master.nodeAt(deposed);
+        Replica former = deposed == null ? null : master.replicas().get(deposed);
         return !FailoverSteps.isAvailable(master)
                 || master.restart() != null
-                || (former != null && !isUnreachable(former.link()));
+                || !master.forgotten().isEmpty()
+                || (former != null && !isUnreachable(former));
     }
 
     private static Master withoutUnreachable(StepContext t, Master before) {
         Master master = before;
         for (Replica replica : before.replicas()) {
-            if (replica.reconf() != Replica.Reconf.PROMOTED
-                    && (replica.node().health().down()
-                            || isUnreachable(replica.node().link()))) {
+            if (replica.reconf() != Replica.Reconf.PROMOTED && isUnreachable(replica)) {
                 master = Discovery.forget(t, master, replica);
             }
         }
         for (KnownSentinel sentinel : before.sentinels()) {
-            Peer peer = t.state.peers().get(sentinel.runId());
-            if (peer == null || sentinel.health().down() || isUnreachable(peer.link())) {
+            if (sentinel.health().down()) {
                 master = master.with(master.sentinels().without(sentinel.runId()));
             }
         }
@@ -144,8 +150,8 @@ final class Commands {
     }
 
     /** A lost connection alone proves nothing, because each role change closes it. */
-    private static boolean isUnreachable(Link link) {
-        return !link.connected() && link.refused();
+    private static boolean isUnreachable(Replica replica) {
+        return replica.node().health().down() || replica.node().link().refused();
     }
 
     static void removeHost(StepContext t, Event.HostRemoved event) {

@@ -5,6 +5,7 @@ import static dev.vedette.sentinel.decide.Moment.NEVER;
 import dev.vedette.sentinel.decide.Effect.Level;
 import dev.vedette.sentinel.decide.Info.Role;
 import dev.vedette.sentinel.decide.Replica.Reconf;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ final class Discovery {
         }
         master = LostData.informed(t, master.with(server));
         if (info.role() == Role.MASTER) {
+            master = master.withForgotten(List.of());
             for (Address address : info.replicas()) {
                 master = AddressChanges.listed(t, master, address);
                 master = add(t, master, address);
@@ -67,6 +69,22 @@ final class Discovery {
         HandoverSteps.abortIfStuck(t, master);
         // Reconcile replicas whose mismatch was seen before the master was known to be healthy.
         return t.state.tilt() ? master : Reconciliation.everyone(t, master);
+    }
+
+    /** Restores the replicas that SENTINEL RESET has removed, if the master turns out to be unable to list them again. */
+    static Master recall(StepContext t, Master before) {
+        MonitoredServer server = before.node();
+        if (before.forgotten().isEmpty()
+                || (server.role() == Role.MASTER
+                        && !server.link().refused()
+                        && server.link().silentMs(t.now()) <= before.settings().downAfterMs() / 2)) {
+            return before;
+        }
+        Master master = before.withForgotten(List.of());
+        for (Address address : before.forgotten()) {
+            master = add(t, master, address);
+        }
+        return master;
     }
 
     private static Master add(StepContext t, Master before, Address address) {

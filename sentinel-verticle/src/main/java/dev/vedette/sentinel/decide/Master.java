@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.decide;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param down the ODOWN (objectively down) state
  * @param rebootSinceMs when a reboot was detected; NEVER once the master has replied PONG
  * @param replicas the known replicas
+ * @param forgotten the replicas that SENTINEL RESET has removed, until the master has listed its replicas again
  * @param sentinels all other sentinels discovered for this master since the last SENTINEL RESET; persisted
  * @param failover this sentinel's failover, or {@link Failover#NONE}
  * @param deposed the previous master until it reports role:slave, otherwise null
@@ -30,6 +32,7 @@ public record Master(
         DownState down,
         long rebootSinceMs,
         Roster<Address, Replica> replicas,
+        List<Address> forgotten,
         Roster<String, KnownSentinel> sentinels,
         Failover failover,
         @Nullable Address deposed,
@@ -52,6 +55,7 @@ public record Master(
                 DownState.UP,
                 Moment.NEVER,
                 Roster.by(Replica::address),
+                List.of(),
                 Roster.by(KnownSentinel::runId),
                 Failover.NONE,
                 null,
@@ -184,6 +188,10 @@ public record Master(
         return with(d -> d.deposed = old);
     }
 
+    Master withForgotten(List<Address> addresses) {
+        return forgotten.equals(addresses) ? this : with(d -> d.forgotten = addresses);
+    }
+
     Master withRestart(@Nullable MasterRestart how) {
         return with(d -> d.restart = how);
     }
@@ -216,6 +224,7 @@ public record Master(
         DownState down = down();
         long rebootSinceMs = rebootSinceMs();
         Roster<Address, Replica> replicas = replicas();
+        List<Address> forgotten = forgotten();
         Roster<String, KnownSentinel> sentinels = sentinels();
         Failover failover = failover();
 
@@ -241,6 +250,7 @@ public record Master(
                     down,
                     rebootSinceMs,
                     replicas,
+                    forgotten,
                     sentinels,
                     failover,
                     deposed,

@@ -119,7 +119,7 @@ public final class Sentinel {
     }
 
     private static Master act(StepContext t, Master before) {
-        Master master = FailureDetection.master(t, before);
+        Master master = FailureDetection.master(t, Discovery.recall(t, before));
         QuorumView view = master.quorum();
         master = view == null ? Election.startIfNeeded(t, master) : QuorumFailover.startIfNeeded(t, master, view);
         return FailoverSteps.advance(t, master);

@@ -116,6 +116,28 @@ class InterruptedFailoverTest {
         sentinel.feed(at -> new Event.Monitor(at, 3, GROUP, address, cluster.world.sentinels.size() / 2 + 1));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aResetBeforeAFrozenMasterIsDownDoesNotPreventItsFailover(int sentinels) {
+        Cluster cluster = Cluster.of(sentinels, 1, 1, DOWN_AFTER_MS).start();
+        cluster.node(6379).pause();
+        cluster.run(1000).world.sentinels.forEach(InterruptedFailoverTest::reset);
+        cluster.run(15_000);
+        SimNode successor = cluster.node(6380).master == null ? cluster.node(6380) : cluster.node(6381);
+        cluster.assertMaster(successor);
+        assertEquals(sentinels - 1, cluster.master(1).sentinels().size());
+    }
+
+    @Test
+    void aRunningReplicaThatHasLeftStaysForgottenWhenTheMasterFails() {
+        Cluster cluster = Cluster.of(1, 1, 1, DOWN_AFTER_MS).start();
+        cluster.node(6381).follow(null);
+        reset(cluster.sentinel(1));
+        cluster.run(1000).node(6379).crash();
+        cluster.run(15_000).assertMaster(cluster.node(6380));
+        assertFalse(cluster.master(1).replicas().has(cluster.node(6381).address));
+    }
+
     @Test
     void aResetForgetsTheRetiredReplicaThatDelaysTheEndOfAFailover() {
         Cluster cluster = Cluster.of(1, 1).start();
