@@ -11,6 +11,7 @@ package dev.vedette.sentinel.decide;
  * @param loadedNothing true if the node reports that it loaded no data at startup. Always false with AOF enabled,
  *     unless the node reports started_empty, because Redis does not report how many keys the AOF contained
  * @param refusedReplid the replication ID of a master that this replica refuses because it has just restarted empty; otherwise empty
+ * @param young true if the node started less than {@link #YOUNG_SECONDS} ago
  */
 public record DatasetSummary(
         String replid,
@@ -19,13 +20,16 @@ public record DatasetSummary(
         long offset,
         long keys,
         boolean loadedNothing,
-        String refusedReplid) {
+        String refusedReplid,
+        boolean young) {
+
+    public static final long YOUNG_SECONDS = 60;
 
     /** The value of {@link #keys} when the count is unknown. */
     public static final long KEYS_UNKNOWN = -1;
 
     /** The value before the node's first INFO reply. */
-    public static final DatasetSummary UNKNOWN = new DatasetSummary("", "", -1, 0, KEYS_UNKNOWN, false, "");
+    public static final DatasetSummary UNKNOWN = new DatasetSummary("", "", -1, 0, KEYS_UNKNOWN, false, "", false);
 
     /** Returns true if this replication ID is the current or the previous replication ID of the other dataset. */
     boolean isOfHistory(DatasetSummary those) {

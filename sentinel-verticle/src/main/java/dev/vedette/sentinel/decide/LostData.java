@@ -98,13 +98,16 @@ final class LostData {
         return master.withRestart(null);
     }
 
-    /** Takes the lost dataset from a replica that refuses the master. A master that another replica has accepted stays. */
+    /**
+     * Takes the lost dataset from a replica that refuses the master. A master that another replica has accepted stays, unless that
+     * replica has just restarted too, and so may have had nothing to protect.
+     */
     private static Master reportedByReplica(StepContext t, Master master) {
         String replid = master.node().contents().replid();
         Replica witness = null;
         for (Replica replica : master.replicas()) {
             DatasetSummary its = replica.node().contents();
-            if (its.replid().equals(replid)) {
+            if (its.replid().equals(replid) && !its.young()) {
                 return master;
             }
             // A server that has just joined with unrelated data refuses a new master too.

@@ -42,6 +42,7 @@ final class InfoReader implements InfoFields.Visitor {
     private long loadedKeys = DatasetSummary.KEYS_UNKNOWN;
     private long loadedExpired;
     private boolean startedEmpty;
+    private boolean young;
     private String refusedReplid = "";
     private boolean appendOnly;
     private boolean asyncLoading;
@@ -101,7 +102,8 @@ final class InfoReader implements InfoFields.Visitor {
                 masterOffset,
                 hasKeyspaceSection && !loading ? keys : DatasetSummary.KEYS_UNKNOWN,
                 startedEmpty || (loadedKeys == 0 && loadedExpired == 0 && !appendOnly),
-                refusedReplid);
+                refusedReplid,
+                young);
     }
 
     @Override
@@ -131,6 +133,7 @@ final class InfoReader implements InfoFields.Visitor {
             case "master_replid2" -> replid2 = value;
             case "second_repl_offset" -> secondOffset = number(value);
             case "master_refused_replid" -> refusedReplid = value;
+            case "uptime_in_seconds" -> young = number(value) < DatasetSummary.YOUNG_SECONDS;
             case "started_empty" -> startedEmpty = number(value) != 0;
             case "loading" -> loading = number(value) != 0;
             case "loading_indexes" -> loadingIndexes = number(value) != 0;

@@ -19,7 +19,7 @@ class InfoReaderTest {
     @Test
     void whatANodeHoldsIsReadFromFourSections() {
         assertEquals(
-                new DatasetSummary(ONE, TWO, 99, 500, 12, false, ""),
+                new DatasetSummary(ONE, TWO, 99, 500, 12, false, "", false),
                 contents(
                         "# Persistence",
                         "loading:0",
@@ -41,8 +41,9 @@ class InfoReaderTest {
     @Test
     void aMasterThatStartedWithNothingSaysSo() {
         assertEquals(
-                new DatasetSummary(ONE, "", -2, 0, 0, true, ""),
+                new DatasetSummary(ONE, "", -2, 0, 0, true, "", true),
                 contents(
+                        "uptime_in_seconds:3",
                         "loading:0",
                         "rdb_last_load_keys_expired:0",
                         "rdb_last_load_keys_loaded:0",

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Event;
 import java.util.List;
@@ -30,6 +31,25 @@ class EmptyRestartTest {
         cluster.run(15_000);
         assertNotNull(master.master, cluster.world::transcript);
         cluster.assertMaster(cluster.node(master.master.port()));
+        cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
+    }
+
+    @Test
+    void theLastCopySurvivesAnEmptyRestartOfTheOtherTwoHosts() {
+        Cluster cluster = Cluster.of(3, 2).start();
+        SimNode survivor = cluster.node(6381);
+        long data = survivor.data;
+        survivor.refusesEmptyMaster = true;
+        List<SimSentinel> rebooted = cluster.world.sentinels.subList(0, 2);
+        rebooted.forEach(SimSentinel::crash);
+        for (SimNode node : List.of(cluster.node(6379), cluster.node(6380))) {
+            node.crash();
+            node.restart(true);
+        }
+        cluster.run(7000);
+        assertTrue(cluster.node(6380).linkUp, cluster.world::transcript);
+        rebooted.forEach(SimSentinel::start);
+        cluster.run(30_000).assertMaster(survivor);
         cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
     }
 

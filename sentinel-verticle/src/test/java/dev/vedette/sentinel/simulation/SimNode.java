@@ -103,6 +103,7 @@ final class SimNode {
     private boolean loadedNothing;
     private boolean startedEmpty;
     private long emptySinceMs;
+    private long youngUntilMs;
     private long failedMs = Long.MIN_VALUE;
     private int linkLife;
     private long linkDownSinceMs = -1;
@@ -302,7 +303,8 @@ final class SimNode {
                 offset,
                 loading ? DatasetSummary.KEYS_UNKNOWN : data == 0 ? 0 : KEYS,
                 loadedNothing,
-                refusedReplid());
+                refusedReplid(),
+                world.now() < youngUntilMs);
         return new Info(
                 runId,
                 role(),
@@ -461,6 +463,7 @@ final class SimNode {
         }
         loadedNothing = data == 0;
         startedEmpty = loadedNothing && master == null;
+        youngUntilMs = world.now() + DatasetSummary.YOUNG_SECONDS * 1000;
         saveFailed = false;
         lastSaveMs = world.now();
         emptySinceMs = world.now();
