@@ -75,12 +75,16 @@ final class DataGuard {
     private Future<Void> check(
             ReplicationConfig config, Follow master, StreamIdentity mine, String replid, MasterInfo info) {
         String finding = "is empty (or recently started empty) and lacks this replica's replication history";
-        if (!master.fenced() && info.lostDataOf(mine)) {
-            return refuseIfThereAreKeys(
-                    new ToStore.MasterLostData(master.term(), info.isYoung() ? replid : ""), master, finding);
+        boolean lostData = !master.fenced() && info.lostDataOf(mine);
+        if (config.refuseEmptyMaster()
+                && info.empty()
+                && info.sharedWith(mine) == MasterInfo.UNRELATED
+                && !(lostData && info.isYoung())) {
+            return refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding);
         }
-        return config.refuseEmptyMaster() && info.empty() && info.sharedWith(mine) == MasterInfo.UNRELATED
-                ? refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding)
+        return lostData
+                ? refuseIfThereAreKeys(
+                        new ToStore.MasterLostData(master.term(), replid, info.isYoung()), master, finding)
                 : Future.succeededFuture();
     }
 
@@ -101,7 +105,7 @@ final class DataGuard {
             // This may be a Redis that has loaded its AOF, which the sentinels never replace.
             boolean young = node.nowMillis() - restartedMillis < MasterInfo.YOUNG_SECONDS * 1000L;
             return restarted && young && !master.fenced()
-                    ? refuseIfThereAreKeys(new ToStore.MasterLostData(master.term(), ""), master, finding)
+                    ? refuseIfThereAreKeys(new ToStore.MasterLostData(master.term(), "", true), master, finding)
                     : Future.succeededFuture();
         }
         if (restarted) {

@@ -34,7 +34,7 @@ record MasterInfo(InfoFields fields) {
     }
 
     /**
-     * Returns true if the master has restarted without writes that this node has, and is still empty or young. That excludes a promoted
+     * Returns true if the master has restarted without writes that this node has. That excludes a promoted
      * replica, and a master that has only changed its replication ID.
      */
     boolean lostDataOf(StreamIdentity mine) {
@@ -45,7 +45,7 @@ record MasterInfo(InfoFields fields) {
                         && fields.text("master_replid2").equals(StreamIdentity.NO_REPLID)
                         && fields.number("master_repl_offset", 0) < mine.offset()
                 : fields.number("started_empty", 0) == 1;
-        return restarted && (isYoung() || !hasKeys()) && sharedWith(mine) < mine.offset();
+        return restarted && sharedWith(mine) < mine.offset();
     }
 
     boolean isYoung() {

@@ -54,7 +54,7 @@ class MasterInfoTest {
         "an empty restart, started_empty:1, 0, true",
         "an empty restart long ago, started_empty:1 uptime_in_seconds:600, 0, true",
         "early writes with an AOF, started_empty:1 aof_enabled:1 uptime_in_seconds:1 db0:keys=1, 0, true",
-        "writes for a minute, started_empty:1 uptime_in_seconds:60 db0:keys=1, 0, false",
+        "writes for a minute, started_empty:1 uptime_in_seconds:60 db0:keys=1, 0, true",
         "an old empty dump, started_empty:1, 8, true",
         "a dump that has every write, started_empty:1, 1001, false",
         "a promoted replica or a new ID, started_empty:0, 0, false",

@@ -163,9 +163,10 @@ public sealed interface ToStore {
      * Request: the master has restarted without its data. Reply: a {@link Long}, the number of keys that a full sync must not replace, or 0
      * if the sync may start.
      *
-     * @param replid the master's replication ID, or empty if the finding is too weak or too old to justify a failover
+     * @param replid the master's replication ID, or empty if the finding is too weak to justify a failover
+     * @param recent true if the restart was less than a minute ago
      */
-    record MasterLostData(long term, String replid) implements ToStore {}
+    record MasterLostData(long term, String replid, boolean recent) implements ToStore {}
 
     /**
      * Request: a full sync is about to replace data that the master may lack. The store replies once it has saved the data or has no need to, and fails

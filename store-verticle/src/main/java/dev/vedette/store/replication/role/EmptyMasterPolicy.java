@@ -4,29 +4,34 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
  * Applies replica-refuse-empty-master to a master that has restarted without its data. With {@code auto}, the replica keeps its data
  * while sentinels monitor it, so that they can promote it. It does not if a client has just chosen that master with REPLICAOF.
+ *
+ * <p>Some sentinels, such as Redis's, never replace that master. The refusal therefore ends once a majority has had a minute to act.
  */
 public final class EmptyMasterPolicy {
 
     /** The time for the sentinels to reconnect to a server that has started. They try once per second. */
     static final long RECONNECT_MILLIS = 2000;
 
+    /** The time for the sentinels to replace the master after a majority has returned. */
+    static final long FAILOVER_MILLIS = 60_000;
+
     private final Instance instance;
     private final Dataset dataset;
-    private final BooleanSupplier monitored;
+    private final FormerMaster formerMaster;
     private final Runnable notifySentinels;
     private long startedMillis;
+    private long extendedUntilMillis;
     private long chosenTerm = -1;
 
-    EmptyMasterPolicy(Instance instance, Dataset dataset, BooleanSupplier monitored, Runnable notifySentinels) {
+    EmptyMasterPolicy(Instance instance, Dataset dataset, FormerMaster formerMaster, Runnable notifySentinels) {
         this.instance = instance;
         this.dataset = dataset;
-        this.monitored = monitored;
+        this.formerMaster = formerMaster;
         this.notifySentinels = notifySentinels;
     }
 
@@ -56,10 +61,16 @@ public final class EmptyMasterPolicy {
     private long protectedKeys(ToStore.MasterLostData loss) {
         ReplicationState state = dataset.replication;
         boolean chosen = chosenTerm == loss.term();
-        boolean protects = hasMode("yes") || (hasMode("auto") && !chosen && monitored.getAsBoolean());
+        long nowMillis = instance.clock.nowMillis();
+        boolean monitored = formerMaster.isMonitoredNow();
+        if (monitored && formerMaster.areMostSentinelsUnresponsive()) {
+            extendedUntilMillis = nowMillis + FAILOVER_MILLIS;
+        }
+        boolean pending =
+                loss.recent() || (loss.replid().equals(state.refusedReplid()) && nowMillis < extendedUntilMillis);
+        boolean protects = pending && (hasMode("yes") || (hasMode("auto") && !chosen && monitored));
         long keys = protects ? dataset.keyspace.size() : 0;
-        // The sentinels promote a replica that reports this, so data that a client has brought into the group must not
-        // count.
+        // The sentinels promote a replica that reports this, so data that a client brought along must not count.
         String refused = keys > 0 && !chosen ? loss.replid() : "";
         if (state.isReplicaIn(loss.term()) && !refused.equals(state.refusedReplid())) {
             state.refuse(refused);

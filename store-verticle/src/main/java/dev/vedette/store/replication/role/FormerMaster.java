@@ -65,6 +65,10 @@ final class FormerMaster implements ClientWatch {
                 || applications.registry().all().stream().anyMatch(Session::isSentinel);
     }
 
+    boolean areMostSentinelsUnresponsive() {
+        return sentinels.isMajorityUnresponsive(instance.clock.nowMillis());
+    }
+
     void hello(byte[] message) {
         if (dataset.keyspace.isBySlot() || message.length > HELLO_BYTES_MAX) {
             return;
@@ -153,9 +157,8 @@ final class FormerMaster implements ClientWatch {
 
     /** A master in a network partition cannot learn that it has been replaced. Its clients may reach the new one. */
     private void checkIsolation() {
-        isolated = !dataset.replication.isReplica()
-                && dataset.control.refusal() != null
-                && sentinels.isMajorityUnresponsive(instance.clock.nowMillis());
+        isolated =
+                !dataset.replication.isReplica() && dataset.control.refusal() != null && areMostSentinelsUnresponsive();
         updateWatch();
         if (isolated) {
             applications.disconnect(FormerMaster::usesData);

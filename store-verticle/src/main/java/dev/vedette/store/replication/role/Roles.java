@@ -83,7 +83,7 @@ public final class Roles {
         this.clients = clients;
         applications = new Applications(clients.registry, dispatcher);
         formerMaster = new FormerMaster(instance, dataset, applications);
-        emptyMaster = new EmptyMasterPolicy(instance, dataset, formerMaster::isMonitoredNow, this::notifySentinels);
+        emptyMaster = new EmptyMasterPolicy(instance, dataset, formerMaster, this::notifySentinels);
         clients.pubSub.onHello(formerMaster::hello);
         this.outbox = outbox;
         this.localExpiry = localExpiry;

@@ -9,6 +9,7 @@ import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.change.ReplicationState;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +36,17 @@ class EmptyMasterPolicyTest {
     }
 
     private AtomicLong judge() {
+        return judge(true);
+    }
+
+    private void hello(int sentinel) {
+        client("PUBLISH __sentinel__:hello 10.0.0.9,%d,id%d,0,m,10.0.0.1,6379,0".formatted(sentinel, sentinel))
+                .close();
+    }
+
+    private AtomicLong judge(boolean recent) {
         AtomicLong keys = new AtomicLong(-1);
-        server.store.roles.emptyMaster.judge(new ToStore.MasterLostData(state.term(), REPLID), keys::set);
+        server.store.roles.emptyMaster.judge(new ToStore.MasterLostData(state.term(), REPLID, recent), keys::set);
         return keys;
     }
 
@@ -84,6 +94,33 @@ class EmptyMasterPolicyTest {
         assertEquals(1, judge().get());
         server.advance(1);
         assertEquals(0, judge().get());
+    }
+
+    @Test
+    void theRefusalEndsOnlyAfterAMajorityOfSentinelsHasHadTimeToAct() {
+        client("SET k v", AS_SENTINEL, FOLLOW);
+        IntStream.rangeClosed(1, 3).forEach(this::hello);
+        server.advance(EmptyMasterPolicy.RECONNECT_MILLIS);
+        assertEquals(1, judge().get());
+
+        server.advance(10 * EmptyMasterPolicy.FAILOVER_MILLIS);
+        hello(1);
+        assertEquals(1, judge(false).get());
+
+        server.advance(EmptyMasterPolicy.FAILOVER_MILLIS - 1);
+        IntStream.rangeClosed(1, 2).forEach(this::hello);
+        assertEquals(1, judge(false).get());
+        assertEquals(REPLID, state.refusedReplid());
+        server.advance(1);
+        assertEquals(0, judge(false).get());
+    }
+
+    @Test
+    void aReplicaThatJoinsLongAfterTheRestartAcceptsTheMaster() {
+        client("SET k v", AS_SENTINEL, FOLLOW);
+        hello(1);
+        server.advance(10_000);
+        assertEquals(0, judge(false).get());
     }
 
     @Test
