@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.TypeFixture;
 import dev.vedette.syntax.ByteText;
+import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,8 +29,7 @@ class CopyPropagationTest {
     void propagatedForm(String creation, String command, String lastWords) {
         TypeFixture fixture = new TypeFixture();
         fixture.run(creation);
-        fixture.server.takeChanges();
-        assertEquals("1", fixture.run("COPY k copy").text());
+        assertEquals("1", Objects.requireNonNull(fixture.server.client().command("COPY", "k", "copy")).text());
         String words = ByteText.of(fixture.server.takeChanges()).replaceAll("(\r\n)?([*$]\\d+\r\n)+", " ");
         assertTrue(words.startsWith(" " + command + " ") && words.endsWith(" " + lastWords + "\r\n"), words);
         fixture.server.release();

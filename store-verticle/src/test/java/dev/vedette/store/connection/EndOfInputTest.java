@@ -221,11 +221,12 @@ class EndOfInputTest {
     @Test
     void aSentinelWithdrawsAPostponedCommand() {
         admin.send("SUBSCRIBE __sentinel__:hello");
-        state.pauses.begin(Purpose.PROCESS_PAUSE, Long.MAX_VALUE, false);
-        client.send("CLIENT SETNAME sentinel-01234567-cmd", "PUBLISH __sentinel__:hello outdated");
+        client.send("CLIENT SETNAME sentinel-01234567-cmd");
+        state.pauses.begin(Purpose.RELOAD, Long.MAX_VALUE, true);
+        client.send("PUBLISH __sentinel__:hello outdated");
         assertTrue(client.connection.session().isPostponed());
         end(End.FIN);
-        state.pauses.end(Purpose.PROCESS_PAUSE);
+        state.pauses.end(Purpose.RELOAD);
         server.runTasks();
         assertEquals(List.of("subscribe", "__sentinel__:hello", ":1"), adminReceived);
         assertEquals(List.of("+OK"), received);
@@ -237,6 +238,7 @@ class EndOfInputTest {
         client.send("INCR n", "PSYNC ? -1");
         end(End.FIN);
         releaseWrites();
+        assertEquals("1", query("GET n"));
         assertFalse(client.connection.isHandedOver());
     }
 
@@ -262,6 +264,7 @@ class EndOfInputTest {
         server.advance(5000);
         server.clients.check(client.connection.session());
         releaseWrites();
+        server.runTasks();
         assertEquals(List.of(":1"), received);
     }
 
