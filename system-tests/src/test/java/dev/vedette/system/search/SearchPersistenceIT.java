@@ -75,20 +75,32 @@ class SearchPersistenceIT {
     }
 
     @Test
-    void anInvalidDefinitionIsNamedAndTheOthersAreLoaded() throws IOException {
+    void anInvalidDefinitionIsRefusedUntilAConversionSkipsIt() throws IOException {
         Node server = servers.start(Maker.VEDETTE, "enable-debug-command yes");
-        try (OutputStream file = Files.newOutputStream(server.file("dump.rdb"))) {
+        Path newer = server.file("dump.rdb");
+        try (OutputStream file = Files.newOutputStream(newer)) {
             RdbWriter dump = new RdbWriter(file::write, true, true);
             dump.header(RdbVersion.BASELINE);
             DefinitionRecord.write(
                     dump,
                     List.of(
                             ByteText.bytes(List.of("FT.CREATE", "newer", "SCHEMA", "f", "NOVEL")),
-                            ByteText.bytes(List.of(CREATE.split(" ", -1)))));
+                            ByteText.bytes(List.of(CREATE.split(" ", -1))),
+                            ByteText.bytes(List.of("FT.ALIASADD", "latest", "newer"))));
             dump.end();
         }
+        String named = "the search index \"newer\"";
+        try (TestClient client = server.connect()) {
+            assertTrue(client.call("DEBUG", "RELOAD", "NOSAVE").isError());
+        }
+        server.awaitLog(named);
+
+        Path converted = directory.resolve("converted.rdb");
+        Tools.expect(1, named, new CheckCommand(), newer);
+        Tools.expect(4, "UNSUPPORTED: " + named, new ConvertCommand(), "--to", "vedette", newer, converted);
+        Tools.expect(0, "SKIPPED: " + named, new ConvertCommand(), "--to", "vedette", "--skip-unsupported", newer, converted);
+        Files.write(newer, Files.readAllBytes(converted));
         send(server, "DEBUG RELOAD NOSAVE");
-        server.awaitLog("newer: ");
         assertEquals(List.of("users"), indexes(server));
     }
 

@@ -159,6 +159,11 @@ final class DumpCheck extends ValueInspector implements DumpReading.Pass {
     }
 
     @Override
+    public void definitions(List<byte[][]> commands) throws IOException {
+        moduleRecord(ModuleRecords.of(commands));
+    }
+
+    @Override
     public void moduleRecord(ModuleRecord record) throws IOException {
         ModuleRecords.load(record);
     }

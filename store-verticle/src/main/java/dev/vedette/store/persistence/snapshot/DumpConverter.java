@@ -102,6 +102,10 @@ public final class DumpConverter extends ValueInspector {
 
     @Override
     public void definitions(List<byte[][]> commands) throws IOException {
+        moduleRecord(ModuleRecords.of(commands));
+    }
+
+    private void writeDefinitions(List<byte[][]> commands) throws IOException {
         if (keepsDefinitions || target.meets(DataFeature.SEARCH_INDEX.requirement())) {
             DefinitionRecord.write(out, commands);
         } else {
@@ -115,7 +119,7 @@ public final class DumpConverter extends ValueInspector {
         if (record.content() == ModuleRecord.Content.EMPTY) {
             note(ModuleRecords.describe(record) + " is left out");
         } else {
-            definitions(ModuleRecords.definitions(
+            writeDefinitions(ModuleRecords.definitions(
                     record, content -> findings.omitted(content + ", which only its module can read")));
         }
     }

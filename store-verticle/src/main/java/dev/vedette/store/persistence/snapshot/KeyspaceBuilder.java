@@ -220,8 +220,8 @@ final class KeyspaceBuilder extends ValueBuilder {
     }
 
     @Override
-    public void definitions(List<byte[][]> commands) {
-        definitions.addAll(commands);
+    public void definitions(List<byte[][]> commands) throws IOException {
+        definitions.addAll(ModuleRecords.load(ModuleRecords.of(commands)));
     }
 
     @Override

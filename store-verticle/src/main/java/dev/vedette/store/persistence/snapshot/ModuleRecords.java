@@ -7,7 +7,9 @@ import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.ModuleRecord;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -17,6 +19,25 @@ import java.util.stream.Stream;
 public final class ModuleRecords {
 
     private ModuleRecords() {}
+
+    /** Groups the commands of Vedette's own {@link DefinitionRecord} by index, so that they are checked like Redis's. */
+    static ModuleRecord of(List<byte[][]> commands) {
+        Map<String, List<byte[][]>> byIndex = new LinkedHashMap<>();
+        for (byte[][] command : commands) {
+            byte[] index = command[Math.min(isAlias(command) ? 2 : 1, command.length - 1)];
+            byIndex.computeIfAbsent(ByteText.of(index), _ -> new ArrayList<>()).add(command);
+        }
+        return new ModuleRecord(
+                DefinitionRecord.TYPE_NAME,
+                byIndex.isEmpty() ? ModuleRecord.Content.EMPTY : ModuleRecord.Content.TRANSLATED_INDEXES,
+                byIndex.size(),
+                List.copyOf(byIndex.keySet()),
+                List.copyOf(byIndex.values()));
+    }
+
+    private static boolean isAlias(byte[][] definition) {
+        return ByteText.of(definition[0]).equalsIgnoreCase("FT.ALIASADD");
+    }
 
     /** Returns the commands that recreate the supported indexes, and passes a noun phrase for all other content to {@code refused}. */
     public static List<byte[][]> definitions(ModuleRecord record, Consumer<String> refused) {
@@ -65,8 +86,7 @@ public final class ModuleRecords {
 
     /** Names the index or alias that one command of a {@link DefinitionRecord} creates. */
     public static String describe(byte[][] definition) {
-        boolean alias = ByteText.of(definition[0]).equalsIgnoreCase("FT.ALIASADD");
-        return (alias ? "the index alias " : "the search index ") + Quoting.quote(DefinitionRecord.name(definition));
+        return (isAlias(definition) ? "the index alias " : "the search index ") + Quoting.quote(DefinitionRecord.name(definition));
     }
 
     private static String names(ModuleRecord record) {
