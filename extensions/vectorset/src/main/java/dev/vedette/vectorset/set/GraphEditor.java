@@ -1,6 +1,7 @@
 package dev.vedette.vectorset.set;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -20,20 +21,41 @@ final class GraphEditor {
 
     void connect(int element, Placement placement) {
         for (int level = 0; level <= links.topLevel(element); level++) {
-            for (long hit : placement.neighbours(set, level)) {
+            long[] neighbours = neighboursOf(element, placement, level);
+            for (long hit : neighbours) {
                 int other = Hit.element(hit);
-                if (other != element
-                        && links.topLevel(other) >= level
-                        && !links.isFull(element, level)
+                if (!links.isFull(element, level)
                         && !links.areLinked(element, other, level)
                         && makeRoom(other, level, Hit.distance(hit), isSparse(element, level))) {
                     links.link(element, other, level, Hit.distance(hit));
                 }
             }
+            if (links.count(element, level) == 0 && neighbours.length > 0) {
+                splice(element, Hit.element(neighbours[0]), level);
+            }
         }
         if (links.topLevel(element) > links.topLevel(set.entry)) {
             set.entry = element;
         }
+    }
+
+    private long[] neighboursOf(int element, Placement placement, int level) {
+        return LongStream.of(placement.neighbours(set, level))
+                .filter(hit -> Hit.element(hit) != element && links.topLevel(Hit.element(hit)) >= level)
+                .toArray();
+    }
+
+    /** Inserts an element without links into a link of a neighbour that has no free slot. Every path stays intact. */
+    private void splice(int element, int neighbour, int level) {
+        Vectors.Ruler ruler = set.vectors.from(set.vectors.get(element));
+        // Searches among copies converge on the lowest numbers, so those keep their links.
+        int other = LongStream.of(links.get(neighbour, level))
+                .mapToObj(Hit::element)
+                .min(Comparator.<Integer>comparingDouble(ruler::to).thenComparing(Comparator.reverseOrder()))
+                .orElseThrow();
+        links.unlink(neighbour, other, level);
+        links.link(element, neighbour, level, ruler.to(neighbour));
+        links.link(element, other, level, ruler.to(other));
     }
 
     /** Searches new neighbours for an element that has none. */
@@ -50,8 +72,8 @@ final class GraphEditor {
     }
 
     /**
-     * Frees a slot if necessary, by removing the longest link that has a detour. So a tight cluster never loses its way out. Returns false
-     * if no link should go.
+     * Frees a slot if necessary, by removing the longest link that has a detour. Links that leave a tight cluster take precedence over
+     * those within it, up to half of the capacity. Returns false if no link should go.
      *
      * @param needed whether the new link may replace a shorter one
      */
@@ -64,9 +86,11 @@ final class GraphEditor {
         int[] neighbours = new int[byLength.length];
         Arrays.setAll(neighbours, i -> Hit.element(byLength[i]));
         Arrays.sort(neighbours);
-        for (int i = byLength.length - 1; i >= 0 && (needed || Hit.distance(byLength[i]) > distance); i--) {
+        float insideMax = Hit.distance(byLength[byLength.length / 2 - 1]) / Vectors.NEAR_COPY_RATIO;
+        boolean replacesAny = needed || distance > insideMax;
+        for (int i = byLength.length - 1; i >= 0 && (replacesAny || Hit.distance(byLength[i]) > distance); i--) {
             int other = Hit.element(byLength[i]);
-            if (!isSparse(other, level) && isLinkedToAny(other, level, neighbours)) {
+            if (Hit.distance(byLength[i]) <= insideMax && !isSparse(other, level) && isLinkedToAny(other, level, neighbours)) {
                 links.unlink(element, other, level);
                 return true;
             }

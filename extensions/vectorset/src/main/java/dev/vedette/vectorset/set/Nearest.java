@@ -12,9 +12,13 @@ final class Nearest {
         this.limit = limit;
     }
 
+    boolean isFull() {
+        return inverted.size() == limit;
+    }
+
     /** Returns whether the list is full, and all its hits are nearer. */
     boolean excludes(long hit) {
-        return inverted.size() == limit && hit > ~inverted.least();
+        return isFull() && hit > ~inverted.least();
     }
 
     void add(long hit) {

@@ -39,18 +39,19 @@ public final class Placement {
         if (set.count() == 0) {
             return placement;
         }
-        GraphSearch search = new GraphSearch(set, vector);
+        Vectors.Ruler ruler = set.vectors.from(vector);
+        GraphSearch search = new GraphSearch(set, ruler);
         int start = set.entry == self && set.links.count(self, 0) == 0 ? (self + 1) % set.count() : set.entry;
         int top = Math.min(placement.topLevel(), set.links.topLevel(start));
-        start = search.descend(start, top);
+        long[] starts = search.descend(start, top);
         for (int level = top; level >= 0; level--) {
             long[] candidates = search.explore(
-                    start, level, Math.max(effort, set.shape.capacity(1)), other -> other != self, Long.MAX_VALUE);
-            placement.neighbours[level] = choose(set, candidates, set.shape.capacity(level));
+                    starts, level, Math.max(effort, set.shape.capacity(1)), other -> other != self, Long.MAX_VALUE);
+            placement.neighbours[level] = choose(set, candidates, ruler.toCopy(), set.shape.capacity(level));
             placement.ids[level] = LongStream.of(placement.neighbours[level])
                     .map(hit -> set.vectors.id(Hit.element(hit)))
                     .toArray();
-            start = candidates.length == 0 ? start : Hit.element(candidates[0]);
+            starts = candidates.length == 0 ? starts : candidates;
         }
         return placement;
     }
@@ -63,9 +64,17 @@ public final class Placement {
 
     /**
      * Prefers candidates in different directions, which keeps clusters connected: one is skipped if a chosen one is nearer to it. The nearest
-     * skipped ones then fill half of the capacity.
+     * skipped ones then fill half of the capacity, with at most one of any group of near copies. A vector with many exact copies links only to
+     * those, or its copies would take all slots of the elements around them.
      */
-    private static long[] choose(VectorSet set, long[] candidates, int capacity) {
+    private static long[] choose(VectorSet set, long[] candidates, float toCopy, int capacity) {
+        long[] copies = LongStream.of(candidates)
+                .limit(capacity / 4)
+                .filter(hit -> Hit.distance(hit) <= toCopy)
+                .toArray();
+        if (copies.length == capacity / 4) {
+            return copies;
+        }
         List<Vectors.Ruler> fromChosen = new ArrayList<>();
         BitSet chosen = new BitSet();
         for (int i = 0; i < candidates.length && fromChosen.size() < capacity; i++) {
@@ -74,8 +83,11 @@ public final class Placement {
                 fromChosen.add(set.vectors.from(set.vectors.get(Hit.element(candidates[i]))));
             }
         }
-        for (int count = fromChosen.size(); count < Math.min(capacity / 2, candidates.length); count++) {
-            chosen.set(chosen.nextClearBit(0));
+        for (int i = chosen.nextClearBit(0);
+                i < candidates.length && chosen.cardinality() < capacity / 2;
+                i = chosen.nextClearBit(i + 1)) {
+            chosen.set(i, !set.vectors.areNearCopies(
+                    Hit.element(candidates[i]), Hit.element(candidates[chosen.previousSetBit(i)]), Hit.distance(candidates[i])));
         }
         return chosen.stream().mapToLong(i -> candidates[i]).toArray();
     }

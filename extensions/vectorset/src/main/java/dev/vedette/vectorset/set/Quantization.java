@@ -1,5 +1,6 @@
 package dev.vedette.vectorset.set;
 
+import dev.vedette.keyspace.Blob;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -82,6 +83,15 @@ public enum Quantization {
             };
         }
         return vector;
+    }
+
+    /** Returns component {@code i} of the normalized vector that is stored at an offset. */
+    float component(Blob page, int at, int i, float range, int dimensions) {
+        return switch (this) {
+            case FLOAT32 -> Float.intBitsToFloat(page.getInt(at + i * Float.BYTES));
+            case INT8 -> page.get(at + i) * range / INT8_MAX;
+            case BINARY -> ((page.get(at + i / Byte.SIZE) >> i % Byte.SIZE & 1) * 2 - 1) / (float) Math.sqrt(dimensions);
+        };
     }
 
     private static float floatAt(byte[] bytes, int at) {

@@ -41,20 +41,21 @@ public record SimilarityQuery(
 
     /** Returns the matches, most similar first. May run on any thread while the set is pinned. */
     public List<Match> run(VectorSet set, boolean withAttributes) {
-        long[] hits = search(set);
+        Vectors.Ruler ruler = set.vectors.from(vector);
+        long[] hits = search(set, ruler);
         List<Match> matches = new ArrayList<>();
         for (int i = 0; i < Math.min(count, hits.length); i++) {
             int element = Hit.element(hits[i]);
             matches.add(new Match(
                     set.name(element),
-                    1 - Hit.distance(hits[i]) / 2.0,
+                    ruler.score(Hit.distance(hits[i])),
                     withAttributes ? set.attributes(element) : null));
         }
         return matches;
     }
 
-    private long[] search(VectorSet set) {
-        GraphSearch search = new GraphSearch(set, vector);
+    private long[] search(VectorSet set, Vectors.Ruler ruler) {
+        GraphSearch search = new GraphSearch(set, ruler);
         Predicate<byte[]> test = filter;
         IntPredicate accepted = test == null
                 ? GraphSearch.ANY

@@ -146,7 +146,7 @@ public final class VectorSet extends Value {
         return IntStream.rangeClosed(0, links.topLevel(element))
                 .mapToObj(level -> LongStream.of(links.get(element, level))
                         .mapToInt(Hit::element)
-                        .mapToObj(other -> new SimilarityQuery.Match(name(other), 1 - ruler.to(other) / 2, null))
+                        .mapToObj(other -> new SimilarityQuery.Match(name(other), (float) ruler.score(ruler.to(other)), null))
                         .toList())
                 .toList()
                 .reversed();
