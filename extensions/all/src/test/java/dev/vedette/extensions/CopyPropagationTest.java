@@ -29,7 +29,10 @@ class CopyPropagationTest {
     void propagatedForm(String creation, String command, String lastWords) {
         TypeFixture fixture = new TypeFixture();
         fixture.run(creation);
-        assertEquals("1", Objects.requireNonNull(fixture.server.client().command("COPY", "k", "copy")).text());
+        assertEquals(
+                "1",
+                Objects.requireNonNull(fixture.server.client().command("COPY", "k", "copy"))
+                        .text());
         String words = ByteText.of(fixture.server.takeChanges()).replaceAll("(\r\n)?([*$]\\d+\r\n)+", " ");
         assertTrue(words.startsWith(" " + command + " ") && words.endsWith(" " + lastWords + "\r\n"), words);
         fixture.server.release();

@@ -98,7 +98,15 @@ class SearchPersistenceIT {
         Path converted = directory.resolve("converted.rdb");
         Tools.expect(1, named, new CheckCommand(), newer);
         Tools.expect(4, "UNSUPPORTED: " + named, new ConvertCommand(), "--to", "vedette", newer, converted);
-        Tools.expect(0, "SKIPPED: " + named, new ConvertCommand(), "--to", "vedette", "--skip-unsupported", newer, converted);
+        Tools.expect(
+                0,
+                "SKIPPED: " + named,
+                new ConvertCommand(),
+                "--to",
+                "vedette",
+                "--skip-unsupported",
+                newer,
+                converted);
         Files.write(newer, Files.readAllBytes(converted));
         send(server, "DEBUG RELOAD NOSAVE");
         assertEquals(List.of("users"), indexes(server));

@@ -90,7 +90,9 @@ final class GraphEditor {
         boolean replacesAny = needed || distance > insideMax;
         for (int i = byLength.length - 1; i >= 0 && (replacesAny || Hit.distance(byLength[i]) > distance); i--) {
             int other = Hit.element(byLength[i]);
-            if (Hit.distance(byLength[i]) <= insideMax && !isSparse(other, level) && isLinkedToAny(other, level, neighbours)) {
+            if (Hit.distance(byLength[i]) <= insideMax
+                    && !isSparse(other, level)
+                    && isLinkedToAny(other, level, neighbours)) {
                 links.unlink(element, other, level);
                 return true;
             }

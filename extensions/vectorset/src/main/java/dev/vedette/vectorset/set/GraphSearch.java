@@ -132,7 +132,8 @@ final class GraphSearch {
 
         private void offer(long hit, int from) {
             int element = Hit.element(hit);
-            boolean isDistinct = distinct != null && !distinct.excludes(hit)
+            boolean isDistinct = distinct != null
+                    && !distinct.excludes(hit)
                     && (from == NO_ELEMENT || !set.vectors.areNearCopies(element, from, Hit.distance(hit)));
             if (isDistinct || !nearest.excludes(hit)) {
                 frontier.add(hit);

@@ -86,8 +86,12 @@ public final class Placement {
         for (int i = chosen.nextClearBit(0);
                 i < candidates.length && chosen.cardinality() < capacity / 2;
                 i = chosen.nextClearBit(i + 1)) {
-            chosen.set(i, !set.vectors.areNearCopies(
-                    Hit.element(candidates[i]), Hit.element(candidates[chosen.previousSetBit(i)]), Hit.distance(candidates[i])));
+            chosen.set(
+                    i,
+                    !set.vectors.areNearCopies(
+                            Hit.element(candidates[i]),
+                            Hit.element(candidates[chosen.previousSetBit(i)]),
+                            Hit.distance(candidates[i])));
         }
         return chosen.stream().mapToLong(i -> candidates[i]).toArray();
     }

@@ -90,7 +90,8 @@ public enum Quantization {
         return switch (this) {
             case FLOAT32 -> Float.intBitsToFloat(page.getInt(at + i * Float.BYTES));
             case INT8 -> page.get(at + i) * range / INT8_MAX;
-            case BINARY -> ((page.get(at + i / Byte.SIZE) >> i % Byte.SIZE & 1) * 2 - 1) / (float) Math.sqrt(dimensions);
+            case BINARY ->
+                ((page.get(at + i / Byte.SIZE) >> i % Byte.SIZE & 1) * 2 - 1) / (float) Math.sqrt(dimensions);
         };
     }
 

@@ -146,7 +146,8 @@ public final class VectorSet extends Value {
         return IntStream.rangeClosed(0, links.topLevel(element))
                 .mapToObj(level -> LongStream.of(links.get(element, level))
                         .mapToInt(Hit::element)
-                        .mapToObj(other -> new SimilarityQuery.Match(name(other), (float) ruler.score(ruler.to(other)), null))
+                        .mapToObj(other ->
+                                new SimilarityQuery.Match(name(other), (float) ruler.score(ruler.to(other)), null))
                         .toList())
                 .toList()
                 .reversed();

@@ -50,7 +50,9 @@ class DegenerateRecallTest {
                 set.put(name, encoded, Placement.find(set, name, encoded, BUILD_EFFORT));
             }
         });
-        List<float[]> others = Stream.generate(() -> DegenerateVectors.ordinary(random)).limit(100).toList();
+        List<float[]> others = Stream.generate(() -> DegenerateVectors.ordinary(random))
+                .limit(100)
+                .toList();
         double ofStored = recall(set, DegenerateVectors.sample(vectors, random, 200), 1);
         double ofOthers = recall(set, others, 10);
         assertTrue(ofStored >= 0.98 && ofOthers >= 0.95, ofStored + " for stored vectors, " + ofOthers + " for others");
@@ -63,10 +65,14 @@ class DegenerateRecallTest {
         long found = 0;
         for (float[] query : queries) {
             Embedding vector = set.shape.encode(query);
-            double least = new SimilarityQuery(vector, count, 1, null, 0, true).run(set, false).getLast().score();
-            found += new SimilarityQuery(vector, count, QUERY_EFFORT, null, 0, false).run(set, false).stream()
-                    .filter(match -> match.score() >= least - error)
-                    .count();
+            double least = new SimilarityQuery(vector, count, 1, null, 0, true)
+                    .run(set, false)
+                    .getLast()
+                    .score();
+            found += new SimilarityQuery(vector, count, QUERY_EFFORT, null, 0, false)
+                    .run(set, false).stream()
+                            .filter(match -> match.score() >= least - error)
+                            .count();
         }
         return (double) found / count / queries.size();
     }

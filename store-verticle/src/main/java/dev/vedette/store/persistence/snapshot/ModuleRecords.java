@@ -86,7 +86,8 @@ public final class ModuleRecords {
 
     /** Names the index or alias that one command of a {@link DefinitionRecord} creates. */
     public static String describe(byte[][] definition) {
-        return (isAlias(definition) ? "the index alias " : "the search index ") + Quoting.quote(DefinitionRecord.name(definition));
+        return (isAlias(definition) ? "the index alias " : "the search index ")
+                + Quoting.quote(DefinitionRecord.name(definition));
     }
 
     private static String names(ModuleRecord record) {

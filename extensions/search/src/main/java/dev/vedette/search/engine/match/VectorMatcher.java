@@ -34,6 +34,7 @@ import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.DocIdSetBuilder;
 import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.VectorUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Finds documents by their distance to one vector. A document with several vectors has the distance of its nearest. */
@@ -45,8 +46,14 @@ final class VectorMatcher {
     /** A graph search computes at least about this many distances per unit of EF. */
     private static final int VISITS_PER_EF = 10;
 
-    /** Lucene's L2 score is 1 / (1 + distance) as a float. Above this score, too few digits remain to guide a graph search. */
-    private static final float PRECISE_L2_SCORE_MAX = 0.99999f;
+    /** Lucene's scores are floats that add 1 to an L2 or cosine distance. Below this distance, too few digits remain to guide a search. */
+    private static final float PRECISE_DISTANCE_MIN = 0.00001f;
+
+    /** Two vectors are near copies if their squared distance is at most this share of that to the query. */
+    private static final float NEAR_COPY_RATIO = 0.02f;
+
+    /** A search that has ended in a cluster of near copies is repeated with this many times the candidates. */
+    private static final int WIDENING = 4;
 
     /** Traverses documents that the filter rejects, which keeps the recall of a filtered search. */
     private static final KnnSearchStrategy STRATEGY = new KnnSearchStrategy.Hnsw(0);
@@ -92,7 +99,7 @@ final class VectorMatcher {
             }
             if (count > scanMax) {
                 int width = (int) Math.min(count, Math.round(ef * averageCopies(leaf.reader())));
-                found.put(leaf, searchGraph(leaf, accepted, nearest.k(), new TopKnnCollector(width, count, STRATEGY)));
+                found.put(leaf, searchGraph(leaf, accepted, count, nearest.k(), width));
             }
         }
         return new SegmentQuery(leaf -> {
@@ -107,17 +114,25 @@ final class VectorMatcher {
         return vectors == null ? 1 : (double) vectors.getSumDocFreq() / vectors.size();
     }
 
-    /** Returns null if the search found fewer than K documents, could not rank them, or became more expensive than a scan. */
-    private @Nullable DocIdSet searchGraph(
-            LeafReaderContext leaf, @Nullable Bits accepted, int k, TopKnnCollector collector) throws IOException {
+    /** Returns null if the search found too few documents, could not rank them, or became more expensive than a scan. */
+    private @Nullable DocIdSet searchGraph(LeafReaderContext leaf, @Nullable Bits accepted, int count, int k, int width)
+            throws IOException {
+        TopKnnCollector collector = new TopKnnCollector(width, count, STRATEGY);
         AcceptDocs accept = AcceptDocs.fromLiveDocs(accepted, leaf.reader().maxDoc());
         leaf.reader().searchNearestVectors(FieldNames.indexed(field), query, collector, accept);
-        if (collector.earlyTerminated() || collector.numCollected() < k) {
+        if (collector.earlyTerminated() || collector.numCollected() < width) {
             return null;
         }
         ScoreDoc[] best = collector.topDocs().scoreDocs;
-        if (type.metric() == Attribute.Metric.L2 && best[best.length - 1].score > PRECISE_L2_SCORE_MAX) {
+        float[] last = graphVector(leaf.reader(), best[width - 1].doc);
+        if (type.metric() != Attribute.Metric.IP && distance(last, false) < PRECISE_DISTANCE_MIN) {
             return null;
+        }
+        if (width > 1 && areNearCopies(last, graphVector(leaf.reader(), best[width - 2].doc))) {
+            // A cluster may have displaced every candidate that leads elsewhere.
+            progress.check();
+            boolean scans = (long) width * WIDENING * VISITS_PER_EF > count;
+            return scans ? null : searchGraph(leaf, accepted, count, k, width * WIDENING);
         }
         DocIdSetBuilder near = new DocIdSetBuilder(leaf.reader().maxDoc());
         for (ScoreDoc hit : best) {
@@ -129,14 +144,24 @@ final class VectorMatcher {
         return near.build();
     }
 
+    private boolean areNearCopies(float[] a, float[] b) {
+        // For IP, the length of the query does not affect the order.
+        float[] viewpoint = type.metric() == Attribute.Metric.IP ? new float[query.length] : query;
+        return VectorUtil.squareDistance(a, b) <= NEAR_COPY_RATIO * VectorUtil.squareDistance(a, viewpoint);
+    }
+
+    private float[] graphVector(LeafReader segment, int doc) throws IOException {
+        FloatVectorValues vectors = segment.getFloatVectorValues(FieldNames.indexed(field));
+        KnnVectorValues.DocIndexIterator cursor = vectors.iterator();
+        cursor.advance(doc);
+        return vectors.vectorValue(cursor.index());
+    }
+
     /** Adds the documents whose vectors outside the graph can compete with its Kth hit. Measures equal vectors only once. */
     private void addFurther(LeafReader segment, @Nullable Bits accepted, int k, int kthDoc, DocIdSetBuilder near)
             throws IOException {
         String name = FieldNames.furtherVectors(field);
-        FloatVectorValues vectors = segment.getFloatVectorValues(FieldNames.indexed(field));
-        KnnVectorValues.DocIndexIterator cursor = vectors.iterator();
-        cursor.advance(kthDoc);
-        float radius = distance(vectors.vectorValue(cursor.index()), false);
+        float radius = distance(graphVector(segment, kthDoc), false);
         TermsEnum digests = Terms.getTerms(segment, name).iterator();
         PostingsEnum docs = null;
         while (digests.next() != null) {
