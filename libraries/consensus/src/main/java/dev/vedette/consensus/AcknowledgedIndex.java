@@ -52,6 +52,7 @@ final class AcknowledgedIndex implements Closeable {
     synchronized void raise(long fsynced) throws IOException {
         if (fsynced > index) {
             write(fsynced);
+            index = fsynced;
         }
     }
 
@@ -60,13 +61,13 @@ final class AcknowledgedIndex implements Closeable {
         if (kept < index) {
             write(kept);
             file.getFD().sync();
+            index = kept;
         }
     }
 
     private void write(long value) throws IOException {
         file.seek(0);
         file.write(encode(value));
-        index = value;
     }
 
     @Override

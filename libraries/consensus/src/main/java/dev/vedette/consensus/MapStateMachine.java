@@ -29,6 +29,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +42,13 @@ final class MapStateMachine extends BaseStateMachine {
     }
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private final Path groupDirectory;
     private final MembershipFile membershipFile;
     private final CommitListener commits;
     private final Runnable changed;
     private final DirectorySync.Call fsync;
     private final AtomicBoolean truncated = new AtomicBoolean();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private volatile @Nullable DirectorySync directory;
     private volatile ClusterMap map;
     private volatile boolean paused;
@@ -54,11 +57,13 @@ final class MapStateMachine extends BaseStateMachine {
     /** @param changed called when the map, the leader or the role may have changed */
     MapStateMachine(
             ClusterMap first,
+            Path groupDirectory,
             MembershipFile membershipFile,
             DirectorySync.Call fsync,
             CommitListener commits,
             Runnable changed) {
         this.fsync = fsync;
+        this.groupDirectory = groupDirectory;
         this.membershipFile = membershipFile;
         this.map = first;
         this.commits = commits;
@@ -83,10 +88,22 @@ final class MapStateMachine extends BaseStateMachine {
     }
 
     /** Stops this voter, and returns the cause. */
-    IOException fail(IOException cause) {
+    <T extends Throwable> T fail(T cause) {
         failure = cause;
+        stopped.completeExceptionally(cause);
         changed.run();
         return cause;
+    }
+
+    /** Waits for the result of a Ratis operation. After a failed write to the log, Ratis would never complete it. */
+    <T> T await(CompletableFuture<T> result) throws IOException {
+        IOUtils.getFromFuture(CompletableFuture.anyOf(result, stopped), () -> "Raft log");
+        return result.join();
+    }
+
+    @Override
+    public void close() {
+        stopped.completeExceptionally(new IOException("the voter has stopped"));
     }
 
     /** Ratis only logs a failed write of the membership, which a snapshot would then make impossible to rebuild. */
@@ -95,8 +112,7 @@ final class MapStateMachine extends BaseStateMachine {
         try {
             membershipFile.confirm(index);
         } catch (IOException unsaved) {
-            // Throwing stops Ratis, which would otherwise write the next membership while there is no copy.
-            throw new UncheckedIOException(fail(unsaved));
+            var _ = fail(unsaved); // An exception would make a concurrent close of Ratis hang.
         }
     }
 
@@ -147,8 +163,14 @@ final class MapStateMachine extends BaseStateMachine {
         }
     }
 
+    /** Ratis calls this before it replaces the snapshots with the leader's. Throwing prevents that. */
     @Override
     public void pause() {
+        try {
+            ReceivedSnapshot.prepare(groupDirectory);
+        } catch (IOException unsaved) {
+            throw new UncheckedIOException(unsaved);
+        }
         paused = true;
     }
 
@@ -219,6 +241,10 @@ final class MapStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        // Ratis calls this before a term's first append, under the lock of the vote. The term may not be on disk.
+        if (failure != null && !leader.equals(member.getPeerId())) {
+            throw new IllegalStateException("the voter has failed", failure);
+        }
         changed.run();
     }
 
@@ -229,7 +255,6 @@ final class MapStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        failure = cause;
-        changed.run();
+        var _ = fail(cause);
     }
 }

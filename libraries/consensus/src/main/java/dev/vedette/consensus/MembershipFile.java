@@ -31,22 +31,29 @@ final class MembershipFile {
         return Files.exists(copy);
     }
 
-    /** Throws {@link DamagedFileException} if the file is invalid and has no valid copy, or if it is required and missing. */
-    synchronized void verify(boolean required) throws IOException {
-        if (!Files.exists(file)) {
-            if (required) {
-                throw new DamagedFileException(file, "it is missing");
+    /**
+     * Throws {@link DamagedFileException} if the file is invalid and cannot be restored, or if it is required and missing.
+     *
+     * @param firstInLog the first membership after the snapshot. If a failed write has emptied the file, this entry is committed, because
+     *     Ratis was writing it or a later one.
+     */
+    synchronized void verify(boolean required, @Nullable LogEntryProto firstInLog) throws IOException {
+        boolean exists = Files.exists(file);
+        if ((exists || required) && read(file) == null) {
+            if (firstInLog != null && !hasCopy()) {
+                AtomicFile.write(file, firstInLog.toByteArray());
+            } else if (!exists || !restore()) {
+                throw new DamagedFileException(file, exists ? "it lists no voters" : "it is missing");
             }
-        } else if (read(file) == null && !restore()) {
-            throw new DamagedFileException(file, "it lists no voters");
         }
+        updateCopy();
     }
 
     /** Call after Ratis has written the entry with this index. If that write has failed, undoes it and throws. */
     synchronized void confirm(long index) throws IOException {
         LogEntryProto stored = read(file);
         if (stored == null && !restore()) {
-            Files.deleteIfExists(file); // It was the first membership, and the log still has it.
+            Files.deleteIfExists(file); // The log still has the membership.
         }
         if (stored == null || stored.getIndex() < index) {
             throw new IOException("raft-meta.conf could not be written");
@@ -62,7 +69,7 @@ final class MembershipFile {
     }
 
     /** Every new leader repeats the membership in a new entry. Skipping those keeps two fsyncs out of each election. */
-    synchronized void updateCopy() throws IOException {
+    private void updateCopy() throws IOException {
         LogEntryProto stored = read(file);
         LogEntryProto copied = read(copy);
         if (stored != null

@@ -92,7 +92,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
         acknowledged = new AcknowledgedIndex(RaftFiles.acknowledgedIndex(groupDirectory));
         transport = new CarrierRpc(sender, timeout, guard, this);
         membershipFile = new MembershipFile(groupDirectory);
-        machine = new MapStateMachine(founding.map(), membershipFile, fsync, this::committed, changed);
+        machine = new MapStateMachine(founding.map(), groupDirectory, membershipFile, fsync, this::committed, changed);
         // A voter that is added later starts without a membership, so it cannot campaign before the leader sends one.
         boolean founder = founding.voters().containsKey(selfId);
         group = RaftGroupId.valueOf(UUID.fromString(groupId));
@@ -244,7 +244,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
                     membershipFile.write(request.getLastRaftConfigurationLogEntryProto());
                 }
                 MessageLite installed = server.installSnapshot(request);
-                RaftFiles.fsyncSnapshots(groupDirectory); // Ratis would acknowledge without
+                ReceivedSnapshot.settle(groupDirectory);
                 machine.directory().sync();
                 return installed;
             } catch (IOException unsaved) {
@@ -258,6 +258,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
     /** Appends one request at a time, as Ratis's own transports do; a carrier may deliver duplicates concurrently. */
     private AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {
         synchronized (logUpdates) {
+            machine.requireWorking();
             checkForRollback(request);
             int count = request.getEntriesCount();
             if (count > 0 && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
@@ -265,7 +266,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
                         request.getEntries(0).getIndex() - 1,
                         division.getRaftLog().getLastCommittedIndex()));
             }
-            AppendEntriesReplyProto reply = server.appendEntries(request);
+            AppendEntriesReplyProto reply = machine.await(server.appendEntriesAsync(request));
             machine.syncTruncation();
             if (count > 0 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
                 acknowledged.raise(request.getEntries(count - 1).getIndex());

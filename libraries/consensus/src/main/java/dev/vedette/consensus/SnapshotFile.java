@@ -1,7 +1,6 @@
 package dev.vedette.consensus;
 
 import dev.vedette.file.AtomicFile;
-import dev.vedette.file.Fsync;
 import dev.vedette.topology.ClusterMap;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -24,12 +23,6 @@ final class SnapshotFile {
         AtomicFile.write(
                 digestFile(file), (digest + " *" + file.getFileName() + "\n").getBytes(StandardCharsets.UTF_8));
         return digest;
-    }
-
-    static void fsync(Path file) throws IOException {
-        Fsync.path(file);
-        Fsync.path(digestFile(file));
-        Fsync.parentOf(file);
     }
 
     /** Earlier releases left an empty MD5 file on a full disk. */

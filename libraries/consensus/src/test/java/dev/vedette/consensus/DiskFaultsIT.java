@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.file.Directories;
 import dev.vedette.file.Disk;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Program;
+import dev.vedette.testkit.Round;
 import dev.vedette.testkit.filesystem.FaultyDisk;
 import dev.vedette.testkit.filesystem.FaultyDisk.Fault;
 import dev.vedette.testkit.filesystem.FaultyFileSystem;
@@ -15,10 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +32,13 @@ class DiskFaultsIT {
     @Test
     void aVoterSurvivesAFaultAtEveryOperation(@TempDir Path home) throws IOException {
         Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1")
+                .env(
+                        "FAULTS",
+                        String.join(
+                                ",",
+                                Round.sample(Stream.of(Fault.values())
+                                        .map(Fault::name)
+                                        .toList())))
                 .in(home)
                 .run();
         assertEquals(0, result.status(), result.output());
@@ -51,6 +62,24 @@ class DiskFaultsIT {
         }
     }
 
+    @Test
+    void aMembershipThatAnEarlierReleaseEmptiedIsTakenFromTheLog(@TempDir Path home) throws IOException {
+        try (ScriptedFollower running = new ScriptedFollower(home.resolve("running"));
+                ScriptedFollower voter = new ScriptedFollower(home.resolve("killed"))) {
+            for (Disk.Task step : running.script().subList(0, 4)) {
+                step.run();
+            }
+            Directories.delete(home.resolve("killed"));
+            TestGroup.copy(home.resolve("running"), home.resolve("killed"));
+            Files.delete(voter.file("current/raft-meta.conf.copy"));
+            Files.write(voter.file("current/raft-meta.conf"), new byte[0]);
+
+            voter.restart();
+
+            assertEquals(4, voter.replica().status().voters().size());
+        }
+    }
+
     /** Runs in a JVM of its own, because Ratis uses the default file system. */
     static final class Sweep {
         /** Ratis takes up to a second to stop, so the rounds mostly wait. */
@@ -58,29 +87,31 @@ class DiskFaultsIT {
 
         private Sweep() {}
 
+        /** {@code FAULTS} lists the faults for the first operation. Each further operation gets their successors. */
         static void main() throws IOException, InterruptedException {
             int operations = round(Path.of("sound"), Integer.MAX_VALUE / 2, Fault.EIO);
             assertTrue(operations > 50, "Ratis bypasses the faulty disk");
             List<Future<?>> rounds = new ArrayList<>();
-            try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
-                for (int i = 0; i < operations; i++) {
-                    int operation = i;
-                    for (Fault fault : Fault.values()) {
-                        rounds.add(threads.submit(() -> round(Path.of(fault + "-" + operation), operation, fault)));
-                    }
+            ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+            for (int i = 0; i < operations; i++) {
+                int operation = i;
+                for (String first : System.getenv("FAULTS").split(",", -1)) {
+                    Fault fault = Fault.values()[(Fault.valueOf(first).ordinal() + i) % Fault.values().length];
+                    rounds.add(threads.submit(() -> round(Path.of(fault + "-" + operation), operation, fault)));
                 }
             }
-            int failures = 0;
-            for (Future<?> round : rounds) {
-                try {
-                    round.get();
-                } catch (ExecutionException failed) {
-                    failures++;
-                    System.out.println(failed.getCause());
-                }
+            threads.shutdown();
+            boolean finished = threads.awaitTermination(100, TimeUnit.SECONDS);
+            List<Throwable> failures = rounds.stream()
+                    .filter(round -> round.state() == Future.State.FAILED)
+                    .map(Future::exceptionNow)
+                    .toList();
+            failures.forEach(System.out::println);
+            if (!finished) {
+                Thread.getAllStackTraces()
+                        .forEach((thread, stack) -> System.out.println(thread + " " + List.of(stack)));
             }
-            System.out.println(failures + " of " + rounds.size() + " rounds failed");
-            System.exit(failures == 0 ? 0 : 1);
+            System.exit(finished && failures.isEmpty() ? 0 : 1);
         }
 
         /** Returns the number of the script's operations. */
@@ -108,14 +139,24 @@ class DiskFaultsIT {
         }
 
         private static void recover(ScriptedFollower voter, FaultyDisk disk) throws IOException {
+            restart(voter);
+            disk.heal();
+            // After some errors, Ratis stops itself and holds its directory's lock for a few more seconds.
+            Eventually.equal("the voter runs again", true, () -> restart(voter));
+            voter.assertPromisesKept();
+        }
+
+        /** Returns whether the voter runs. */
+        private static boolean restart(ScriptedFollower voter) {
             try {
                 voter.restart();
+                return true;
             } catch (IOException stillFailing) {
-                assertFalse(voter.state().damaged(), stillFailing.getMessage());
+                if (voter.state().damaged()) {
+                    throw new Eventually.Hopeless(stillFailing.toString());
+                }
+                return false;
             }
-            disk.heal();
-            voter.restart();
-            voter.assertPromisesKept();
         }
     }
 }

@@ -77,7 +77,9 @@ final class ScriptedFollower implements Closeable {
                 () -> append(2, at(1, 1), 1, membership(2, 2, "a", "b", "c"), change(2, 3, 1)),
                 this::restart, // takes a snapshot and closes the log segment
                 () -> install(at(2, 10), 2, membership(2, 9, "a", "b", "c", "d")),
-                () -> append(2, at(2, 10), 3, change(2, 11, 3)));
+                () -> send(2, at(2, 10), 10, change(2, 11, 3), change(2, 12, 100)),
+                () -> send(3, at(2, 12), 10, change(3, 13, 101)),
+                () -> append(4, at(2, 11), 4, change(4, 12, 4))); // truncates a closed segment
     }
 
     Path file(String name) {
@@ -115,20 +117,25 @@ final class ScriptedFollower implements Closeable {
                 .getSuccess();
     }
 
+    /** Sends entries that are committed, and waits until they are applied. */
     private void append(long term, TermIndexProto previous, int lastSlot, LogEntryProto... entries) throws IOException {
+        send(term, previous, entries[entries.length - 1].getIndex(), entries);
+        awaitMap(lastSlot);
+    }
+
+    private void send(long term, TermIndexProto previous, long committed, LogEntryProto... entries) throws IOException {
         var request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header("a"))
                 .setLeaderTerm(term)
                 .addAllEntries(List.of(entries))
-                .setLeaderCommit(entries[entries.length - 1].getIndex());
+                .setLeaderCommit(committed);
         if (previous.getTerm() > 0) {
             request.setPreviousLog(previous);
         }
         var reply = AppendEntriesReplyProto.parseFrom(send(Envelope.Kind.APPEND_ENTRIES, request.build()));
         // After a restart, the voter's own snapshot may cover the entries.
-        assertEquals(request.getLeaderCommit() + 1, reply.getNextIndex(), reply::toString);
+        assertEquals(entries[entries.length - 1].getIndex() + 1, reply.getNextIndex(), reply::toString);
         acknowledge(entries[0]);
-        awaitMap(lastSlot);
     }
 
     private void install(TermIndexProto last, int lastSlot, LogEntryProto membership) throws IOException {
@@ -160,10 +167,9 @@ final class ScriptedFollower implements Closeable {
     private void awaitMap(int lastSlot) throws IOException {
         RaftReplica replica = replica();
         ClusterMap expected = map(lastSlot);
-        Eventually.equal(
+        Eventually.holds(
                 "slot " + lastSlot + " is applied",
-                true,
-                () -> !replica.isRunning() || replica.map().equals(expected));
+                () -> assertTrue(!replica.isRunning() || replica.map().equals(expected)));
         if (!replica.isRunning()) {
             throw new IOException(replica.failure());
         }
@@ -175,7 +181,7 @@ final class ScriptedFollower implements Closeable {
                 : MapRules.apply(map(lastSlot - 1), addSlot(lastSlot)).map();
     }
 
-    private RaftReplica replica() throws IOException {
+    RaftReplica replica() throws IOException {
         RaftReplica replica = state().replica();
         if (replica == null) {
             throw new IOException(state().error());

@@ -64,6 +64,9 @@ final class FaultyChannel extends FileChannel {
 
     @Override
     public FileChannel truncate(long size) throws IOException {
+        if (size < size()) {
+            disk.attempt(Operation.TRUNCATE, path);
+        }
         delegate.truncate(size);
         return this;
     }

@@ -14,6 +14,7 @@ public final class FaultyDisk {
     enum Operation {
         CREATE,
         WRITE,
+        TRUNCATE,
         RENAME,
         FSYNC
     }
@@ -67,7 +68,7 @@ public final class FaultyDisk {
         failingOperation = Integer.MAX_VALUE;
     }
 
-    /** Returns the number of creations, writes, renames and fsyncs so far. */
+    /** Returns the number of creations, writes, truncations, renames and fsyncs so far. */
     public synchronized int operations() {
         return operations;
     }
@@ -89,7 +90,7 @@ public final class FaultyDisk {
         }
         switch (operation) {
             case CREATE, RENAME -> unsyncedNames.add(path);
-            case WRITE -> unsyncedContents.add(path);
+            case WRITE, TRUNCATE -> unsyncedContents.add(path);
             case FSYNC -> {
                 unsyncedContents.remove(path);
                 unsyncedNames.removeIf(name -> path.equals(name.getParent()));
