@@ -394,7 +394,11 @@ public final class ConsoleMain implements Callable<Integer> {
             return System.getenv().getOrDefault("REDISCLI_AUTH", "");
         }
         try {
-            return SecretFile.password(nodes.passwordFile);
+            String password = SecretFile.password(nodes.passwordFile);
+            if (password.isEmpty()) {
+                throw usageError("--password-file " + nodes.passwordFile + " has no password on its first line");
+            }
+            return password;
         } catch (IOException e) {
             throw usageError("cannot use --password-file: " + FileErrors.describe(e));
         }

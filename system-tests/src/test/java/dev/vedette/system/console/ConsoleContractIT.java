@@ -17,8 +17,10 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,27 @@ class ConsoleContractIT {
             console.signal("TERM");
             assertEquals(0, console.awaitExit());
             assertEquals("", console.err());
+        }
+    }
+
+    @Test
+    void aPasswordFileIsLentOnlyToThoseWhoKnowThePassword() throws Exception {
+        Files.writeString(directory.resolve("password"), "");
+        try (RunningProgram console = console("--password-file", "password")) {
+            assertEquals(2, console.awaitExit());
+            assertTrue(console.err().contains("password has no password"), console.err());
+        }
+        Files.writeString(directory.resolve("password"), "\ufeffteapot\r\n");
+        try (RunningProgram console =
+                console("--password-file", "password", "--node", "127.0.0.1:" + Ports.reserve())) {
+            console.awaitOutput("Console is at");
+            // A proxy's request is treated like that of another account.
+            String request = "GET /api/audit HTTP/1.1\r\nHost: localhost\r\nVia: proxy\r\nConnection: close\r\n";
+            String login = "Authorization: Basic "
+                    + Base64.getEncoder().encodeToString("default:teapot".getBytes(StandardCharsets.UTF_8));
+            assertTrue(TestClient.exchange(port, request + "\r\n", "\0").startsWith("HTTP/1.1 403"));
+            assertTrue(TestClient.exchange(port, request + login + "\r\n\r\n", "\0")
+                    .startsWith("HTTP/1.1 200"));
         }
     }
 
