@@ -265,7 +265,7 @@ class DirectionsTest {
             .doNotBelongToAnyOf(HostNames.class, RawConnection.class)
             .should()
             .accessTargetWhere(JavaAccess.Predicates.target(
-                    owner(assignableTo(InetAddress.class)).and(nameMatching("get(All)?ByName"))))
+                    DescribedPredicate.and(owner(assignableTo(InetAddress.class)), nameMatching("get(All)?ByName"))))
             .because("only HostNames keeps working while the name server fails");
 
     @ArchTest

@@ -148,6 +148,7 @@ final class DocumentHandlers {
     }
 
     /** Creates the member that the path's last segment names. Returns null if its parent is not an object. */
+    @SuppressWarnings("ReferenceEquality")
     private static @Nullable Node addMember(JsonCall json, Draft draft, Node root, Path path, Parsed value) {
         List<Segment> segments = path.segments();
         // Redis creates a member only under a single parent. Another master may have accepted several.
@@ -211,6 +212,7 @@ final class DocumentHandlers {
         json.call.modified(1, NotifyClass.MODULE, "json.del");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static void clear(JsonCall json) {
         Path path = json.lastPath(2);
         Node root = JsonCall.existing(json.draft().root());

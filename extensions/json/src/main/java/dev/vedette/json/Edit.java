@@ -113,6 +113,7 @@ final class Edit {
         return value;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Node rewriteChildren(Node container, NavigableMap<Integer, Target> children) {
         Node result = container;
         List<Containers.Change> changes = new ArrayList<>();

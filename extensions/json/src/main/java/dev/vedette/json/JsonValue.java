@@ -27,6 +27,7 @@ final class JsonValue extends Value implements JsonDocument {
     private Object root = NO_TEXT;
 
     /** Returns true until the first commit. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isNew() {
         return root == NO_TEXT;
     }

@@ -28,6 +28,7 @@ final class Update<T> {
     final List<@Nullable T> results = new ArrayList<>();
 
     /** Applies the operation to the document at argument 1, and commits the change. */
+    @SuppressWarnings("ReferenceEquality")
     Update(JsonCall json, Path path, Kind kind, Operation<T> operation) {
         this.json = json;
         this.path = path;

@@ -71,6 +71,7 @@ public final class Args {
     }
 
     /** Adds an argument; the bytes are not copied. */
+    @SuppressWarnings("ReferenceEquality")
     public void add(byte[] array, int offset, int length) {
         if (count == arrays.length) {
             int larger = Math.max(8, count * 2);

@@ -14,6 +14,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +65,7 @@ class SlowVotersIT {
             RatisTimeouts.install(division, () -> hourMs, false);
 
             Method draw = division.getClass().getDeclaredMethod("getRandomElectionTimeout");
-            var timeout = (TimeDuration) ReflectionSupport.invokeMethod(draw, division);
+            var timeout = (TimeDuration) Objects.requireNonNull(ReflectionSupport.invokeMethod(draw, division));
             assertTrue(timeout.toLong(TimeUnit.MILLISECONDS) >= hourMs, timeout::toString);
         } finally {
             replica.close();

@@ -42,6 +42,7 @@ final class FieldExpiry {
     }
 
     /** Must be called before a command modifies a heap entry, which has no write-back that would update its mark. */
+    @SuppressWarnings("ReferenceEquality")
     void beforeWrite(Database database, Segment segment, int slot) {
         if (segment.hasFieldTtls(slot) && segment.object(slot).key != lastWritten) {
             updateLastWritten(database);

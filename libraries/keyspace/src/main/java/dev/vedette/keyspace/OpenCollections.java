@@ -95,6 +95,7 @@ final class OpenCollections {
         return handle;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void push(Handle handle, long hash, int cellId, PackableValue value) {
         // Usually the same object as last time; skipping the store avoids the GC write barrier.
         if (handle.value != value) {

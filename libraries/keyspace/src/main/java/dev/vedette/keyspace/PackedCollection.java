@@ -160,6 +160,7 @@ final class PackedCollection {
         }
 
         /** Drops the reference to a value that may have grown large, so that the GC can collect it. */
+        @SuppressWarnings("ReferenceEquality")
         void forget(PackableValue value) {
             for (int i = 0; i < byType.length; i++) {
                 if (byType[i] == value) {

@@ -148,7 +148,7 @@ class BlobOwnershipTest {
                 keys.add(next);
                 append(next++, content);
                 while (keyspace.dataBytes() > 128 << 20) {
-                    remove(keys.remove(random.nextInt(keys.size())));
+                    remove(keys.remove(/* index */ random.nextInt(keys.size())));
                 }
                 reclaim();
                 assertTrue(keyspace.gapBytes() < 48 << 20, () -> keyspace.gapBytes() + " at " + size);

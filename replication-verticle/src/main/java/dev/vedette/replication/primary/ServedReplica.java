@@ -138,6 +138,7 @@ final class ServedReplica {
     private long unsentStreamBytes;
     private long lastSentMillis;
 
+    @SuppressWarnings("ReferenceEquality")
     ServedReplica(ReplicaLink link, Context context, TrafficCounter traffic, long nowMillis) {
         this.link = link;
         this.socket = link.socket();

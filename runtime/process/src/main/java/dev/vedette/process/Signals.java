@@ -17,6 +17,7 @@ public final class Signals {
      * Replaces the JVM's default handling of the named signals ({@code TERM}, {@code INT}). The handler receives the
      * signal's name on a JVM thread.
      */
+    @SuppressWarnings("ReferenceEquality")
     public static void handle(Consumer<String> handler, String... names) {
         try {
             Class<?> signalClass = Class.forName("sun.misc.Signal");

@@ -49,6 +49,7 @@ public final class Roster<K, V> implements Iterable<V> {
     }
 
     /** Returns a copy in which the value replaces the one with the same key, or is appended. */
+    @SuppressWarnings("ReferenceEquality")
     public Roster<K, V> with(V value) {
         int index = indexOf(key.apply(value));
         if (index >= 0 && values[index] == value) {

@@ -30,6 +30,7 @@ final class StepContext {
     }
 
     /** Returns true if a rule returned the same object. Comparing references is cheaper than comparing contents. */
+    @SuppressWarnings("ReferenceEquality")
     static boolean unchanged(Object after, Object before) {
         return after == before;
     }

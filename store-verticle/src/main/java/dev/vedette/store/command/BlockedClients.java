@@ -203,6 +203,7 @@ public final class BlockedClients {
     }
 
     /** Writes a deferred reply and unblocks its client. */
+    @SuppressWarnings("ReferenceEquality")
     void complete(DeferredCall call, Runnable reply, long nanos) {
         Session session = call.session;
         if (session.waiting() != call) {
@@ -248,6 +249,7 @@ public final class BlockedClients {
         resumeUnblocked();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void scheduleDeadline(Session session, Session.Wait wait, long delay) {
         deadlines.put(wait, clock.after(delay, () -> {
             deadlines.remove(wait);

@@ -84,6 +84,7 @@ public class DeferredCall implements DeferredReply, Session.Wait {
     }
 
     /** Replies with the error, or with {@code success} if the error is null. */
+    @SuppressWarnings("ReferenceEquality")
     public final void complete(@Nullable String error, Consumer<? super Replies> success) {
         if (wanted && session.waiting() == this) {
             wanted = false;

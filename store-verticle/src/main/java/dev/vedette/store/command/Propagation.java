@@ -64,6 +64,7 @@ public final class Propagation {
      * Sets the command's original RESP bytes, or null, so that propagation need not re-encode it. Must be called each
      * time the call is reused.
      */
+    @SuppressWarnings("ReferenceEquality")
     void setEncoded(byte @Nullable [] array, int offset, int length) {
         if (encoded != array) {
             encoded = array;

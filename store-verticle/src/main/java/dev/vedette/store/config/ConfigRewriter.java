@@ -75,12 +75,12 @@ public final class ConfigRewriter {
         for (Directive directive : Directives.ALL) {
             if (config.isWithheld(directive)) {
                 rewriter.editor.remove(directive.name());
-            } else if (config.isOfGroup(directive)) {
-                continue;
-            } else if (restarted != null && restarted.isIncluded(directive)) {
-                rewriter.rewriteIncluded(directive, config, restarted);
-            } else {
-                rewriter.rewriteDirective(directive, config);
+            } else if (!config.isOfGroup(directive)) {
+                if (restarted != null && restarted.isIncluded(directive)) {
+                    rewriter.rewriteIncluded(directive, config, restarted);
+                } else {
+                    rewriter.rewriteDirective(directive, config);
+                }
             }
         }
         if (config.getString("aclfile").isEmpty()) {

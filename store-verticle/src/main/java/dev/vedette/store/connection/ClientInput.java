@@ -285,6 +285,7 @@ final class ClientInput {
         return wanted > length && wanted > LONG_COMMAND_BYTES ? wanted + OPTIONS_BYTES : length;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void runInput() {
         if ((inputLength > 0 || postponed != null) && !isHeldUp()) {
             byte[] held = input;
@@ -438,6 +439,7 @@ final class ClientInput {
         return found == RequestParser.Found.NOTHING;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void keep(byte[] bytes, int from, int end) {
         if (from < end) {
             inputLength = end - from;

@@ -142,6 +142,7 @@ final class LoopLink {
     }
 
     /** Sets the message that subsequent {@link Mail#WRITE_MESSAGE} orders refer to. */
+    @SuppressWarnings("ReferenceEquality")
     void setMessage(byte[] next) {
         if (message != next) {
             message = next;

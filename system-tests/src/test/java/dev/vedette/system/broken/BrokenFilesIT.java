@@ -46,7 +46,7 @@ class BrokenFilesIT {
             List.of("# Short read or OOM loading DB. Unrecoverable error, aborting now.", "# Internal error in RDB");
 
     /** A kind of RDB corruption, and the log lines that it causes. */
-    private record Damage(String name, UnaryOperator<byte[]> done, List<String> said) {
+    record Damage(String name, UnaryOperator<byte[]> done, List<String> said) {
         @Override
         public String toString() {
             return name;

@@ -22,6 +22,7 @@ class ReshardingFaultsIT {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // It is also a test of the long round.
     void everySlotStaysWhole() throws Exception {
         faults.mastersThatRestartFromTheirAofDuringAMigrationKeepEverySlotWhole();
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Planned failovers to a replica that has loaded an index whose build takes minutes. Dropping the index ends the build. */
 class IndexReadinessIT {
 
-    private enum Mode {
+    enum Mode {
         REPLICATION,
         SHUTDOWN,
         QUORUM,

@@ -63,6 +63,7 @@ public final class VedetteExtension
     }
 
     @Override
+    @SuppressWarnings("deprecation") // JUnit 5 has no computeIfAbsent.
     public void beforeAll(ExtensionContext context) throws IllegalAccessException {
         context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(EndOfRun.class, key -> new EndOfRun());
         VedetteDeployment deployment = deploymentOf(context).get();

@@ -33,7 +33,7 @@ record CipherList(List<Cipher> enabled, List<Cipher> named, SecurityLevel level)
                 continue;
             }
             if (rule.equals("@STRENGTH")) {
-                on.sort(Comparator.comparing(Cipher::bits).reversed());
+                on.sort(Comparator.comparingInt(Cipher::bits).reversed());
             } else if (rule.matches(LEVEL + "[0-3]")) {
                 level = SecurityLevel.values()[Integer.parseInt(rule.substring(LEVEL.length()))];
             } else if (rule.startsWith("@") || !rule.matches("[-+=.!\\w]+")) {

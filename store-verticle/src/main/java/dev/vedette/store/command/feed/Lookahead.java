@@ -237,6 +237,7 @@ public final class Lookahead {
     }
 
     /** Discards the commands and drops all references to input arrays, except to the long-lived {@code shared}. */
+    @SuppressWarnings("ReferenceEquality")
     public void clear(byte[] shared) {
         // An incomplete command leaves references in the element after the batch.
         int used = Math.min(COMMANDS_MAX, Math.max(peakCount, count) + 1);

@@ -231,6 +231,7 @@ final class Sorting {
         return order != 0 ? order : Arrays.compareUnsigned(a.array, b.array);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static int compareWeights(Element a, Element b) {
         byte[] first = a.weight;
         byte[] second = b.weight;

@@ -554,6 +554,7 @@ public final class HashValue extends BlobCollection {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     protected int unpack(byte[] array, int format, int elements, int bytes) {
         boolean listpack = format == LISTPACK_FORMAT;
         PackedTable over = listpack ? null : PackedTable.over(this, array, elements, table);

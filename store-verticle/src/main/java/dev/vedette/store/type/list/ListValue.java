@@ -788,6 +788,7 @@ public final class ListValue extends BlobCollection {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     protected int unpack(byte[] array, int format, int elements, int bytes) {
         limit = format + LIMIT_MIN;
         size = elements;

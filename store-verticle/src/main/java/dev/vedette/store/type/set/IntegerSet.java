@@ -57,6 +57,7 @@ final class IntegerSet {
     }
 
     /** Adopts an array that holds, or is about to hold, {@code newCount} numbers of the given width. */
+    @SuppressWarnings("ReferenceEquality")
     void adopt(byte[] array, int newWidth, int newCount) {
         if (bytes.heapArray() != array) {
             bytes = Blob.wrap(array);

@@ -79,6 +79,7 @@ final class PackedScores {
     }
 
     /** Adopts an array that holds, or is about to hold, the given number of pairs and bytes. */
+    @SuppressWarnings("ReferenceEquality")
     void adopt(byte[] array, int scoreWidth, int pairs, int bytes) {
         if (wrapped != array) {
             use(Blob.wrap(array));

@@ -43,6 +43,7 @@ final class ScoreBranch {
         return size;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void replace(int index, Object child) {
         // Usually unchanged, so skip the GC write barrier.
         if (children[index] != child) {

@@ -73,6 +73,7 @@ final class ScoreTree {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private ScoreBranch writableChild(ScoreBranch parent, int index) {
         ScoreBranch child = (ScoreBranch) parent.children[index];
         if (child.owner != token) {

@@ -152,6 +152,7 @@ final class StreamIdempotency {
     }
 
     /** Adds a record as the producer's newest. The limits must be set, and the arrays are retained. */
+    @SuppressWarnings("ReferenceEquality")
     public void record(byte[] producer, byte[] iid, StreamId entry) {
         LinkedHashMap<ByteBuffer, Window> all = producers;
         if (all == null) {

@@ -347,6 +347,7 @@ final class Bucket extends ElementGroup {
     }
 
     /** Adopts an array that holds, or is about to hold, the used bytes of a bucket without paged entries. */
+    @SuppressWarnings("ReferenceEquality")
     void adopt(byte[] array, int entries) {
         if (data.heapArray() != array) {
             data = Blob.wrap(array);

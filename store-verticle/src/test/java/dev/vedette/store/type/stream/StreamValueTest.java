@@ -88,7 +88,9 @@ class StreamValueTest {
         StreamCursor cursor = stream.cursor(from, to, back);
         StreamId before = null;
         while (cursor.next()) {
-            assertTrue(before == null || before.compareTo(cursor.id()) * (back ? -1 : 1) < 0, "in order");
+            assertTrue(
+                    before == null || (back ? cursor.id().compareTo(before) : before.compareTo(cursor.id())) < 0,
+                    "in order");
             before = cursor.id();
             List<String> words = new ArrayList<>();
             while (cursor.nextElement()) {

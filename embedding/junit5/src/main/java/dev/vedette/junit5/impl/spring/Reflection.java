@@ -54,6 +54,7 @@ final class Reflection {
     }
 
     /** Implements an interface. The handler does not receive the methods of {@link Object}. */
+    @SuppressWarnings("ReferenceEquality")
     static Object implement(Class<?> type, InvocationHandler handler) {
         return Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {

@@ -37,6 +37,7 @@ final class FileOutput extends OutputStream {
     }
 
     @Override
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed by its owner, which outlives this call.
     public void write(byte[] bytes, int offset, int count) {
         length += count;
         if (length <= heapBytesMax) {
@@ -61,6 +62,7 @@ final class FileOutput extends OutputStream {
     }
 
     @Override
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed by its owner, which outlives this call.
     public void close() {
         if (closed) {
             return;
