@@ -58,9 +58,9 @@ check_instance() {
   sed -e "s/^r/  $ours reads/" -e "s/^w/  $ours writes/" -e "s/^x/  $ours uses/" "$state.access"
   [ -z "$(socket_path)" ] || echo "  $ours creates the socket $(socket_path) with the group $group"
   [ "$(setting cluster-enabled)" != yes ] || problem "$theirs is a Redis Cluster node. Migrate a cluster as the manual describes."
-  # The JSON, Bloom, search, time series and vector set modules are built in.
-  module=$(values loadmodule | grep -Ev '^([^ ]*/)?(lib)?((re|redis|valkey[-_]?)?json|(re|redis|valkey[-_]?)bloom|(redi|valkey[-_]?)?search|redistimeseries|vset)([.-][^/ ]*)?\.so"?$' | head -n 1)
-  [ -z "$module" ] || problem "$theirs loads a module that Vedette lacks, or passes arguments to a module: $module"
+  # The JSON, Bloom, search, time series and vector set modules are built in. The trial start checks their arguments.
+  module=$(values loadmodule | grep -Ev '^([^ ]*/)?(lib)?((re|redis|valkey[-_]?)?json|(re|redis|valkey[-_]?)bloom|(redi|valkey[-_]?)?search|redistimeseries|vset)([.-][^/ ]*)?\.so"?( .*)?$' | head -n 1)
+  [ -z "$module" ] || problem "$theirs loads a module that Vedette lacks: ${module%% *}"
   # The log file is opened after each included file, before a later line could replace it.
   list_includes | grep -v '^/etc/redis/' | while IFS= read -r outside; do
     ! directives "$outside" | grep -q '^logfile "\?/' || problem "$outside sets logfile and is not copied. Move that line to /etc/redis/$file."

@@ -42,8 +42,8 @@ final class ModuleSettings {
 
     /** Behaviour that cannot be changed, with a pattern for Redis's default and for the values that describe Vedette. */
     private static final Map<String, String> FIXED = Map.ofEntries(
-            Map.entry("search-on-timeout", "fail|return"),
-            Map.entry("search-on-oom", "fail|return"),
+            Map.entry("search-on-timeout", "fail|return(-strict)?"),
+            Map.entry("search-on-oom", "fail|return|ignore"),
             Map.entry("search-min-prefix", "1|2"),
             Map.entry("search-max-prefix-expansions", "[2-9]\\d\\d|[1-9]\\d{3,}"),
             Map.entry("search-min-stem-len", "4"),
@@ -54,7 +54,7 @@ final class ModuleSettings {
             Map.entry("search-cursor-max-idle", "300000"),
             Map.entry("search-index-cursor-limit", "128"),
             Map.entry("search-ext-load", ""),
-            Map.entry("json.max-document-size", "0"),
+            Map.entry("json.max-document-size", "0|67108864|64mb"),
             Map.entry("json.max-path-limit", "128"));
 
     /** Arguments that tune the module's implementation, and have no value. */
@@ -150,7 +150,7 @@ final class ModuleSettings {
             boolean hasValue = rest.hasNext() && !TUNING_FLAGS.contains(directive);
             arguments.add(new Argument(name, directive, hasValue ? rest.next() : MISSING));
         }
-        return arguments;
+        return List.copyOf(arguments);
     }
 
     private static String directive(Extension module, String argument) {

@@ -210,7 +210,9 @@ class NewerRedisDataIT {
 
     @Test
     void aTakeoverAcceptsTheSearchModuleAndNamesUnusableData() throws IOException {
-        write("etc/redis/redis.conf", "dir /var/lib/redis\nloadmodule /opt/redis-stack/lib/redisearch.so\n");
+        write(
+                "etc/redis/redis.conf",
+                "dir /var/lib/redis\nloadmodule /opt/redis-stack/lib/redisearch.so MAXSEARCHRESULTS 10000\n");
         write("var/lib/redis/dump.rdb", dump(15, PARTLY_SUPPORTED));
         takeOver(1, REFUSAL, "--allow-unusable");
         write("var/lib/redis/dump.rdb", dump(15, INDEXED + GRAPH));
