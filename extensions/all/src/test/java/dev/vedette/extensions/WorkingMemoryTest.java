@@ -75,6 +75,8 @@ class WorkingMemoryTest {
                 "TS.MREVRANGE - + COUNT 1 FILTER kind=long GROUPBY kind REDUCE sum",
                 "TS.MREVRANGE - + COUNT 1 FILTER kind=short GROUPBY kind REDUCE sum",
                 "TS.MRANGE - + AGGREGATION twa 10 EMPTY FILTER kind=short GROUPBY kind REDUCE max",
+                "COPY set result REPLACE",
+                "COPY zset result REPLACE",
                 "LCS text text LEN",
                 "GEOSEARCH places FROMLONLAT 1 1 BYRADIUS 500 km COUNT 1",
                 "GEOSEARCHSTORE result places FROMLONLAT 1 1 BYRADIUS 500 km",

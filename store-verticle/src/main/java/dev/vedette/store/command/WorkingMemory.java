@@ -1,11 +1,13 @@
 package dev.vedette.store.command;
 
 import dev.vedette.keyspace.Value;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Bounds the temporary memory of one command that grows with the data. An instance that returns false has replied with an OOM error. Commands from
  * a master are never refused.
  */
+@ApiStatus.Internal
 public final class WorkingMemory {
 
     /** The growth between two checks. This much is always available, so small commands also work on a full server. */
@@ -38,6 +40,12 @@ public final class WorkingMemory {
         return admit(call.hasRoomForCopy(checkedBytes));
     }
 
+    /** Returns whether a copy of a stored value fits. */
+    public boolean fitsCopyOf(Value value) {
+        long bytes = value.memoryBytes();
+        return bytes <= STEP_BYTES || admit(call.hasRoomForValue(bytes) && call.hasRoomFor(bytes - value.blobBytes()));
+    }
+
     private boolean isDue(long bytes) {
         if (bytes <= checkedBytes || call.failed()) {
             return false;
@@ -50,7 +58,7 @@ public final class WorkingMemory {
         if (hasRoom || call.fromMaster()) {
             return true;
         }
-        call.failDoesNotFit("the intermediate result of '" + call.commandName() + "'");
+        call.failDoesNotFit("the command's result");
         return false;
     }
 }

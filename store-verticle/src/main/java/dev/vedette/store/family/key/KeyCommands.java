@@ -29,6 +29,7 @@ import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.command.WorkingMemory;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.type.DataTypes;
 import java.util.List;
@@ -329,9 +330,12 @@ public final class KeyCommands {
             call.out().integer(0);
             return;
         }
+        Value value = Entries.value(entry);
+        if (value != null && !new WorkingMemory(call).fitsCopyOf(value)) {
+            return;
+        }
         Args args = call.args();
         target.remove(args.array(2), args.offset(2), args.length(2));
-        Value value = Entries.value(entry);
         if (value == null) {
             put(call, target, 2, entry);
         } else {

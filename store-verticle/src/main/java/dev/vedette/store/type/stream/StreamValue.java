@@ -34,6 +34,7 @@ public final class StreamValue extends Value {
     public static final long UNKNOWN_LAG = Long.MIN_VALUE;
 
     private static final int ID_BYTES = 16;
+    private static final int OBJECT_BYTES = 184;
     /**
      * With more groups than this, their memory is estimated by sampling, because it may be queried after every command.
      */
@@ -87,7 +88,7 @@ public final class StreamValue extends Value {
 
     @Override
     public long memoryBytes() {
-        long bytes = 224 + blobBytes() + idempotency.memoryBytes();
+        long bytes = OBJECT_BYTES + blobBytes() + idempotency.memoryBytes();
         int step = Math.ceilDiv(groups.size(), MEASURED_GROUPS_MAX);
         for (int i = 0; i < groups.size(); i += step) {
             bytes += groups.get(i).memoryBytes() * Math.min(step, groups.size() - i);
@@ -408,26 +409,31 @@ public final class StreamValue extends Value {
         return trim(0, id, about, limit);
     }
 
+    /** Entries to trim: the first {@code head} ones, and {@code gaps} behind an entry that stays, in ascending order. */
+    record TrimSelection(long head, List<StreamId> gaps) {}
+
     /**
      * Selects the entries to trim when each one must be examined, without removing them. It visits blocks from the
      * head, and stops after the first block that the threshold does not cover entirely.
      *
      * @param minId the MINID threshold, or null to apply {@code lengthMax}
      * @param limit the maximum number of entries to select, applied per block, or 0 for no limit
-     * @return the IDs within the threshold that satisfy {@code removable}, in ascending order
+     * @return the entries within the threshold that satisfy {@code removable}
      */
-    public List<StreamId> selectForTrim(
-            long lengthMax, @Nullable StreamId minId, long limit, Predicate<StreamId> removable) {
-        List<StreamId> selected = new ArrayList<>();
+    TrimSelection selectForTrim(long lengthMax, @Nullable StreamId minId, long limit, Predicate<StreamId> removable) {
+        long head = 0;
+        List<StreamId> gaps = new ArrayList<>();
+        boolean keptOne = false;
         StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, false);
         int number = -1;
         boolean covered = true;
         while (cursor.next()) {
-            long left = length - selected.size();
+            long selected = head + gaps.size();
+            long left = length - selected;
             if (cursor.blockNumber() != number) {
                 number = cursor.blockNumber();
                 StreamBlock block = block(number);
-                if (!covered || limit > 0 && selected.size() + block.live() > limit) {
+                if (!covered || limit > 0 && selected + block.live() > limit) {
                     break;
                 }
                 covered = minId == null
@@ -438,11 +444,15 @@ public final class StreamValue extends Value {
             if (minId == null ? left <= lengthMax : id.compareTo(minId) >= 0) {
                 break;
             }
-            if (removable.test(id)) {
-                selected.add(id);
+            if (!removable.test(id)) {
+                keptOne = true;
+            } else if (keptOne) {
+                gaps.add(id);
+            } else {
+                head++;
             }
         }
-        return selected;
+        return new TrimSelection(head, gaps);
     }
 
     private long trim(long lengthMax, @Nullable StreamId minId, boolean about, long limit) {

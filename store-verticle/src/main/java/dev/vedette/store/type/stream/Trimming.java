@@ -111,26 +111,24 @@ final class Trimming {
     }
 
     private long applyPerEntry(StreamValue stream) {
-        List<StreamId> selected = stream.selectForTrim(
+        StreamValue.TrimSelection selected = stream.selectForTrim(
                 lengthMax,
                 byId ? minId : null,
                 limit,
                 id -> policy == ReferencePolicy.DELREF || !Acknowledgements.isAwaited(stream, id));
+        long head = selected.head();
         if (policy == ReferencePolicy.DELREF) {
-            Acknowledgements references = new Acknowledgements();
-            selected.forEach(id -> references.addAll(stream, id));
-            acknowledged = references;
-        }
-        int head = 0;
-        StreamCursor cursor = stream.cursor(StreamId.MIN, StreamId.MAX, false);
-        while (head < selected.size() && cursor.next() && cursor.id().equals(selected.get(head))) {
-            head++;
+            acknowledged = new Acknowledgements();
+            StreamCursor cursor = stream.cursor(StreamId.MIN, StreamId.MAX, false);
+            for (long i = 0; i < head && cursor.next(); i++) {
+                acknowledged.addAll(stream, cursor.id());
+            }
         }
         if (head > 0) {
             trimmedLength = stream.size() - head;
             stream.trimToLength(trimmedLength, false, 0);
         }
-        gaps = selected.subList(head, selected.size());
+        gaps = selected.gaps();
         for (StreamId id : gaps) {
             // Our replicas receive XDEL, which raises max-deleted-entry-id. A Redis master does not raise it.
             if (call.fromMaster()) {
@@ -139,7 +137,7 @@ final class Trimming {
                 stream.delete(id);
             }
         }
-        return selected.size();
+        return head + gaps.size();
     }
 
     /** Propagates the effect of {@link #apply} in commands that Redis 7.0 has. */

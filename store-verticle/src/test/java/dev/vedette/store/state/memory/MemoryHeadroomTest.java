@@ -127,6 +127,7 @@ class MemoryHeadroomTest {
         assertEquals(sorted, client.command(sort));
 
         server.store.memory.headroom.setBounds(new MemoryBounds(16 << 20, Long.MAX_VALUE));
-        assertTrue(client.command(sort) instanceof Reply.Error(String text) && text.matches("OOM .*'sort_ro'.*"));
+        assertTrue(client.command(sort) instanceof Reply.Error(String text)
+                && text.startsWith("OOM not enough memory for the command's result"));
     }
 }
