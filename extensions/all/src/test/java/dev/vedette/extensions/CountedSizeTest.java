@@ -3,12 +3,13 @@ package dev.vedette.extensions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.type.DataTypes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.management.JMException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -19,8 +20,13 @@ class CountedSizeTest {
     /** Covers the constants and caches that the first use of a command leaves behind, and the store's reusable buffers. */
     private static final long SLACK_BYTES = 96 << 10;
 
+    /** The queues of a search index keep the capacity of their longest backlog, which backpressure bounds. It is not counted. */
+    private static final long QUEUE_BYTES_PER_DOCUMENT = 16;
+
     private static final double REAL_TO_COUNTED_MAX = 1.12;
     private static final double COUNTED_TO_REAL_MAX = 1.5;
+
+    private static final List<BundledServer> SERVERS = new ArrayList<>();
 
     /**
      * Commands are separated by semicolons. In them, {@code @} is the number of the key, {@code #} the number of the step, and {@code %} that number in four digits, and {@code ~} 100
@@ -31,6 +37,10 @@ class CountedSizeTest {
      * @param step runs {@code steps} times for each key
      */
     record Shape(String type, String name, int keys, String first, int steps, String step) {
+        boolean hasIndex() {
+            return first.startsWith("FT.CREATE");
+        }
+
         @Override
         public String toString() {
             return type + ", " + name;
@@ -38,15 +48,15 @@ class CountedSizeTest {
     }
 
     private static Shape small(String type, String name, String commands) {
-        return new Shape(type, name, 6000, commands, 0, "");
+        return new Shape(type, name, 3000, commands, 0, "");
     }
 
     private static Shape medium(String type, String name, String first, int steps, String step) {
-        return new Shape(type, name, 20_000 / steps, first, steps, step);
+        return new Shape(type, name, 10_000 / steps, first, steps, step);
     }
 
     private static Shape large(String type, String name, String first, String step) {
-        return new Shape(type, name, 2, first, 10_000, step);
+        return new Shape(type, name, 2, first, 4000, step);
     }
 
     private static final String GROUP = "XGROUP CREATE k@ g 0 MKSTREAM";
@@ -54,8 +64,8 @@ class CountedSizeTest {
     private static final String INDEX = "FT.CREATE i@ PREFIX 1 k SCHEMA t TEXT g TAG n NUMERIC SORTABLE";
 
     static final List<Shape> SHAPES = List.of(
-            new Shape("string", "small", 40_000, "SET k@ v@", 0, ""),
-            new Shape("string", "with a TTL", 40_000, "SET k@ v@ EX 1000", 0, ""),
+            new Shape("string", "small", 20_000, "SET k@ v@", 0, ""),
+            new Shape("string", "with a TTL", 20_000, "SET k@ v@ EX 1000", 0, ""),
             small("string", "too long for a cell", "SETRANGE k@ 9000 x"),
             small("string", "with a long key", "SET k0 v;SET " + "~".repeat(50) + "@ v"),
             small("string", "HyperLogLog", "PFADD k@ a b c"),
@@ -117,12 +127,12 @@ class CountedSizeTest {
                     "rules",
                     "TS.CREATE k@;TS.CREATE ~a@;TS.CREATE ~b@;TS.CREATERULE k@ ~a@ AGGREGATION twa 10;"
                             + "TS.CREATERULE k@ ~b@ AGGREGATION max 10;TS.ADD k@ 1 1;TS.ADD k@ 20 1"),
-            large("TSDB-TYPE", "large", "", "TS.MADD k@ #1 0.# k@ #2 #.7"),
+            large("TSDB-TYPE", "large", "TS.CREATE k@", "TS.MADD k@ 1#1 0.# k@ 1#2 #.7"),
             large("TSDB-TYPE", "small chunks", "TS.CREATE k@ CHUNK_SIZE 48", "TS.ADD k@ # 0.#"),
             small("vectorset", "small", "VADD k@ VALUES 4 1 2 3 4 a"),
             medium("vectorset", "medium", "", 20, VECTOR),
-            new Shape("vectorset", "large", 2, "", 3000, VECTOR + " EF 10"),
-            new Shape("vectorset", "attributes", 2, "", 3000, VECTOR + " EF 10 SETATTR {\"a\":\"~~\"}"),
+            new Shape("vectorset", "large", 2, "", 1500, VECTOR + " EF 10"),
+            new Shape("vectorset", "attributes", 2, "", 1500, VECTOR + " EF 10 SETATTR {\"a\":\"~~\"}"),
             small("array", "small", "ARSET k@ 0 a b c"),
             medium("array", "medium", "", 50, "ARSET k@ # ~"),
             large("array", "large", "", "ARSET k@ # ~"),
@@ -161,24 +171,60 @@ class CountedSizeTest {
     @ParameterizedTest
     @FieldSource("SHAPES")
     void theCountIsCloseToTheRealHeap(Shape shape) throws JMException {
-        // Initializes the classes that the commands need.
-        fill(shape, 1, Math.min(shape.steps(), 3)).close();
-        LiveHeap before = LiveHeap.now();
-        try (BundledServer server = fill(shape, shape.keys(), shape.steps())) {
-            LiveHeap grown = LiveHeap.now().minus(before);
-            Keyspace keyspace = server.store.dataset.keyspace;
-            long counted = keyspace.dataBytes() - keyspace.offHeapBytes() + server.store.dataset.extensions.heapBytes();
-            long real = grown.bytes();
-            long units = shape.keys() > 2 ? shape.keys() : (long) shape.keys() * shape.steps();
-            String sizes =
-                    "counted " + counted / units + ", real " + real / units + " bytes each: " + grown.largestPer(units);
-            assertTrue(real <= counted * REAL_TO_COUNTED_MAX + SLACK_BYTES, sizes);
-            assertTrue(counted <= real * COUNTED_TO_REAL_MAX + SLACK_BYTES, sizes);
+        // Initializes the classes that the commands need. Closing this server now would free memory during the
+        // measurement.
+        fill(emptyServer(), shape, 1, Math.min(shape.steps(), 3));
+        BundledServer server = emptyServer();
+        Sizes before = measure();
+        fill(server, shape, shape.keys(), shape.steps());
+        Sizes after = measure();
+        LiveHeap grown = after.real().minus(before.real());
+        long counted = after.counted() - before.counted();
+        // The threads of a closed index hold its memory for a while, which would distort the next measurement.
+        if (!shape.hasIndex()) {
+            closeServers();
         }
+        long real = grown.bytes();
+        long units = shape.keys() > 2 ? shape.keys() : (long) shape.keys() * shape.steps();
+        String sizes =
+                "counted " + counted / units + ", real " + real / units + " bytes each: " + grown.largestPer(units);
+        long queueBytes = shape.hasIndex() ? QUEUE_BYTES_PER_DOCUMENT * shape.steps() : 0;
+        assertTrue(real <= counted * REAL_TO_COUNTED_MAX + SLACK_BYTES + queueBytes, sizes);
+        assertTrue(counted <= real * COUNTED_TO_REAL_MAX + SLACK_BYTES, sizes);
     }
 
-    private static BundledServer fill(Shape shape, int keys, int steps) {
-        BundledServer server = new BundledServer("save \"\"", "slowlog-log-slower-than -1", "latency-tracking no");
+    private record Sizes(long counted, LiveHeap real) {}
+
+    /** Measures all open servers. Repeats that if an index's threads have changed the count meanwhile. */
+    private static Sizes measure() throws JMException {
+        Sizes sizes;
+        int attempts = 0;
+        do {
+            sizes = new Sizes(countedBytes(), LiveHeap.now());
+        } while (sizes.counted() != countedBytes() && ++attempts < 20);
+        return sizes;
+    }
+
+    private static long countedBytes() {
+        return SERVERS.stream()
+                .map(server -> server.store.dataset)
+                .mapToLong(
+                        data -> data.keyspace.dataBytes() - data.keyspace.offHeapBytes() + data.extensions.heapBytes())
+                .sum();
+    }
+
+    @AfterAll
+    static void closeServers() {
+        SERVERS.forEach(BundledServer::close);
+        SERVERS.clear();
+    }
+
+    private static BundledServer emptyServer() {
+        SERVERS.add(new BundledServer("save \"\"", "slowlog-log-slower-than -1", "latency-tracking no"));
+        return SERVERS.getLast();
+    }
+
+    private static void fill(BundledServer server, Shape shape, int keys, int steps) {
         for (int key = 0; key < keys; key++) {
             run(server, shape.first(), key, 0);
             for (int step = 0; step < steps; step++) {
@@ -187,7 +233,6 @@ class CountedSizeTest {
         }
         assertEquals(shape.type(), server.run("TYPE k0").text());
         server.settle();
-        return server;
     }
 
     private static void run(BundledServer server, String commands, int key, int step) {

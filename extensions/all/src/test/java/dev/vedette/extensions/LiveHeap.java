@@ -1,14 +1,19 @@
 package dev.vedette.extensions;
 
 import java.lang.management.ManagementFactory;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.StringTokenizer;
 import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
 /** The reachable objects of this JVM, from its class histogram. Unlike the heap's usage, that is exact with every collector. */
-record LiveHeap(Map<String, Long> bytesByClass) {
+record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
+
+    /** Only the largest classes are kept, because a measurement is itself part of the next one. */
+    private static final int CLASSES_MAX = 50;
 
     static LiveHeap now() throws JMException {
         String histogram = (String) ManagementFactory.getPlatformMBeanServer()
@@ -17,32 +22,35 @@ record LiveHeap(Map<String, Long> bytesByClass) {
                         "gcClassHistogram",
                         new Object[] {new String[0]},
                         new String[] {String[].class.getName()});
-        Map<String, Long> bytes = new HashMap<>();
-        histogram
-                .lines()
-                .map(line -> line.strip().split(" +", -1))
-                // A collector covers the gaps that it does not close with filler objects.
-                .filter(words -> words[0].endsWith(":") && !words[3].contains("jdk.internal.vm.Filler"))
-                .forEach(words -> bytes.merge(words[3], Long.parseLong(words[2]), Long::sum));
-        return new LiveHeap(bytes);
+        long total = 0;
+        Map<String, Long> largest = new HashMap<>();
+        for (String line : histogram.lines().toList()) {
+            StringTokenizer words = new StringTokenizer(line);
+            // A collector covers the gaps that it does not close with filler objects.
+            if (words.hasMoreTokens() && words.nextToken().endsWith(":") && !line.contains("jdk.internal.vm.Filler")) {
+                words.nextToken();
+                long bytes = Long.parseLong(words.nextToken());
+                total += bytes;
+                if (largest.size() < CLASSES_MAX) {
+                    largest.merge(words.nextToken(), bytes, Long::sum);
+                }
+            }
+        }
+        return new LiveHeap(total, largest);
     }
 
     LiveHeap minus(LiveHeap other) {
-        Map<String, Long> bytes = new HashMap<>(bytesByClass);
-        other.bytesByClass.forEach((name, size) -> bytes.merge(name, -size, Long::sum));
-        return new LiveHeap(bytes);
+        Map<String, Long> grown = new HashMap<>(bytesByClass);
+        other.bytesByClass.forEach((name, size) -> grown.merge(name, -size, Long::sum));
+        return new LiveHeap(bytes - other.bytes, grown);
     }
 
-    long bytes() {
-        return bytesByClass.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    /** Lists the largest classes, with their bytes divided by {@code count}. */
+    /** Lists the classes with the largest change, with their bytes divided by {@code count}. */
     String largestPer(long count) {
         return bytesByClass.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .sorted(Comparator.comparingLong(each -> -Math.abs(each.getValue())))
                 .limit(14)
-                .filter(each -> each.getValue() >= count)
+                .filter(each -> Math.abs(each.getValue()) >= count)
                 .map(each -> each.getKey().replaceAll("(\\w+\\.)+", "") + " " + each.getValue() / count)
                 .collect(Collectors.joining(", "));
     }

@@ -20,7 +20,9 @@ final class ArrayValue extends Value {
     /** 2^64 - 2, so that a length always fits. */
     static final long INDEX_MAX = -2;
 
-    private static final int OBJECT_BYTES = 150;
+    /** Includes the key's entry in the index of newer features. */
+    private static final int OBJECT_BYTES = 232;
+
     private static final int LEAF_OBJECT_BYTES = 64;
 
     final List<Leaf> leaves = new ArrayList<>(1);

@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A JSON document in the keyspace: a mutable reference to an immutable tree. Only a {@link Draft} changes it. */
 final class JsonValue extends Value implements JsonDocument {
 
-    private static final int OBJECT_BYTES = 24;
-    /** The heap size of the {@link #memory}. */
-    private static final int MEMORY_BYTES = 72;
+    private static final int OBJECT_BYTES = 32;
     /** A shorter text stays in an array, because a blob's handles would add more than a third to it. */
     private static final int BLOB_BYTES_MIN = 400;
 
@@ -112,10 +110,10 @@ final class JsonValue extends Value implements JsonDocument {
     @Override
     public long memoryBytes() {
         if (root instanceof Blob) {
-            return OBJECT_BYTES + MEMORY_BYTES + blobBytes();
+            return OBJECT_BYTES + blobBytes();
         }
         // A tree counts a value that one command has set in several places each time, as it will be after a restart.
-        return OBJECT_BYTES + (root instanceof Tree ? MEMORY_BYTES : 0) + root().memoryBytes();
+        return OBJECT_BYTES + root().memoryBytes();
     }
 
     @Override

@@ -47,7 +47,7 @@ class DocumentModelTest {
                 server.assertNoLeak();
                 long bytes = text.getBytes(UTF_8).length;
                 assertEquals(bytes, server.value().size());
-                assertTrue(server.value().memoryBytes() <= 48 + 2 * bytes);
+                assertTrue(server.value().memoryBytes() <= 56 + 2 * bytes);
                 assertTrue(bytes < 400 || server.offHeapBytes() > bytes * 0.9);
                 largest = Math.max(largest, bytes);
             }

@@ -20,6 +20,9 @@ public final class Entries {
     /** OBJECT ENCODING reports "raw" for longer strings. */
     static final int EMBEDDED_BYTES_MAX = 44;
 
+    /** The heap size of an {@link Entry} and of its key's array header. */
+    private static final int ENTRY_BYTES = 64;
+
     private Entries() {}
 
     // ------------------------------------------------------------------ key
@@ -243,7 +246,11 @@ public final class Entries {
         if (cell > 0) {
             return (long) cell + Segment.SLOT_BYTES;
         }
-        return 40 + (12L + object.key.length + 7 & ~7L) + object.value.memoryBytes() + Segment.SLOT_BYTES;
+        return ENTRY_BYTES
+                + (object.key.length + 7L & ~7L)
+                + (object.value.blobBytes() > 0 ? ValueMemory.OBJECT_BYTES : 0)
+                + object.value.memoryBytes()
+                + Segment.SLOT_BYTES;
     }
 
     /**

@@ -20,8 +20,8 @@ final class Segment {
 
     static final int SLOTS_MIN = 8;
     static final int SLOTS_MAX = 512;
-    /** Approximate table overhead per key. */
-    static final int SLOT_BYTES = 6;
+    /** The table's size per key, at its average load. */
+    static final int SLOT_BYTES = 8;
 
     /**
      * A value that no slot holds. Comparing against it forces the slot to be loaded, with a perfectly predictable

@@ -17,8 +17,8 @@ public final class StringValue extends Value {
 
     public static final int PAGE_BYTES = 256 * 1024;
 
-    /** This object, its {@link ValueMemory} and the header of {@link #pages}. */
-    private static final int OBJECT_BYTES = 96;
+    /** This object and the header of {@link #pages}. */
+    private static final int OBJECT_BYTES = 56;
 
     /** A string that grows for the first time gains this fraction as spare capacity. Later, it doubles, up to a page. */
     private static final int SPARE_DIVISOR = 16;

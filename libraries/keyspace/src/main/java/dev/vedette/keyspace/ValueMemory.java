@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueMemory {
 
+    /** The heap size of this object. It is counted with the key, not in {@link Value#memoryBytes}. */
+    static final int OBJECT_BYTES = 64;
+
     /** Null while the blobs are on the heap. */
     private volatile @Nullable BlobHeap heap;
 

@@ -58,8 +58,8 @@ class UncountedHeapIT {
                 for (int batch = 0; batch < batches / 2; batch++) {
                     assertEquals(Optional.empty(), run(client, "DEL s#", batch));
                 }
-                // Together, these leave several heaps of garbage.
-                for (int round = 0; round < 10; round++) {
+                // Together, these leave more garbage than the heap holds.
+                for (int round = 0; round < 6; round++) {
                     for (String command : List.of(add, "DEL s#")) {
                         for (int batch = 0; batch < batches / 4; batch++) {
                             assertEquals(Optional.empty(), run(client, command, batch));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public record Label(String name, String value) {
 
     /** The heap size, with the entry in the index, but without the text. */
-    private static final int OVERHEAD_BYTES = 200;
+    private static final int OVERHEAD_BYTES = 232;
 
     /** Returns the value of the first label with this name, or null. */
     public static @Nullable String find(List<Label> labels, String name) {

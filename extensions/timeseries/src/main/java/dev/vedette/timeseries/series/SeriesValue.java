@@ -17,7 +17,7 @@ public final class SeriesValue extends Value {
 
     public static final String TYPE_NAME = "TSDB-TYPE";
 
-    private static final int OBJECT_BYTES = 200;
+    private static final int OBJECT_BYTES = 240;
     private static final int RULE_BYTES = 200;
     private static final int DIGEST_BATCH_BYTES = 4096;
 

@@ -24,7 +24,7 @@ public final class VectorSet extends Value {
 
     private static final AtomicLong SERIALS = new AtomicLong();
     private static final byte[] NO_ATTRIBUTES = {};
-    private static final int OBJECT_BYTES = 600;
+    private static final int OBJECT_BYTES = 920;
     private static final int HEAP_BYTES_PER_ELEMENT = 2;
 
     /** The fixed time of a comparison, and the time of about a millisecond, as numbers of compared bytes. */

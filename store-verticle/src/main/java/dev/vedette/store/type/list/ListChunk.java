@@ -20,7 +20,7 @@ import dev.vedette.store.type.table.BlobCollection;
 final class ListChunk {
 
     static final ListChunk NONE = new ListChunk(BlobCollection.EMPTY, 0);
-    static final int OBJECT_BYTES = 24;
+    static final int OBJECT_BYTES = 32;
 
     private static final int LONG = 0xff;
 

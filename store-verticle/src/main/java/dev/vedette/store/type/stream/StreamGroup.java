@@ -29,6 +29,7 @@ public final class StreamGroup {
 
     private static final int NO_OWNER = -1;
     private static final int CONSUMER_BYTES = 160;
+    private static final int OBJECT_BYTES = 264;
 
     private final ValueMemory memory;
     private final byte[] name;
@@ -89,7 +90,7 @@ public final class StreamGroup {
 
     /** Returns the size without the blobs. */
     long memoryBytes() {
-        return 184 + name.length + (long) CONSUMER_BYTES * consumers.size() + nameBytes;
+        return OBJECT_BYTES + name.length + (long) CONSUMER_BYTES * consumers.size() + nameBytes;
     }
 
     /** Returns the name, which must not be modified. */

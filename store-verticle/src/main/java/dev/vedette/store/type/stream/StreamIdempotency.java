@@ -28,7 +28,9 @@ final class StreamIdempotency {
     private static final StreamIdempotency DEFAULT = withLimits(DEFAULT_LIMIT, DEFAULT_LIMIT);
 
     private static final int PRODUCER_BYTES = 280;
-    private static final int RECORD_BYTES = 144;
+    private static final int RECORD_BYTES = 160;
+    /** This object, the map of producers, and the key's entry in the index of newer features. */
+    private static final int TABLE_BYTES = 256;
 
     /** One producer's records, oldest first. Only the instance whose token is {@code owner} may modify them. */
     private record Window(Object owner, LinkedHashMap<ByteBuffer, StreamId> records) {}
@@ -79,7 +81,7 @@ final class StreamIdempotency {
     }
 
     long memoryBytes() {
-        return bytes;
+        return bytes + (producers == null ? 0 : TABLE_BYTES);
     }
 
     // ------------------------------------------------------------------ limits and counters
@@ -164,7 +166,7 @@ final class StreamIdempotency {
         if (window == null) {
             window = new Window(owner, new LinkedHashMap<>());
             bytes += PRODUCER_BYTES + producer.length;
-        } else if (window.owner != owner) {
+        } else if (!window.owner.equals(owner)) {
             window = new Window(owner, new LinkedHashMap<>(window.records));
         }
         all.put(name, window);
