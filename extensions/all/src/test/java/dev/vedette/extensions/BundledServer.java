@@ -6,6 +6,7 @@ import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.StoreServer;
 import dev.vedette.wire.resp.Reply;
+import java.util.function.BooleanSupplier;
 
 /** An in-memory server with all extensions and no change stream, for commands whose arguments are separated by spaces. */
 final class BundledServer implements AutoCloseable {
@@ -38,6 +39,10 @@ final class BundledServer implements AutoCloseable {
         run("FT._LIST").elements().forEach(index -> run("FT.SEARCH " + index.text() + " * LIMIT 0 0"));
         server.advance(1000);
         server.await(() -> !store.dataset.keyspace.defragment(System.nanoTime() + 1_000_000_000));
+    }
+
+    void await(BooleanSupplier condition) {
+        server.await(condition);
     }
 
     @Override

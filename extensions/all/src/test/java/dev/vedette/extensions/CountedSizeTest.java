@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.type.DataTypes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -143,18 +144,18 @@ class CountedSizeTest {
             new Shape("hash", "a search index with TTLs", 1, INDEX, 20_000, "HSET k# t word g tag n #;EXPIRE k# 1000#"),
             new Shape(
                     "hash",
-                    "a vector index",
-                    1,
-                    "FT.CREATE i@ SCHEMA v VECTOR HNSW 8 TYPE INT8 DIM 5 DISTANCE_METRIC L2 EF_CONSTRUCTION 10",
-                    9000,
-                    "HSET k0 a b;HSET d# v 1%"),
-            new Shape(
-                    "hash",
                     "many search indexes",
                     60,
                     "FT.CREATE i@ PREFIX 1 d@: SCHEMA t TEXT g TAG n NUMERIC;HSET k@ a b",
                     5,
-                    "HSET d@:# t word# g tag# n #"));
+                    "HSET d@:# t word# g tag# n #"),
+            new Shape(
+                    "hash",
+                    "a vector index",
+                    1,
+                    "FT.CREATE i@ SCHEMA v VECTOR HNSW 8 TYPE INT8 DIM 5 DISTANCE_METRIC L2 EF_CONSTRUCTION 10",
+                    9000,
+                    "HSET k0 a b;HSET d# v 1%"));
 
     @Test
     void everyTypeHasManySmallValuesAndAFewLargeOnes() {
@@ -195,14 +196,23 @@ class CountedSizeTest {
 
     private record Sizes(long counted, LiveHeap real) {}
 
-    /** Measures all open servers. Repeats that if an index's threads have changed the count meanwhile. */
+    /** Measures all open servers, at a time when no index is flushing or merging. */
     private static Sizes measure() throws JMException {
-        Sizes sizes;
-        int attempts = 0;
-        do {
-            sizes = new Sizes(countedBytes(), LiveHeap.now());
-        } while (sizes.counted() != countedBytes() && ++attempts < 20);
-        return sizes;
+        for (int attempt = 0; attempt < 20; attempt++) {
+            SERVERS.getLast().await(() -> !isIndexing());
+            Sizes sizes = new Sizes(countedBytes(), LiveHeap.now());
+            if (!isIndexing() && sizes.counted() == countedBytes()) {
+                return sizes;
+            }
+        }
+        throw new AssertionError("the search indexes never become idle");
+    }
+
+    private static boolean isIndexing() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .map(StackTraceElement::getClassName)
+                .anyMatch(name -> name.startsWith("org.apache.lucene.") || name.endsWith(".engine.Indexer"));
     }
 
     private static long countedBytes() {
