@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisRules {
 
-    /** How long the sentinels may act on a failure that has ended: the time for one election and its promotion in {@link Chaos}. */
-    private static final long FAILURE_NEWS_MS = 3000;
-
     private final SimSentinel sentinel;
     private final Map<String, String> loggedReasons = new HashMap<>();
     private final Set<String> selections = new HashSet<>();
@@ -55,8 +52,7 @@ final class RedisRules {
             } else if (effect instanceof Effect.Report report
                     && report.type().equals("+failover-state-wait-promotion")) {
                 checkPlanned(master(report.text().split(" ")[5]));
-                String[] words = report.text().split(" ");
-                notePromotionOfAMaster(node(words[2], words[3]), node(words[6], words[7]));
+                notePromotionOfAMaster(master(report.text().split(" ")[5]));
             }
         }
     }
@@ -115,10 +111,6 @@ final class RedisRules {
         return Objects.requireNonNull(sentinel.world.nodeAt(address));
     }
 
-    private SimNode node(String ip, String port) {
-        return node(Address.of(ip, Integer.parseInt(port)));
-    }
-
     private boolean redisAccepts(Master master, Info info) {
         DownState health = master.node().health();
         long downMs = health.down() ? nowMs - health.downSinceMs() : 0;
@@ -168,13 +160,17 @@ final class RedisRules {
         }
     }
 
-    /**
-     * Redis also promotes a former master that has not been demoted yet, if the current one has failed or cannot hand over. SLAVEOF NO
-     * ONE then changes no role.
-     */
-    private void notePromotionOfAMaster(SimNode promoted, SimNode old) {
-        if (promoted.master == null && (!old.handsOver || old.failedWithin(FAILURE_NEWS_MS))) {
-            sentinel.world.writes.promoted(promoted, new BitSet());
+    /** Redis also promotes a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role. */
+    private void notePromotionOfAMaster(Master master) {
+        Address promoted = master.failover().promoted();
+        SimNode old = node(master.node().address());
+        boolean seenDown = (master.node().role() == Info.Role.MASTER || old.master == null)
+                && (master.down().down()
+                        || (master.failover().forced() && master.node().health().down()));
+        boolean gone = old.master == null && !(old.up && sentinel.world.reachBothWays(sentinel.host, old.host));
+        boolean refused = master.failover().handover() == Failover.Handover.REFUSED;
+        if (promoted != null && node(promoted).master == null && (seenDown || gone || refused)) {
+            sentinel.world.writes.promoted(node(promoted), new BitSet());
         }
     }
 

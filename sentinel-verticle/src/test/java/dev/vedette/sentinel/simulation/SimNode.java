@@ -104,7 +104,6 @@ final class SimNode {
     private boolean startedEmpty;
     private long emptySinceMs;
     private long youngUntilMs;
-    private long failedMs = Long.MIN_VALUE;
     private int linkLife;
     private long linkDownSinceMs = -1;
     private long lastContactMs;
@@ -146,9 +145,6 @@ final class SimNode {
 
     /** Called every 100 ms. */
     void replicate() {
-        if (isFailing()) {
-            failedMs = world.now();
-        }
         if (!up || paused) {
             return;
         }
@@ -196,19 +192,6 @@ final class SimNode {
             linkLife = other.lives;
             copy(other);
         }
-    }
-
-    private boolean isFailing() {
-        return !up
-                || paused
-                || pong() != Event.Pong.PONG
-                || world.loss > 0
-                || world.sentinels.stream().anyMatch(sentinel -> !world.reachBothWays(host, sentinel.host));
-    }
-
-    /** Returns true if some sentinel could not get a PONG from it during this time, or lost packets delayed them. */
-    boolean failedWithin(long ms) {
-        return isFailing() || failedMs >= world.now() - ms;
     }
 
     boolean acceptsWrites() {
@@ -430,7 +413,6 @@ final class SimNode {
         }
         world.say(name(), "crashes");
         up = false;
-        failedMs = world.now();
         handover.machine.end();
         paused = false;
         backlog.clear();
