@@ -10,7 +10,7 @@
   </parent>
   <artifactId>vedette-demo</artifactId>
   <name>Vedette: demo</name>
-  <description>Runs a whole deployment on one host: vedette demo and VedetteFamily.</description>
+  <description>Runs a whole deployment on one host: vedette demo.</description>
 
   <properties>
     <indirectly.used>:slf4j-jdk14</indirectly.used>

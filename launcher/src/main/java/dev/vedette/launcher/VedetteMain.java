@@ -2,7 +2,7 @@ package dev.vedette.launcher;
 
 import dev.vedette.file.BuildCommit;
 import dev.vedette.launcher.config.RawArguments;
-import dev.vedette.launcher.family.DemoCommand;
+import dev.vedette.demo.DemoCommand;
 import dev.vedette.process.Version;
 import dev.vedette.tools.backup.BackupCommand;
 import dev.vedette.tools.check.CheckCommand;

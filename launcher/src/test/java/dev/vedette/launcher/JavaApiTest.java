@@ -8,6 +8,6 @@ class JavaApiTest {
 
     @Test
     void exposesOnlyTheDeclaredApiAndNoMutableField() throws IOException {
-        DeclaredApi.of("dev.vedette", "released.txt", "added.txt").check();
+        DeclaredApi.of("dev.vedette", "verticles.txt").check();
     }
 }

@@ -78,75 +78,6 @@ public record ConsoleOptions(
         outboundCaFiles = List.copyOf(outboundCaFiles);
     }
 
-    /** Creates options without additional CAs. */
-    public ConsoleOptions(
-            String host,
-            int port,
-            boolean readOnly,
-            List<String> nodes,
-            String nodeUser,
-            String nodePassword,
-            List<String> allowedHosts,
-            int pollMillis,
-            int silentAfterMillis,
-            int commandTimeoutMillis,
-            Logins logins,
-            List<String> sentinels,
-            String historyFile,
-            AccessOptions access,
-            List<String> webhooks) {
-        this(
-                host,
-                port,
-                readOnly,
-                nodes,
-                nodeUser,
-                nodePassword,
-                allowedHosts,
-                pollMillis,
-                silentAfterMillis,
-                commandTimeoutMillis,
-                logins,
-                sentinels,
-                historyFile,
-                access,
-                webhooks,
-                List.of());
-    }
-
-    /** Creates options with default access settings and no webhooks. */
-    public ConsoleOptions(
-            String host,
-            int port,
-            boolean readOnly,
-            List<String> nodes,
-            String nodeUser,
-            String nodePassword,
-            List<String> allowedHosts,
-            int pollMillis,
-            int silentAfterMillis,
-            int commandTimeoutMillis,
-            Logins logins,
-            List<String> sentinels,
-            String historyFile) {
-        this(
-                host,
-                port,
-                readOnly,
-                nodes,
-                nodeUser,
-                nodePassword,
-                allowedHosts,
-                pollMillis,
-                silentAfterMillis,
-                commandTimeoutMillis,
-                logins,
-                sentinels,
-                historyFile,
-                AccessOptions.DEFAULT,
-                List.of());
-    }
-
     /** Creates the defaults: 127.0.0.1:8080, shell enabled, no polled nodes. */
     public ConsoleOptions() {
         this(
@@ -159,35 +90,13 @@ public record ConsoleOptions(
                 List.of(),
                 DEFAULT_POLL_MILLIS,
                 DEFAULT_SILENT_AFTER_MILLIS,
-                DEFAULT_COMMAND_TIMEOUT_MILLIS);
-    }
-
-    /** Creates options with the same credentials for all nodes and no discovery through sentinels. */
-    public ConsoleOptions(
-            String host,
-            int port,
-            boolean readOnly,
-            List<String> nodes,
-            String nodeUser,
-            String nodePassword,
-            List<String> allowedHosts,
-            int pollMillis,
-            int silentAfterMillis,
-            int commandTimeoutMillis) {
-        this(
-                host,
-                port,
-                readOnly,
-                nodes,
-                nodeUser,
-                nodePassword,
-                allowedHosts,
-                pollMillis,
-                silentAfterMillis,
-                commandTimeoutMillis,
-                Logins.everywhere(nodeUser, nodePassword),
+                DEFAULT_COMMAND_TIMEOUT_MILLIS,
+                Logins.everywhere("", ""),
                 List.of(),
-                "");
+                "",
+                AccessOptions.DEFAULT,
+                List.of(),
+                List.of());
     }
 
     /** A mutable copy of the components, used by the {@code with} methods. */

@@ -22,7 +22,7 @@ public final class Ports {
 
     private static final List<Socket> RESERVED = new ArrayList<>();
 
-    /** Below the ephemeral ports, and above those that the demo and {@code FamilyPlan.onFreePorts} choose. */
+    /** Below the ephemeral ports, and above those that the demo and {@code DemoPlan.onFreePorts} choose. */
     private static final int RANGES_START = 30_000;
 
     private static final int RANGES_END = 32_768;
@@ -30,7 +30,7 @@ public final class Ports {
     private static final int CLUSTER_PORT_OFFSET = 10_000;
 
     /**
-     * Above the demo's Hazelcast and event bus ports, and below those of {@code FamilyPlan.onFreePorts}. The cluster
+     * Above the demo's Hazelcast and event bus ports, and below those of {@code DemoPlan.onFreePorts}. The cluster
      * ports then end just below {@link #RANGES_START}.
      */
     private static final int CLUSTER_NODES_START = 19_950;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.Browser;
-import dev.vedette.launcher.family.FamilyPlan;
-import dev.vedette.launcher.family.VedetteFamily;
+import dev.vedette.demo.DemoPlan;
+import dev.vedette.demo.InProcessRunner;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Need;
@@ -50,7 +50,7 @@ class BrowserIT {
     @TempDir
     static Path directory;
 
-    private static VedetteFamily family;
+    private static InProcessRunner family;
     private static Vertx vertx;
     private static HttpServer receiver;
     private static RunningProgram console;
@@ -68,10 +68,10 @@ class BrowserIT {
                 }))
                 .listen(0, "127.0.0.1")
                 .await();
-        FamilyPlan free = FamilyPlan.onFreePorts(directory.resolve("family"), 2, 3);
+        DemoPlan free = DemoPlan.onFreePorts(directory.resolve("family"), 2, 3);
         // Patient sentinels: a browser that starts on a busy machine must not cause a failover.
-        family = VedetteFamily.start(
-                new FamilyPlan(free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, 0, 60_000));
+        family = InProcessRunner.start(
+                new DemoPlan(free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, 0, 60_000));
         console = startConsole("first");
         browser = Browser.start(directory.resolve("profile"));
     }
@@ -170,12 +170,12 @@ class BrowserIT {
     @Order(3)
     void aFailoverIsFollowedAndPosted() {
         browser.go("overview");
-        FamilyPlan.Node old = family.master();
+        DemoPlan.Node old = family.master();
         family.stop(old);
         family.plan()
                 .sentinelNodes()
                 .forEach(sentinel -> TestClient.text(
-                        sentinel.port(), "SENTINEL", "SET", FamilyPlan.MASTER_NAME, "down-after-milliseconds", "3000"));
+                        sentinel.port(), "SENTINEL", "SET", DemoPlan.MASTER_NAME, "down-after-milliseconds", "3000"));
         browser.awaitMatch("there is a new master", family::master, master -> !master.equals(old));
         family.plan()
                 .sentinelNodes()
@@ -183,7 +183,7 @@ class BrowserIT {
                         sentinel.port(),
                         "SENTINEL",
                         "SET",
-                        FamilyPlan.MASTER_NAME,
+                        DemoPlan.MASTER_NAME,
                         "down-after-milliseconds",
                         "60000"));
         awaitPosted("failover failover");
@@ -198,7 +198,7 @@ class BrowserIT {
         browser.noComplaints("api/shell/status"); // The shell's connection to the old master is gone.
     }
 
-    private static void theNodesPageListsNoRateFor(FamilyPlan.Node stopped) {
+    private static void theNodesPageListsNoRateFor(DemoPlan.Node stopped) {
         browser.click("header nav a[href='#node']");
         browser.awaitText("header nav [aria-current]", "Nodes");
         browser.awaitText("#nodes", ":" + family.master().port());
@@ -240,7 +240,7 @@ class BrowserIT {
                 family.plan().sentinelPort(),
                 "SENTINEL",
                 "SET",
-                FamilyPlan.MASTER_NAME,
+                DemoPlan.MASTER_NAME,
                 "down-after-milliseconds",
                 "5000");
         console = startConsole("second");

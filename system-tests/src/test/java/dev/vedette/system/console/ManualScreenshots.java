@@ -2,8 +2,8 @@ package dev.vedette.system.console;
 
 import dev.vedette.console.Browser;
 import dev.vedette.embedded.VedetteNode;
-import dev.vedette.launcher.family.FamilyPlan;
-import dev.vedette.launcher.family.VedetteFamily;
+import dev.vedette.demo.DemoPlan;
+import dev.vedette.demo.InProcessRunner;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
@@ -31,11 +31,11 @@ class ManualScreenshots {
 
     @Test
     void take(@TempDir Path directory) throws Exception {
-        FamilyPlan free = FamilyPlan.onFreePorts(directory.resolve("deployment"), 2, 3);
-        FamilyPlan plan =
-                new FamilyPlan(free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, Ports.reserve(), 4000);
+        DemoPlan free = DemoPlan.onFreePorts(directory.resolve("deployment"), 2, 3);
+        DemoPlan plan =
+                new DemoPlan(free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, Ports.reserve(), 4000);
         String master = "127.0.0.1:" + plan.masterPort();
-        try (VedetteFamily family = VedetteFamily.start(plan);
+        try (InProcessRunner family = InProcessRunner.start(plan);
                 Browser browser = Browser.start(directory.resolve("profile"))) {
             fill(plan.masterPort());
             browser.open("http://127.0.0.1:" + plan.consolePort() + "/");

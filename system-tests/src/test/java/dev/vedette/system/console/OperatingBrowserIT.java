@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.Browser;
-import dev.vedette.launcher.family.FamilyPlan;
-import dev.vedette.launcher.family.VedetteFamily;
+import dev.vedette.demo.DemoPlan;
+import dev.vedette.demo.InProcessRunner;
 import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Need;
@@ -48,7 +48,7 @@ class OperatingBrowserIT {
     /** Without blanks, so that it is also a valid client name. */
     private static final String MARKUP = "<img/src=x/onerror=alert(1)>";
 
-    private static VedetteFamily family;
+    private static InProcessRunner family;
     private static Browser browser;
     private static Path downloads;
 
@@ -57,13 +57,13 @@ class OperatingBrowserIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        FamilyPlan free = FamilyPlan.onFreePorts(folder.resolve("family"), 2, 3);
-        family = VedetteFamily.start(new FamilyPlan(
+        DemoPlan free = DemoPlan.onFreePorts(folder.resolve("family"), 2, 3);
+        family = InProcessRunner.start(new DemoPlan(
                 free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, Ports.reserve(), 30_000));
-        for (FamilyPlan.Node server : free.servers()) {
+        for (DemoPlan.Node server : free.servers()) {
             ask(server.port(), "CONFIG", "SET", "save", "");
         }
-        for (FamilyPlan.Node sentinel : free.sentinelNodes()) {
+        for (DemoPlan.Node sentinel : free.sentinelNodes()) {
             ask(sentinel.port(), "SENTINEL", "DEBUG", "info-period", "1000");
         }
         ask(free.masterPort(), "EVAL", """
@@ -94,7 +94,7 @@ class OperatingBrowserIT {
     void findRoles() {
         master = family.master().port();
         replica = family.plan().servers().stream()
-                .mapToInt(FamilyPlan.Node::port)
+                .mapToInt(DemoPlan.Node::port)
                 .filter(port -> port != master)
                 .max()
                 .orElseThrow();
@@ -270,7 +270,7 @@ class OperatingBrowserIT {
 
     private static void awaitMaster(int port) {
         browser.awaitEqual("the master", port, () -> family.master().port());
-        for (FamilyPlan.Node server : family.plan().servers()) {
+        for (DemoPlan.Node server : family.plan().servers()) {
             if (server.port() != port) {
                 browser.awaitMatch(
                         server + " follows",
@@ -387,7 +387,7 @@ class OperatingBrowserIT {
         browser.awaitText("#edit", id(master));
         browser.awaitHolds(
                 "a failover starts",
-                () -> ask(family.plan().sentinelPort(), "SENTINEL", "FAILOVER", FamilyPlan.MASTER_NAME));
+                () -> ask(family.plan().sentinelPort(), "SENTINEL", "FAILOVER", DemoPlan.MASTER_NAME));
         int successor =
                 browser.awaitMatch("another master", () -> family.master().port(), port -> port != master);
         awaitMaster(successor);
@@ -723,7 +723,7 @@ class OperatingBrowserIT {
     @Test
     @Order(Order.DEFAULT + 3)
     void quorumModeIsShownAndFailsOverThroughTheVoters() throws Exception {
-        for (FamilyPlan.Node server : family.plan().servers()) {
+        for (DemoPlan.Node server : family.plan().servers()) {
             ask(server.port(), "CONFIG", "SET", "write-quorum", "majority");
         }
         browser.go("overview");

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.family.FamilyPlan;
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.LongRound;
@@ -31,9 +31,9 @@ class DemoIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) // a demo that fails refers to its logs
     Path directory;
 
-    private FamilyPlan plan() throws IOException {
-        FamilyPlan free = FamilyPlan.onFreePorts(directory.resolve("demo"), 2, 3);
-        return new FamilyPlan(
+    private DemoPlan plan() throws IOException {
+        DemoPlan free = DemoPlan.onFreePorts(directory.resolve("demo"), 2, 3);
+        return new DemoPlan(
                 free.directory(),
                 free.masterPort(),
                 2,
@@ -43,7 +43,7 @@ class DemoIT {
                 free.downAfterMillis());
     }
 
-    private RunningProgram demo(FamilyPlan plan, String... more) throws IOException {
+    private RunningProgram demo(DemoPlan plan, String... more) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "demo",
                 "--port",
@@ -74,7 +74,7 @@ class DemoIT {
         demo.awaitOutput("Ctrl-C stops everything.");
     }
 
-    private static void awaitAllStopped(RunningProgram demo, FamilyPlan plan) throws Exception {
+    private static void awaitAllStopped(RunningProgram demo, DemoPlan plan) throws Exception {
         assertEquals(0, demo.awaitExit());
         assertTrue(demo.out().endsWith("All stopped. Configuration, data and logs are in " + plan.directory() + "\n"));
         assertEquals("", demo.err());
@@ -86,7 +86,7 @@ class DemoIT {
     @Test
     @LongRound("ManualCommandsIT")
     void aKilledMasterIsReplacedAndComesBackAsAReplica() throws Exception {
-        FamilyPlan plan = plan();
+        DemoPlan plan = plan();
         try (RunningProgram demo = demo(plan, "--down-after", "8000")) { // a busy master must not be replaced
             awaitReady(demo);
             int master = plan.masterPort();
@@ -100,7 +100,7 @@ class DemoIT {
             Eventually.match(
                     "another server is the master",
                     () -> TestClient.list(
-                                    plan.sentinelPort(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", FamilyPlan.MASTER_NAME)
+                                    plan.sentinelPort(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", DemoPlan.MASTER_NAME)
                             .get(1),
                     port -> !port.equals(Integer.toString(master)));
             demo.awaitOutput("The server " + master + " has exited. Restart it with:\n  " + start);
@@ -118,7 +118,7 @@ class DemoIT {
 
     @Test
     void aNodeThatDiesDuringTheStartLeavesTheOthersRunning() throws Exception {
-        FamilyPlan plan = FamilyPlan.onFreePorts(directory.resolve("demo"), 1, 1);
+        DemoPlan plan = DemoPlan.onFreePorts(directory.resolve("demo"), 1, 1);
         Node replica = plan.servers().getLast();
         // A replica cannot start on a corrupt dump.
         Files.writeString(Files.createDirectories(replica.directory()).resolve("dump.rdb"), "corrupt");
@@ -135,7 +135,7 @@ class DemoIT {
 
     @Test
     void allOfItRunsInsideOneProcessToo() throws Exception {
-        FamilyPlan plan = plan();
+        DemoPlan plan = plan();
         try (RunningProgram demo = demo(plan, "--in-process")) {
             awaitReady(demo);
             assertEquals("OK", TestClient.text(plan.masterPort(), "SET", "greeting", "hello"));

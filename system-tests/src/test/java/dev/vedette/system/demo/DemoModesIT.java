@@ -3,7 +3,7 @@ package dev.vedette.system.demo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.family.FamilyPlan;
+import dev.vedette.demo.DemoPlan;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
@@ -24,7 +24,7 @@ class DemoModesIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    private RunningProgram demo(FamilyPlan ports, String... options) throws IOException {
+    private RunningProgram demo(DemoPlan ports, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "demo",
                 "--in-process",
@@ -41,7 +41,7 @@ class DemoModesIT {
 
     @Test
     void quorumModeIsOnWhenTheDemoIsReady() throws Exception {
-        FamilyPlan ports = FamilyPlan.onFreePorts(directory, 2, 3);
+        DemoPlan ports = DemoPlan.onFreePorts(directory, 2, 3);
         try (RunningProgram demo = demo(ports, "--quorum")) {
             demo.awaitOutput(READY);
             assertEquals("3", TestClient.info(ports.masterPort(), "replication").get("quorum_in_sync_count"));
@@ -53,7 +53,7 @@ class DemoModesIT {
 
     @Test
     void quorumModeWithTooFewSentinelsIsRefused() throws Exception {
-        try (RunningProgram demo = demo(FamilyPlan.onFreePorts(directory, 2, 2), "--quorum", "--sentinels", "2")) {
+        try (RunningProgram demo = demo(DemoPlan.onFreePorts(directory, 2, 2), "--quorum", "--sentinels", "2")) {
             assertEquals(1, demo.awaitExit());
             assertTrue(demo.out().contains("needs at least three sentinels"), demo.out());
         }

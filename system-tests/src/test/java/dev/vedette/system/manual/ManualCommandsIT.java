@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.family.FamilyPlan;
+import dev.vedette.demo.DemoPlan;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
@@ -60,7 +60,7 @@ class ManualCommandsIT {
     @Test
     @Needs(Need.REDIS)
     void readme() throws Exception {
-        FamilyPlan ports = FamilyPlan.onFreePorts(directory, 2, 3);
+        DemoPlan ports = DemoPlan.onFreePorts(directory, 2, 3);
         int master = ports.masterPort();
         // The longer timeout prevents a spurious failover on a busy machine.
         String options = " --port %d --sentinel-port %d --console-port %d --down-after 5000"

@@ -1,4 +1,4 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import dev.vedette.net.LocalPorts;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param consolePort port of the web console; 0 for none
  * @param downAfterMillis the sentinels' down-after-milliseconds, at least 1
  */
-public record FamilyPlan(
+public record DemoPlan(
         Path directory,
         int masterPort,
         int replicas,
@@ -45,7 +45,7 @@ public record FamilyPlan(
     private static final int FREE_PORT_TRIES = 200;
 
     /** Validates the numbers, and throws an {@link IllegalArgumentException} that names the one out of range. */
-    public FamilyPlan {
+    public DemoPlan {
         check("The number of replicas", replicas, 0, 1000);
         check("The number of sentinels", sentinels, 0, 1000);
         check("The down-after time in milliseconds", downAfterMillis, 1, Integer.MAX_VALUE);
@@ -64,8 +64,8 @@ public record FamilyPlan(
      * Returns the default plan of {@code vedette demo}: two replicas, three sentinels and the console on the standard
      * ports.
      */
-    public static FamilyPlan in(Path directory) {
-        return new FamilyPlan(
+    public static DemoPlan in(Path directory) {
+        return new DemoPlan(
                 directory,
                 DEFAULT_MASTER_PORT,
                 DEFAULT_REPLICAS,
@@ -80,12 +80,12 @@ public record FamilyPlan(
      *
      * @throws IOException if no range of free ports is found
      */
-    public static FamilyPlan onFreePorts(Path directory, int replicas, int sentinels) throws IOException {
+    public static DemoPlan onFreePorts(Path directory, int replicas, int sentinels) throws IOException {
         int servers = replicas + 1;
         for (int attempt = 0; attempt < FREE_PORT_TRIES; attempt++) {
             int first = ThreadLocalRandom.current().nextInt(FREE_PORT_MIN, FREE_PORT_MAX - servers - sentinels);
-            if (IntStream.range(first, first + servers + sentinels).noneMatch(FamilyPlan::isTaken)) {
-                return new FamilyPlan(
+            if (IntStream.range(first, first + servers + sentinels).noneMatch(DemoPlan::isTaken)) {
+                return new DemoPlan(
                         directory, first, replicas, first + servers, sentinels, 0, DEFAULT_DOWN_AFTER_MILLIS);
             }
         }

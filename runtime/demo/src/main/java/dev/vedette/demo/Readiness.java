@@ -1,8 +1,8 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
@@ -31,17 +31,17 @@ final class Readiness {
     private static final int READ_MILLIS = 2000;
     private static final int LOG_TAIL_BYTES = 16 * 1024;
 
-    private final FamilyPlan plan;
+    private final DemoPlan plan;
     private final ReplicationMode mode;
 
-    Readiness(FamilyPlan plan, ReplicationMode mode) {
+    Readiness(DemoPlan plan, ReplicationMode mode) {
         this.plan = plan;
         this.mode = mode;
     }
 
     /** Returns true if the node serves requests. A console that does has also joined the Hazelcast cluster. */
     boolean responds(Node node) {
-        return node.kind() == FamilyPlan.Kind.CONSOLE
+        return node.kind() == DemoPlan.Kind.CONSOLE
                 ? consoleState().isPresent()
                 : ask(node, "PING").isPresent();
     }
@@ -49,7 +49,7 @@ final class Readiness {
     /** Returns the node's load and sync positions, and its last log lines. Numbers are removed from those, so that retries look alike. */
     List<String> signsOfProgress(Node node) {
         List<String> signs = new ArrayList<>();
-        if (node.kind() == FamilyPlan.Kind.SERVER) {
+        if (node.kind() == DemoPlan.Kind.SERVER) {
             info(node, "default")
                     .ifPresent(info ->
                             signs.add(info.text("loading_loaded_bytes") + "/" + info.text("master_sync_read_bytes")));
@@ -120,7 +120,7 @@ final class Readiness {
     Optional<Node> masterOfSentinels() {
         return plan.sentinelNodes().stream()
                 .flatMap(sentinel ->
-                        ask(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME " + FamilyPlan.MASTER_NAME).stream())
+                        ask(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME " + DemoPlan.MASTER_NAME).stream())
                 .findFirst()
                 .flatMap(address -> plan.servers().stream()
                         .filter(server -> address.textAt(1).equals(Integer.toString(server.port())))
@@ -130,7 +130,7 @@ final class Readiness {
     /** Returns true if every sentinel knows all other sentinels and all replicas, and considers the master healthy. */
     boolean sentinelsAgree() {
         return plan.sentinelNodes().stream()
-                .allMatch(node -> ask(node, "SENTINEL MASTER " + FamilyPlan.MASTER_NAME)
+                .allMatch(node -> ask(node, "SENTINEL MASTER " + DemoPlan.MASTER_NAME)
                         .filter(master ->
                                 master.field("num-other-sentinels").equals(Integer.toString(plan.sentinels() - 1))
                                         && master.field("num-slaves").equals(Integer.toString(plan.replicas()))

@@ -1,6 +1,6 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.process.Installation;
 import dev.vedette.process.Signals;
 import dev.vedette.process.log.ProcessLog;
@@ -23,7 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,7 +38,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Runs a master, its replicas, sentinels and the web console on this machine until Ctrl-C.")
-@ApiStatus.Internal
 public final class DemoCommand implements Callable<Integer> {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
@@ -49,7 +47,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            defaultValue = "" + FamilyPlan.DEFAULT_MASTER_PORT,
+            defaultValue = "" + DemoPlan.DEFAULT_MASTER_PORT,
             description = "Port of the master; the replicas use the following ports. Default: ${DEFAULT-VALUE}")
     private int port;
 
@@ -71,20 +69,20 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--sentinel-port",
             paramLabel = "PORT",
-            defaultValue = "" + FamilyPlan.DEFAULT_SENTINEL_PORT,
+            defaultValue = "" + DemoPlan.DEFAULT_SENTINEL_PORT,
             description = "Port of the first sentinel; the others use the following ports. Default: ${DEFAULT-VALUE}")
     private int sentinelPort;
 
     @Option(
             names = "--sentinels",
             paramLabel = "N",
-            description = "Number of sentinels. Default: " + FamilyPlan.DEFAULT_SENTINELS)
+            description = "Number of sentinels. Default: " + DemoPlan.DEFAULT_SENTINELS)
     private @Nullable Integer sentinels;
 
     @Option(
             names = "--console-port",
             paramLabel = "PORT",
-            defaultValue = "" + FamilyPlan.DEFAULT_CONSOLE_PORT,
+            defaultValue = "" + DemoPlan.DEFAULT_CONSOLE_PORT,
             description = "Port of the web console. Default: ${DEFAULT-VALUE}")
     private int consolePort;
 
@@ -94,7 +92,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--down-after",
             paramLabel = "MS",
-            defaultValue = "" + FamilyPlan.DEFAULT_DOWN_AFTER_MILLIS,
+            defaultValue = "" + DemoPlan.DEFAULT_DOWN_AFTER_MILLIS,
             description =
                     "How long the master may be unresponsive before a failover starts. Default: ${DEFAULT-VALUE} ms")
     private int downAfterMillis;
@@ -124,7 +122,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ReplicationMode mode = new ReplicationMode(quorum, Objects.requireNonNullElse(shards, 0));
-        FamilyPlan plan;
+        DemoPlan plan;
         try {
             plan = plan(mode);
         } catch (IllegalArgumentException e) {
@@ -137,7 +135,7 @@ public final class DemoCommand implements Callable<Integer> {
             return 1;
         }
         try {
-            new FamilyFiles(plan, mode).prepare(fresh);
+            new DemoFiles(plan, mode).prepare(fresh);
         } catch (IOException e) {
             out.println(e instanceof FileSystemException ? "Cannot write the demo's files: " + e : e.getMessage());
             return 1;
@@ -145,19 +143,19 @@ public final class DemoCommand implements Callable<Integer> {
         CountDownLatch stop = new CountDownLatch(1);
         Signals.handle(signal -> stop.countDown(), "INT", "TERM", "HUP");
         if (inProcess || mode.isCluster()) {
-            ProcessLog.install(VedetteFamily.logOf(plan));
+            ProcessLog.install(InProcessRunner.logOf(plan));
         }
-        try (Family family = inProcess
-                        ? new VedetteFamily(plan)
-                        : new ProcessFamily(plan, Installation.home(), this::ended);
+        try (NodeRunner runner = inProcess
+                        ? new InProcessRunner(plan)
+                        : new ProcessRunner(plan, Installation.home(), this::ended);
                 BackgroundBuild caches = new BackgroundBuild()) {
-            FamilyStart start = new FamilyStart(family, plan, mode, new Progress(family), START_TIMEOUT, stop);
+            DemoStart start = new DemoStart(runner, plan, mode, new Progress(runner), START_TIMEOUT, stop);
             if (start.run()) {
-                new Guide(family, plan, mode, out).show(secondsSinceStart());
+                new Guide(runner, plan, mode, out).show(secondsSinceStart());
                 ready = true;
                 plan.nodes().stream()
-                        .filter(node -> family.end(node).isPresent())
-                        .forEach(node -> ended(family, node));
+                        .filter(node -> runner.end(node).isPresent())
+                        .forEach(node -> ended(runner, node));
                 caches.start(Installation.home(), usedCaches(plan));
                 stop.await();
             }
@@ -173,14 +171,14 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** Throws an IllegalArgumentException if an option is out of range or contradicts another. */
-    private FamilyPlan plan(ReplicationMode mode) {
+    private DemoPlan plan(ReplicationMode mode) {
         require(
                 shards == null || (shards >= 1 && shards <= SHARDS_MAX),
                 "The number of shards must be 1 to " + SHARDS_MAX + ", but is " + shards + ".");
         int perMaster =
-                Objects.requireNonNullElse(replicas, mode.isCluster() && !quorum ? 1 : FamilyPlan.DEFAULT_REPLICAS);
-        int sentinelCount = Objects.requireNonNullElse(sentinels, mode.isCluster() ? 0 : FamilyPlan.DEFAULT_SENTINELS);
-        FamilyPlan group = new FamilyPlan(
+                Objects.requireNonNullElse(replicas, mode.isCluster() && !quorum ? 1 : DemoPlan.DEFAULT_REPLICAS);
+        int sentinelCount = Objects.requireNonNullElse(sentinels, mode.isCluster() ? 0 : DemoPlan.DEFAULT_SENTINELS);
+        DemoPlan group = new DemoPlan(
                 chosenDirectory(mode),
                 port,
                 perMaster,
@@ -201,7 +199,7 @@ public final class DemoCommand implements Callable<Integer> {
         require(
                 port <= portMax,
                 "--port must be at most " + portMax + ", because each server's cluster port is 10000 higher.");
-        return new FamilyPlan(
+        return new DemoPlan(
                 group.directory(), port, servers - 1, sentinelPort, 0, group.consolePort(), downAfterMillis);
     }
 
@@ -211,7 +209,7 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    private List<Kind> usedCaches(FamilyPlan plan) {
+    private List<Kind> usedCaches(DemoPlan plan) {
         List<Kind> kinds = new ArrayList<>(List.of(Kind.CLUSTERED_SERVER));
         if (!inProcess && plan.sentinels() > 0) {
             kinds.add(Kind.CLUSTERED_SENTINEL);
@@ -227,18 +225,18 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** Prints one line per startup stage. */
-    private final class Progress implements FamilyStart.Listener {
-        private final Family family;
+    private final class Progress implements DemoStart.Listener {
+        private final NodeRunner runner;
         private String lastReason = "";
 
-        Progress(Family family) {
-            this.family = family;
+        Progress(NodeRunner runner) {
+            this.runner = runner;
         }
 
         @Override
         public void exited(Node node, String details) {
             out.printf("%n%s%n", details);
-            reportExit(family, node);
+            reportExit(runner, node);
         }
 
         @Override
@@ -262,22 +260,22 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    private void ended(Family family, Node node) {
-        if (ready) { // Before that, FamilyStart reports exits in more detail.
-            reportExit(family, node);
+    private void ended(NodeRunner runner, Node node) {
+        if (ready) { // Before that, DemoStart reports exits in more detail.
+            reportExit(runner, node);
         }
     }
 
-    private void reportExit(Family family, Node node) {
+    private void reportExit(NodeRunner runner, Node node) {
         if (reportedExits.add(node)) {
-            out.printf("%nThe %s has exited. Restart it with:%n  %s%n", node, family.startCommand(node));
+            out.printf("%nThe %s has exited. Restart it with:%n  %s%n", node, runner.startCommand(node));
         }
     }
 
-    private static Optional<String> takenPort(FamilyPlan plan) {
+    private static Optional<String> takenPort(DemoPlan plan) {
         for (Node node : plan.nodes()) {
-            if (FamilyPlan.isTaken(node.port())) {
-                return Optional.of(ProcessFamily.startedByHand(node)
+            if (DemoPlan.isTaken(node.port())) {
+                return Optional.of(ProcessRunner.startedByHand(node)
                         .map(process -> "Port " + node.port() + " is in use by the " + node
                                 + " from an earlier demo in this directory. Stop it first: kill " + process.pid())
                         .orElse("Port " + node.port() + ", needed for the " + node.name()
@@ -292,10 +290,10 @@ public final class DemoCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
-    private static Optional<String> takenClusterPort(FamilyPlan plan, ReplicationMode mode) {
+    private static Optional<String> takenClusterPort(DemoPlan plan, ReplicationMode mode) {
         return plan.servers().stream()
                 .filter(server ->
-                        mode.isCluster() && FamilyPlan.isTaken(server.port() + ReplicationMode.CLUSTER_PORT_OFFSET))
+                        mode.isCluster() && DemoPlan.isTaken(server.port() + ReplicationMode.CLUSTER_PORT_OFFSET))
                 .findFirst()
                 .map(server -> "Port " + (server.port() + ReplicationMode.CLUSTER_PORT_OFFSET)
                         + ", the cluster port of the "

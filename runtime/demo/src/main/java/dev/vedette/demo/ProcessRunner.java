@@ -1,7 +1,7 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
-import dev.vedette.launcher.family.FamilyPlan.Kind;
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Kind;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.training.aot.BackgroundBuild;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Runs each node as a separate process, started with the same command that an operator would use. */
-final class ProcessFamily implements Family {
+final class ProcessRunner implements NodeRunner {
 
     private static final long STOP_SECONDS = 15;
     private static final int LAST_LINES = 12;
@@ -29,9 +29,9 @@ final class ProcessFamily implements Family {
 
     private static final Path OWN_SESSION = Path.of("/usr/bin/setsid");
 
-    private final FamilyPlan plan;
+    private final DemoPlan plan;
     private final Path home;
-    private final BiConsumer<Family, Node> ended;
+    private final BiConsumer<NodeRunner, Node> ended;
     private final Map<Node, Process> processes = new LinkedHashMap<>();
     private volatile boolean closing;
 
@@ -41,7 +41,7 @@ final class ProcessFamily implements Family {
      * @param home the directory that contains bin/
      * @param ended called on another thread if a process exits before {@link #close}
      */
-    ProcessFamily(FamilyPlan plan, Path home, BiConsumer<Family, Node> ended) {
+    ProcessRunner(DemoPlan plan, Path home, BiConsumer<NodeRunner, Node> ended) {
         this.plan = plan;
         this.home = home;
         this.ended = ended;
@@ -71,7 +71,7 @@ final class ProcessFamily implements Family {
         });
     }
 
-    private static List<String> command(Path home, FamilyPlan plan, Node node) {
+    private static List<String> command(Path home, DemoPlan plan, Node node) {
         String program = home.resolve("bin")
                 .resolve(
                         switch (node.kind()) {
@@ -135,8 +135,8 @@ final class ProcessFamily implements Family {
     }
 
     /** Like {@link #startCommand(Node)}, but also usable for in-process deployments. */
-    static String startCommand(Path home, FamilyPlan plan, Node node) {
-        return command(home, plan, node).stream().map(ProcessFamily::shellWord).collect(Collectors.joining(" "));
+    static String startCommand(Path home, DemoPlan plan, Node node) {
+        return command(home, plan, node).stream().map(ProcessRunner::shellWord).collect(Collectors.joining(" "));
     }
 
     private static String shellWord(String word) {

@@ -1,6 +1,6 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +11,14 @@ final class Guide {
     /** The typical time for election and promotion, in addition to down-after-milliseconds. */
     private static final int FAILOVER_MILLIS = 1500;
 
-    private final Family family;
-    private final FamilyPlan plan;
+    private final NodeRunner runner;
+    private final DemoPlan plan;
     private final ReplicationMode mode;
     private final PrintStream out;
     private final String client = ClientProgram.command();
 
-    Guide(Family family, FamilyPlan plan, ReplicationMode mode, PrintStream out) {
-        this.family = family;
+    Guide(NodeRunner runner, DemoPlan plan, ReplicationMode mode, PrintStream out) {
+        this.runner = runner;
         this.plan = plan;
         this.mode = mode;
         this.out = out;
@@ -31,14 +31,14 @@ final class Guide {
         List<Node> masters = mode.isCluster() ? readiness.masters() : List.of(master);
         Optional<Node> replica = servers.stream()
                 .filter(server ->
-                        !masters.contains(server) && family.end(server).isEmpty())
+                        !masters.contains(server) && runner.end(server).isEmpty())
                 .findFirst();
         out.printf("%nReady after %.1f s.%n%n", readyAfterSeconds);
         for (Node node : plan.nodes()) {
             String role = masters.contains(node) ? "master" : servers.contains(node) ? "replica" : "";
             out.printf(
                     "  %-15s %-8s %s%n",
-                    node, family.end(node).isPresent() ? "exited" : role, family.whereabouts(node));
+                    node, runner.end(node).isPresent() ? "exited" : role, runner.whereabouts(node));
         }
         out.println();
         out.println("Things to try, in another terminal:");
@@ -47,7 +47,7 @@ final class Guide {
         replica.ifPresent(node -> line(cli + node.port() + " get greeting"));
         line(client + " -p " + master.port() + " info replication");
         if (mode.quorum() && !mode.isCluster()) {
-            line(client + " -p " + plan.sentinelPort() + " sentinel quorum status " + FamilyPlan.MASTER_NAME);
+            line(client + " -p " + plan.sentinelPort() + " sentinel quorum status " + DemoPlan.MASTER_NAME);
         }
         if (mode.isCluster()) {
             line(client + " -p " + master.port() + " cluster info");
@@ -56,7 +56,7 @@ final class Guide {
             failover(
                     master,
                     client + " -p " + plan.sentinelPort() + " sentinel get-master-addr-by-name "
-                            + FamilyPlan.MASTER_NAME);
+                            + DemoPlan.MASTER_NAME);
         }
         if (plan.consolePort() > 0) {
             out.println();
@@ -72,11 +72,11 @@ final class Guide {
         out.printf(
                 "Kill the master, and a replica takes over in about %.0f s:%n",
                 (plan.downAfterMillis() + FAILOVER_MILLIS) / 1000.0);
-        line(family.killCommand(master));
+        line(runner.killCommand(master));
         line(query);
         out.println();
         out.println("Restart it, and it automatically rejoins as a replica:");
-        line(family.startCommand(master));
+        line(runner.startCommand(master));
     }
 
     private void line(String command) {

@@ -1,4 +1,4 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import dev.vedette.process.Installation;
 import java.io.File;

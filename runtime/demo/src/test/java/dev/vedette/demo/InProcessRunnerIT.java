@@ -1,11 +1,11 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.ProcessChurn;
 import dev.vedette.testkit.Program;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a deployment inside this JVM: replication, a failover, the old master's return, and a restart in the same
  * directory.
  */
-class VedetteFamilyIT {
+class InProcessRunnerIT {
 
     @TempDir
     Path directory;
@@ -38,7 +38,7 @@ class VedetteFamilyIT {
 
     static final class Application {
         public static void main(String[] arguments) throws Exception {
-            VedetteFamily.start(FamilyPlan.onFreePorts(Path.of("").toAbsolutePath(), 0, 1))
+            InProcessRunner.start(DemoPlan.onFreePorts(Path.of("").toAbsolutePath(), 0, 1))
                     .close();
             Logger.getLogger("shop").warning("logged afterwards");
         }
@@ -47,16 +47,16 @@ class VedetteFamilyIT {
     @Test
     void aServerThatHasStoppedHasLeftItsPort() throws Exception {
         try (ProcessChurn _ = new ProcessChurn();
-                VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0))) {
-            Node server = family.master();
+                InProcessRunner runner = InProcessRunner.start(DemoPlan.onFreePorts(directory, 0, 0))) {
+            Node server = runner.master();
             for (int life = 0; life < 100; life++) {
                 Eventually.equal("answer of " + server, "PONG", () -> TestClient.text(server.port(), "PING"));
                 try (TestClient client = new TestClient(server.port())) {
                     assertEquals("PONG", client.text("PING"));
-                    family.stop(server);
-                    assertFalse(FamilyPlan.isTaken(server.port()), "still listens after life " + life);
+                    runner.stop(server);
+                    assertFalse(DemoPlan.isTaken(server.port()), "still listens after life " + life);
                 }
-                family.start(server);
+                runner.start(server);
                 Eventually.equal("role of " + server, "master", () -> role(server));
             }
         }
@@ -64,20 +64,20 @@ class VedetteFamilyIT {
 
     @Test
     void reportsWhyAServerHasEndedAndFreesItsPort() throws Exception {
-        try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0));
-                TestClient client = new TestClient(family.master().port())) {
-            Node server = family.master();
+        try (InProcessRunner runner = InProcessRunner.start(DemoPlan.onFreePorts(directory, 0, 0));
+                TestClient client = new TestClient(runner.master().port())) {
+            Node server = runner.master();
             client.send("SHUTDOWN", "NOSAVE");
-            awaitEnd(family, server, "exited with status 0");
+            awaitEnd(runner, server, "exited with status 0");
             Files.writeString(server.directory().resolve("dump.rdb"), "not a snapshot");
-            family.start(server);
-            awaitEnd(family, server, "cannot start");
+            runner.start(server);
+            awaitEnd(runner, server, "cannot start");
         }
     }
 
-    private static void awaitEnd(VedetteFamily family, Node node, String reason) {
-        Eventually.match("end of " + node, () -> family.end(node).orElse(""), end -> end.contains(reason));
-        Eventually.equal("use of its port", false, () -> FamilyPlan.isTaken(node.port()));
+    private static void awaitEnd(InProcessRunner runner, Node node, String reason) {
+        Eventually.match("end of " + node, () -> runner.end(node).orElse(""), end -> end.contains(reason));
+        Eventually.equal("use of its port", false, () -> DemoPlan.isTaken(node.port()));
     }
 
     @Test
@@ -91,12 +91,12 @@ class VedetteFamilyIT {
     /** Each server takes about 1 MiB of heap. */
     static final class Restarts {
         public static void main(String[] arguments) throws Exception {
-            try (VedetteFamily family =
-                    VedetteFamily.start(FamilyPlan.onFreePorts(Path.of("").toAbsolutePath(), 0, 0))) {
-                Node server = family.master();
+            try (InProcessRunner runner =
+                    InProcessRunner.start(DemoPlan.onFreePorts(Path.of("").toAbsolutePath(), 0, 0))) {
+                Node server = runner.master();
                 for (int i = 0; i < 60; i++) {
-                    family.stop(server);
-                    family.start(server);
+                    runner.stop(server);
+                    runner.start(server);
                     Eventually.equal("reply of " + server, "PONG", () -> TestClient.text(server.port(), "PING"));
                 }
             }
@@ -105,26 +105,26 @@ class VedetteFamilyIT {
 
     @Test
     void failsOverAndIsTakenUpAgain() throws Exception {
-        FamilyPlan free = FamilyPlan.onFreePorts(directory, 2, 3);
-        FamilyPlan plan = new FamilyPlan(directory, free.masterPort(), 2, free.sentinelPort(), 3, 0, 5000);
+        DemoPlan free = DemoPlan.onFreePorts(directory, 2, 3);
+        DemoPlan plan = new DemoPlan(directory, free.masterPort(), 2, free.sentinelPort(), 3, 0, 5000);
         Node old = plan.servers().getFirst();
         Node successor;
-        try (VedetteFamily family = VedetteFamily.start(plan)) {
-            assertEquals(old, family.master());
+        try (InProcessRunner runner = InProcessRunner.start(plan)) {
+            assertEquals(old, runner.master());
             try (TestClient client = new TestClient(old.port())) {
                 client.text("SET", "before", "kept");
                 assertEquals("2", client.text("WAIT", "2", "10000"));
             }
-            family.stop(old);
-            assertFalse(family.isRunning(old));
-            successor = Eventually.match("another server is the master", family::master, master -> !master.equals(old));
+            runner.stop(old);
+            assertFalse(runner.isRunning(old));
+            successor = Eventually.match("another server is the master", runner::master, master -> !master.equals(old));
             Eventually.equal("role of " + successor, "master", () -> role(successor));
             try (TestClient client = new TestClient(successor.port())) {
                 assertEquals("kept", client.text("GET", "before"));
                 client.text("SET", "after", "new");
             }
-            family.start(old);
-            assertTrue(family.isRunning(old));
+            runner.start(old);
+            assertTrue(runner.isRunning(old));
             Eventually.holds("the old master has come back as a replica", () -> {
                 assertEquals("slave", role(old));
                 try (TestClient client = new TestClient(old.port())) {
@@ -133,9 +133,9 @@ class VedetteFamilyIT {
             });
         }
         for (Node node : plan.nodes()) {
-            assertFalse(FamilyPlan.isTaken(node.port()), node + " still listens");
+            assertFalse(DemoPlan.isTaken(node.port()), node + " still listens");
         }
-        try (VedetteFamily again = VedetteFamily.start(plan)) {
+        try (InProcessRunner again = InProcessRunner.start(plan)) {
             assertEquals(successor, again.master());
             assertNotEquals(old, successor);
             try (TestClient client = new TestClient(successor.port())) {

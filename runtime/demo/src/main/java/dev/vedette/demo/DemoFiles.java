@@ -1,8 +1,8 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import dev.vedette.file.Directories;
-import dev.vedette.launcher.family.FamilyPlan.Kind;
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Kind;
+import dev.vedette.demo.DemoPlan.Node;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * Writes the configuration files for a plan. Files from an earlier run of the same plan are kept, so the last master
  * stays master. Otherwise the configuration is regenerated.
  */
-final class FamilyFiles {
+final class DemoFiles {
 
     private static final int FIRST_CLUSTER_PORT = 5701;
     private static final int CLUSTER_PORT_STEP = 100;
@@ -24,15 +24,15 @@ final class FamilyFiles {
     /** Extra Hazelcast ports for nodes that restart before their old port is free, and for nodes that the user adds. */
     private static final int SPARE_CLUSTER_PORTS = 3;
 
-    private final FamilyPlan plan;
+    private final DemoPlan plan;
     private final ReplicationMode mode;
     private final Path planFile;
 
-    FamilyFiles(FamilyPlan plan) {
+    DemoFiles(DemoPlan plan) {
         this(plan, ReplicationMode.PLAIN);
     }
 
-    FamilyFiles(FamilyPlan plan, ReplicationMode mode) {
+    DemoFiles(DemoPlan plan, ReplicationMode mode) {
         this.plan = plan;
         this.mode = mode;
         this.planFile = plan.directory().resolve("plan");
@@ -84,7 +84,7 @@ final class FamilyFiles {
                     sentinel down-after-milliseconds %1$s %4$d
                     sentinel failover-timeout %1$s 10000
                     sentinel parallel-syncs %1$s 1
-                    """.formatted(FamilyPlan.MASTER_NAME, plan.masterPort(), plan.quorum(), plan.downAfterMillis());
+                    """.formatted(DemoPlan.MASTER_NAME, plan.masterPort(), plan.quorum(), plan.downAfterMillis());
         }
         // Several JIT warm-ups at once would keep a small machine busy for a minute.
         String server = common + "save 60 1\nrepl-diskless-sync-delay 0\nreplica-refuse-empty-master yes\nwarm-up no\n";
@@ -94,7 +94,7 @@ final class FamilyFiles {
     /** Returns the bundled cluster.xml with a cluster name and ports specific to this deployment. */
     private String clusterText() throws IOException {
         String template;
-        try (InputStream in = FamilyFiles.class.getResourceAsStream("/cluster.xml")) {
+        try (InputStream in = DemoFiles.class.getResourceAsStream("/cluster.xml")) {
             if (in == null) {
                 throw new IOException("cluster.xml is missing from the launcher's jar");
             }
@@ -117,9 +117,9 @@ final class FamilyFiles {
         for (int i = 0; i < ranges; i++) {
             // Deployments that start at the same time see the same free ports, so each begins its search elsewhere.
             int first = FIRST_CLUSTER_PORT
-                    + CLUSTER_PORT_STEP * Math.floorMod(plan.masterPort() - FamilyPlan.DEFAULT_MASTER_PORT + i, ranges);
-            boolean leftToOthers = first == FIRST_CLUSTER_PORT && plan.masterPort() != FamilyPlan.DEFAULT_MASTER_PORT;
-            if (!leftToOthers && IntStream.range(first, first + count).noneMatch(FamilyPlan::isTaken)) {
+                    + CLUSTER_PORT_STEP * Math.floorMod(plan.masterPort() - DemoPlan.DEFAULT_MASTER_PORT + i, ranges);
+            boolean leftToOthers = first == FIRST_CLUSTER_PORT && plan.masterPort() != DemoPlan.DEFAULT_MASTER_PORT;
+            if (!leftToOthers && IntStream.range(first, first + count).noneMatch(DemoPlan::isTaken)) {
                 return first;
             }
         }

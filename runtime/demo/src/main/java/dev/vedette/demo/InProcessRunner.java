@@ -1,9 +1,9 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleVerticle;
-import dev.vedette.launcher.family.FamilyPlan.Kind;
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Kind;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.membership.HazelcastFile;
 import dev.vedette.membership.HazelcastMember;
 import dev.vedette.membership.MemberKeys;
@@ -40,35 +40,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a whole deployment inside this JVM, for tests and for {@code vedette demo --in-process}. The nodes use the same
+ * Runs a whole deployment inside this JVM, for {@code vedette demo --in-process}. The nodes use the same
  * configuration files as separate processes would. Each has its own event loop, and all share one Hazelcast member
  * if there are sentinels or a console. Libraries log through the application's own logging.
  *
- * <p>New tests should use {@code dev.vedette:vedette-embedded}, which is isolated from the application's libraries.
- *
- * <pre>{@code
- * try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 2, 3))) {
- *     // The master serves at family.master().port(), monitored by the sentinels.
- *     family.stop(family.master());
- *     // After the failover, family.master() returns another node.
- * }
- * }</pre>
- *
  * <p>Methods block and must not be called on an event loop. Not thread-safe.
  */
-public final class VedetteFamily implements Family {
+public final class InProcessRunner implements NodeRunner {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final long STOP_SECONDS = 15;
 
-    private final FamilyPlan plan;
+    private final DemoPlan plan;
     private final ServerLog log;
     private final Map<Node, NodeProcess> nodes = new ConcurrentHashMap<>();
     private final Promise<HazelcastMember> member = Promise.promise();
     private final @Nullable Membership membership;
 
     /** Creates the deployment without starting any node. The plan's files must already exist. */
-    VedetteFamily(FamilyPlan plan) throws IOException {
+    InProcessRunner(DemoPlan plan) throws IOException {
         this.plan = plan;
         this.log = logOf(plan);
         boolean clustered = plan.sentinels() > 0 || plan.consolePort() != 0;
@@ -87,27 +77,27 @@ public final class VedetteFamily implements Family {
      *
      * @throws IOException if the files cannot be written or a node cannot start; the message gives the reason
      */
-    public static VedetteFamily start(FamilyPlan plan) throws IOException, InterruptedException, TimeoutException {
-        new FamilyFiles(plan).prepare(false);
-        VedetteFamily family = new VedetteFamily(plan);
+    public static InProcessRunner start(DemoPlan plan) throws IOException, InterruptedException, TimeoutException {
+        new DemoFiles(plan).prepare(false);
+        InProcessRunner runner = new InProcessRunner(plan);
         try {
-            new FamilyStart(
-                            family,
+            new DemoStart(
+                            runner,
                             plan,
                             ReplicationMode.PLAIN,
-                            FamilyStart.SILENT,
+                            DemoStart.SILENT,
                             START_TIMEOUT,
                             new CountDownLatch(1))
                     .run();
-            return family;
+            return runner;
         } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {
-            family.close();
+            runner.close();
             throw e;
         }
     }
 
     /** Returns the plan with the nodes' ports and directories. */
-    public FamilyPlan plan() {
+    public DemoPlan plan() {
         return plan;
     }
 
@@ -211,10 +201,10 @@ public final class VedetteFamily implements Family {
     }
 
     /** Returns the log for messages that belong to no single node. */
-    static ServerLog logOf(FamilyPlan plan) {
-        ServerLog familyLog = new ServerLog("family");
-        familyLog.writeTo(plan.directory().resolve("log"));
-        return familyLog;
+    static ServerLog logOf(DemoPlan plan) {
+        ServerLog demoLog = new ServerLog("demo");
+        demoLog.writeTo(plan.directory().resolve("log"));
+        return demoLog;
     }
 
     @Override
@@ -242,7 +232,7 @@ public final class VedetteFamily implements Family {
 
     @Override
     public String startCommand(Node node) {
-        return ProcessFamily.startCommand(Installation.home(), plan, node);
+        return ProcessRunner.startCommand(Installation.home(), plan, node);
     }
 
     /** Stops all nodes gracefully. Sentinels stop first, so that they do not start a failover. */

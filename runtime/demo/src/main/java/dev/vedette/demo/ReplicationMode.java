@@ -1,11 +1,11 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the servers of a {@link FamilyPlan} replicate. In cluster mode, the plan's first servers are the initial masters.
+ * How the servers of a {@link DemoPlan} replicate. In cluster mode, the plan's first servers are the initial masters.
  *
  * @param quorum whether they run in quorum mode
  * @param shards the number of shards, or 0 unless they run in cluster mode
@@ -33,12 +33,12 @@ record ReplicationMode(boolean quorum, int shards) {
         return String.join("-", parts);
     }
 
-    int replicasPerMaster(FamilyPlan plan) {
+    int replicasPerMaster(DemoPlan plan) {
         return plan.servers().size() / Math.max(1, shards) - 1;
     }
 
     /** Returns the lines of redis.conf that give a server its mode and its initial role. */
-    String directives(FamilyPlan plan, Node server) {
+    String directives(DemoPlan plan, Node server) {
         String text = quorum ? "write-quorum majority\n" : "";
         if (isCluster()) {
             return text + "cluster-enabled yes\ncluster-node-timeout " + plan.downAfterMillis() + "\n";

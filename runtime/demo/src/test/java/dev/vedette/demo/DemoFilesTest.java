@@ -1,4 +1,4 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.XmlConfigBuilder;
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
@@ -18,19 +18,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FamilyFilesTest {
+class DemoFilesTest {
 
     @TempDir
     Path directory;
 
-    private FamilyPlan plan() {
-        return new FamilyPlan(directory, 7000, 2, 7100, 3, 7200, 1500);
+    private DemoPlan plan() {
+        return new DemoPlan(directory, 7000, 2, 7100, 3, 7200, 1500);
     }
 
     @Test
     void everyNodeHasASoundConfiguration() throws Exception {
-        FamilyPlan plan = plan();
-        new FamilyFiles(plan).prepare(false);
+        DemoPlan plan = plan();
+        new DemoFiles(plan).prepare(false);
         for (Node server : plan.servers()) {
             ServerConfig config = ServerConfig.parse(server.config(), "", server.directory(), false);
             assertEquals(server.port(), config.getInt("port"));
@@ -47,38 +47,38 @@ class FamilyFilesTest {
 
     @Test
     void aDirectoryIsTakenUpAsItWasLeft() throws Exception {
-        FamilyPlan plan = plan();
-        new FamilyFiles(plan).prepare(false);
+        DemoPlan plan = plan();
+        new DemoFiles(plan).prepare(false);
         Path config = plan.servers().getFirst().config();
         Files.writeString(config, "# as a sentinel left it\nport 7000\n");
-        new FamilyFiles(plan).prepare(false);
+        new DemoFiles(plan).prepare(false);
         assertTrue(Files.readString(config).startsWith("# as a sentinel left it"));
     }
 
     @Test
     void anotherPlanBeginsAnewAndKeepsTheData() throws Exception {
-        new FamilyFiles(plan()).prepare(false);
+        new DemoFiles(plan()).prepare(false);
         Node master = plan().servers().getFirst();
         Files.writeString(master.config(), "# old\n");
         Path data = Files.writeString(master.directory().resolve("dump.rdb"), "data");
-        new FamilyFiles(new FamilyPlan(directory, 7000, 1, 7100, 3, 0, 1500)).prepare(false);
+        new DemoFiles(new DemoPlan(directory, 7000, 1, 7100, 3, 0, 1500)).prepare(false);
         assertFalse(Files.readString(master.config()).startsWith("# old"));
         assertTrue(Files.exists(data));
-        new FamilyFiles(plan()).prepare(true);
+        new DemoFiles(plan()).prepare(true);
         assertFalse(Files.exists(data));
     }
 
     @Test
     void aDirectoryWithAStoredMapServesOnlyTheSamePlan() throws Exception {
         ReplicationMode quorum = new ReplicationMode(true, 0);
-        new FamilyFiles(plan(), quorum).prepare(false);
-        new FamilyFiles(plan(), quorum).prepare(false);
+        new DemoFiles(plan(), quorum).prepare(false);
+        new DemoFiles(plan(), quorum).prepare(false);
         Path config = plan().servers().getFirst().config();
         assertTrue(Files.readString(config).contains("write-quorum majority"));
 
-        assertThrows(IOException.class, () -> new FamilyFiles(plan()).prepare(false));
-        assertThrows(IOException.class, () -> new FamilyFiles(plan(), new ReplicationMode(true, 1)).prepare(false));
-        new FamilyFiles(plan()).prepare(true);
+        assertThrows(IOException.class, () -> new DemoFiles(plan()).prepare(false));
+        assertThrows(IOException.class, () -> new DemoFiles(plan(), new ReplicationMode(true, 1)).prepare(false));
+        new DemoFiles(plan()).prepare(true);
         assertFalse(Files.readString(config).contains("write-quorum"));
     }
 
@@ -91,8 +91,8 @@ class FamilyFilesTest {
     }
 
     private static String clusterName(Path directory) throws IOException {
-        FamilyPlan plan = FamilyPlan.in(directory);
-        new FamilyFiles(plan).prepare(false);
+        DemoPlan plan = DemoPlan.in(directory);
+        new DemoFiles(plan).prepare(false);
         Config config = new XmlConfigBuilder(plan.clusterConfig().toString()).build();
         int firstPort = config.getNetworkConfig().getPort();
         assertEquals(plan.nodes().size() + 3, config.getNetworkConfig().getPortCount());
@@ -103,7 +103,7 @@ class FamilyFilesTest {
     @Test
     void portsOutOfRangeAreRefused() {
         IllegalArgumentException refused = assertThrows(
-                IllegalArgumentException.class, () -> new FamilyPlan(directory, 65535, 2, 7100, 3, 0, 1500));
+                IllegalArgumentException.class, () -> new DemoPlan(directory, 65535, 2, 7100, 3, 0, 1500));
         assertEquals("The master's port must be 1 to 65533, but is 65535.", refused.getMessage());
     }
 }

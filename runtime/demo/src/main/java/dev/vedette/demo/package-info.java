@@ -1,11 +1,12 @@
 /**
- * Runs a complete deployment on one host: {@code vedette demo}, and {@link dev.vedette.launcher.family.VedetteFamily}
- * for tests. In class names, a "family" is a master with its replicas, sentinels and console.
+ * Runs a complete deployment on one host for {@code vedette demo}.
  *
  * <p>Input: a plan. Output: configuration files, running processes or in-process verticles, and the demo's instructions
  * on standard output. Methods block and run on the caller's thread.
  */
+@ApiStatus.Internal
 @NullMarked
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Runs the nodes of a plan, as separate processes or in this JVM. Not thread-safe. */
-interface Family extends AutoCloseable {
+interface NodeRunner extends AutoCloseable {
 
     /** Starts a node without waiting for it to be ready. */
     void start(Node node) throws IOException;

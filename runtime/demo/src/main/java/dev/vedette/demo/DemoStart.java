@@ -1,6 +1,6 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
-import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.tools.cluster.ClusterCommand;
 import dev.vedette.tools.servers.Patience;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * <p>If a node exits and the listener accepts that, the others are still started. Discovery may then never complete, so
  * each stage waits only until the remaining nodes respond.
  */
-final class FamilyStart {
+final class DemoStart {
 
     private static final long POLL_MILLIS = 50;
 
@@ -56,8 +56,8 @@ final class FamilyStart {
         }
     };
 
-    private final Family family;
-    private final FamilyPlan plan;
+    private final NodeRunner runner;
+    private final DemoPlan plan;
     private final ReplicationMode mode;
     private final Readiness readiness;
     private final Listener listener;
@@ -72,14 +72,14 @@ final class FamilyStart {
      * @param timeout how long to wait while no node makes progress
      * @param stop cancels the start when counted down
      */
-    FamilyStart(
-            Family family,
-            FamilyPlan plan,
+    DemoStart(
+            NodeRunner runner,
+            DemoPlan plan,
             ReplicationMode mode,
             Listener listener,
             Duration timeout,
             CountDownLatch stop) {
-        this.family = family;
+        this.runner = runner;
         this.plan = plan;
         this.mode = mode;
         this.readiness = new Readiness(plan, mode);
@@ -137,7 +137,7 @@ final class FamilyStart {
 
     private void reportExits() throws IOException {
         for (Node node : plan.nodes()) {
-            Optional<String> details = family.end(node);
+            Optional<String> details = runner.end(node);
             if (details.isPresent() && exited.add(node)) {
                 listener.exited(node, details.get());
             }
@@ -149,7 +149,7 @@ final class FamilyStart {
 
     private void start(List<Node> nodes) throws IOException {
         for (Node node : nodes) {
-            family.start(node);
+            runner.start(node);
             started.add(node);
         }
     }

@@ -1,4 +1,4 @@
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

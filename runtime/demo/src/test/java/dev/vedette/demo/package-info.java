@@ -1,5 +1,5 @@
 /** Tests of whole deployments, and of their configuration files. */
 @NullMarked
-package dev.vedette.launcher.family;
+package dev.vedette.demo;
 
 import org.jspecify.annotations.NullMarked;
