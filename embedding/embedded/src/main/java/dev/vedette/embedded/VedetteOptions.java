@@ -204,7 +204,7 @@ public final class VedetteOptions {
 
     /**
      * Sets the JDK for a child process. The default, null, uses the system property {@code vedette.java.home} or the
-     * environment variable {@code VEDETTE_JAVA_HOME}, and otherwise searches the usual installation directories.
+     * environment variable {@code VEDETTE_JAVA_HOME}, and otherwise this JVM's JDK, {@code JAVA_HOME} or {@code PATH}.
      */
     public VedetteOptions setJavaHome(@Nullable Path javaHome) {
         this.javaHome = javaHome;

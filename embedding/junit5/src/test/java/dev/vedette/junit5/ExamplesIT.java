@@ -148,6 +148,7 @@ class ExamplesIT {
                     .env("DECOY_URL", url)
                     .env(variable, url)
                     .env("JAVA_HOME", home)
+                    .env("VEDETTE_JAVA_HOME", System.getProperty("java.home"))
                     .env("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
             try (RunningProgram build = maven.start()) {
                 await().atMost(BUILD_LIMIT).until(() -> !build.isAlive());

@@ -1,20 +1,23 @@
 package dev.vedette.embedded.impl;
 
 import dev.vedette.embedded.VedetteException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Supplier;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a JDK that can run the nodes, by reading each candidate's {@code release} file. */
+/** Finds a JDK that can run the nodes: the configured one, or else the first suitable of this JVM's, JAVA_HOME and PATH. */
 final class JdkFinder {
 
     /** The oldest Java version that can run the nodes. */
@@ -23,27 +26,22 @@ final class JdkFinder {
     private static final String PROPERTY = "vedette.java.home";
     private static final String VARIABLE = "VEDETTE_JAVA_HOME";
 
-    /** The location of the home in an installation: plain, a macOS bundle, and Homebrew's on macOS and on Linux. */
-    private static final List<String> LAYOUTS =
-            List.of("", "Contents/Home", "libexec/openjdk.jdk/Contents/Home", "libexec");
-
     private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,4})");
 
     private final Properties properties;
     private final Map<String, String> environment;
-    private final JdkLocations locations;
+    private final FileSystem files;
 
-    JdkFinder(Properties properties, Map<String, String> environment, Path root) {
+    JdkFinder(Properties properties, Map<String, String> environment, FileSystem files) {
         this.properties = properties;
-        this.environment = environment;
-        this.locations = new JdkLocations(properties, environment, root);
+        this.files = files;
+        // Windows ignores the case of names, and spells PATH as Path.
+        this.environment = isWindows() ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new TreeMap<>();
+        this.environment.putAll(environment);
     }
 
     static JdkFinder ofProcess() {
-        return new JdkFinder(
-                System.getProperties(),
-                System.getenv(),
-                Path.of(Objects.requireNonNullElse(System.getenv("SystemDrive"), "") + "/"));
+        return new JdkFinder(System.getProperties(), System.getenv(), FileSystems.getDefault());
     }
 
     /**
@@ -64,46 +62,61 @@ final class JdkFinder {
         if (!variable.isEmpty()) {
             return require(variable, "The environment variable " + VARIABLE);
         }
-        for (Supplier<Stream<Path>> search : locations.searches()) {
-            Optional<Path> java = firstSuitable(search.get());
-            if (java.isPresent()) {
-                return java.get();
-            }
-        }
-        throw new VedetteException("Vedette's servers need JDK " + VERSION + " or later. This JVM is Java "
-                + properties.getProperty("java.version") + ", and no newer one was found in JAVA_HOME, PATH,"
-                + " the toolchains of Maven and Gradle, or the usual installation directories. " + remedy());
+        Stream<Path> homes = Stream.of(properties.getProperty("java.home", ""), environment.getOrDefault("JAVA_HOME", ""))
+                .flatMap(this::path);
+        Stream<Path> searchPath = Stream.of(environment.getOrDefault("PATH", "").split(isWindows() ? ";" : ":"))
+                .flatMap(this::path);
+        return firstSuitable(Stream.concat(homes.map(home -> home.resolve("bin")), searchPath))
+                .orElseThrow(() -> new VedetteException("Vedette's servers need JDK " + VERSION
+                        + " or later. This JVM is Java " + properties.getProperty("java.version")
+                        + ", and neither JAVA_HOME nor PATH has a suitable JDK. " + remedy()));
     }
 
     private Path require(String home, String source) {
-        return firstSuitable(locations.path(home))
+        return firstSuitable(path(home).map(directory -> directory.resolve("bin")))
                 .orElseThrow(() -> new VedetteException(source + " is " + home + ", which is not the home of a JDK "
                         + VERSION + " or later. " + remedy()));
     }
 
-    /** Returns the {@code java} executable of the first installation that is recent enough. */
-    private Optional<Path> firstSuitable(Stream<Path> installations) {
-        return installations
-                .flatMap(directory -> LAYOUTS.stream().map(directory::resolve))
-                .filter(JdkFinder::isRecent)
-                .map(home -> locations.javaIn(home.resolve("bin")))
-                .filter(Files::isExecutable)
+    /** Parses a path, which Windows users often quote. Returns nothing if it is empty or invalid. */
+    private Stream<Path> path(String text) {
+        try {
+            return text.isEmpty() ? Stream.empty() : Stream.of(files.getPath(isWindows() ? text.replace("\"", "") : text));
+        } catch (InvalidPathException e) {
+            return Stream.empty();
+        }
+    }
+
+    /** Returns the first {@code java} executable in these directories that is recent enough. */
+    private Optional<Path> firstSuitable(Stream<Path> directories) {
+        return directories
+                .map(bin -> bin.resolve(isWindows() ? "java.exe" : "java"))
+                .filter(java -> Files.isExecutable(java) && isRecent(java))
                 .findFirst();
     }
 
-    private static boolean isRecent(Path home) {
-        Matcher release = RELEASE.matcher(JdkLocations.read(home.resolve("release")));
-        return release.find() && Integer.parseInt(release.group(1)) >= VERSION;
+    /** Reads the {@code release} file of the JDK that the executable, or its link, belongs to. */
+    private static boolean isRecent(Path java) {
+        try {
+            Path file = java.toRealPath().resolve("../../release").normalize();
+            Matcher release = RELEASE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+            return release.find() && Integer.parseInt(release.group(1)) >= VERSION;
+        } catch (IOException notAJdk) {
+            return false;
+        }
+    }
+
+    private boolean isWindows() {
+        return files.getSeparator().equals("\\");
     }
 
     /** Explains the steps for the build tool that runs this JVM, or for both tools if it is unknown. */
     private String remedy() {
-        StringBuilder text = new StringBuilder("Your own code can stay on its current JDK.\n");
-        text.append("Install one with '" + installCommand()
-                + "', or download it from https://adoptium.net/temurin/releases/?version=" + VERSION + " and set "
-                + VARIABLE + " to its directory.");
+        StringBuilder text = new StringBuilder("Your own code can stay on its current JDK.\nSet " + VARIABLE
+                + " to the directory of a JDK " + VERSION + ", the one that contains bin/java."
+                + " You can download one from https://adoptium.net/temurin/releases/?version=" + VERSION);
         if (!properties.containsKey("org.gradle.test.worker")) {
-            text.append("\nWith Maven, you can also list it as a <jdkHome> in ~/.m2/toolchains.xml, or run 'mvn test -D"
+            text.append("\nWith Maven, you can also run 'mvn test -D"
                     + PROPERTY + "=DIRECTORY'.");
         }
         if (!properties.containsKey("surefire.test.class.path")) {
@@ -117,14 +130,5 @@ final class JdkFinder {
                         }""".formatted(VERSION, PROPERTY));
         }
         return text.toString();
-    }
-
-    private String installCommand() {
-        if (locations.isWindows()) {
-            return "winget install EclipseAdoptium.Temurin." + VERSION + ".JDK";
-        }
-        return properties.getProperty("os.name", "").startsWith("Mac")
-                ? "brew install openjdk@" + VERSION
-                : "sdk install java " + VERSION + "-tem";
     }
 }
