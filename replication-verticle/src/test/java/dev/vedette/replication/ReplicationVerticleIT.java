@@ -199,7 +199,6 @@ class ReplicationVerticleIT {
                     false,
                     SnapshotContents.ALL,
                     profile,
-                    false,
                     false));
         });
     }

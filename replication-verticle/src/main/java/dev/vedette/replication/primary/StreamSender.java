@@ -129,7 +129,7 @@ final class StreamSender {
 
     /** Returns how many bytes of the stream precede the replica's next REPLCONF CONFIRM, or a huge number if none is due. */
     private long bytesBeforeRequest(ServedReplica replica, Backlog.Cursor cursor) {
-        long newest = replica.link.confirms() ? newestConfirmation : 0;
+        long newest = replica.link.counted() ? newestConfirmation : 0;
         return replica.confirmations.dueAt(newest, cursor.position() + cursor.remaining()) - cursor.position();
     }
 

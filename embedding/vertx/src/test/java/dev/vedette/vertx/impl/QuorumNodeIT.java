@@ -84,6 +84,36 @@ class QuorumNodeIT {
     }
 
     @Test
+    void aReplicaThatCannotConfirmNeitherJoinsNorDelaysAReply() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, PATIENT)) {
+            group.found("one");
+            NodeReport b = group.b.report();
+            String epoch = Long.toString(group.shard().epoch());
+            List<String> identity = new ArrayList<>(List.of("REPLCONF", "QUORUM", "one", epoch, b.nodeId(), "copy", "next"));
+            if (group.map().featureLevel() > 0) {
+                identity.addAll(List.of("START", b.startId()));
+            }
+            TestClient replica = group.a.client();
+            assertStarts(
+                    "NOMASTERLINK This replica cannot confirm",
+                    String.valueOf(replica.call(identity.toArray(String[]::new)).text()));
+
+            // Like Redis, it resumes without an identity. It never acknowledges.
+            long next = Long.parseLong(group.a.info("master_repl_offset")) + 1;
+            assertStarts("CONTINUE", replica.text("PSYNC", group.a.info("master_replid"), Long.toString(next)));
+            assertEquals("OK", group.a.call("SET", "k", "first"));
+            assertEquals("first", group.a.call("GET", "k"));
+            assertEquals("OK", group.a.call("SET", "k", "last"));
+            String command;
+            do {
+                command = replica.read().toString();
+                assertFalse(command.contains("CONFIRM"), command);
+            } while (!command.contains("last"));
+            assertEquals("3", group.a.info("quorum_in_sync_count"));
+        }
+    }
+
+    @Test
     void onlyTheFirstFoundingIsAcceptedEvenAfterARestart() throws IOException {
         try (QuorumGroup group = new QuorumGroup(directory, ON)) {
             Server a = group.a;

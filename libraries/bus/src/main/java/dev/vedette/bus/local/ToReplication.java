@@ -66,8 +66,8 @@ public sealed interface ToReplication {
      * @param contents the selection made by REPLCONF rdb-filter-only; anything but ALL is sent diskless and requires
      *     {@code eof}
      * @param profile the replica's version, and the features that it needs for a full sync
-     * @param counted REPLCONF QUORUM: clients may be waiting for this replica, so nothing is delayed to save bandwidth
-     * @param confirms whether the replica gets each {@link RequestConfirmation}
+     * @param counted REPLCONF QUORUM: the replica gets each {@link RequestConfirmation}. Clients may be waiting for it,
+     *     so nothing is delayed to save bandwidth
      */
     record ReplicaLink(
             long clientId,
@@ -83,8 +83,7 @@ public sealed interface ToReplication {
             boolean rdbOnly,
             SnapshotContents contents,
             ReplicaProfile profile,
-            boolean counted,
-            boolean confirms)
+            boolean counted)
             implements ToReplication {}
 
     /**

@@ -67,11 +67,6 @@ public abstract class CommitGate implements Store.Replies {
     }
 
     @Override
-    public void setReplicasConfirm(boolean all) {
-        rounds.setReplicasConfirm(all);
-    }
-
-    @Override
     public boolean areHeld() {
         return rounds.isEnabled();
     }

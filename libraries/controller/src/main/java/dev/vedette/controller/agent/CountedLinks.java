@@ -22,9 +22,6 @@ public final class CountedLinks {
     private final Map<Long, Copy> copies = new HashMap<>();
     private final Map<Long, Copy> nonMembers = new HashMap<>();
 
-    /** The members' links that do not reply to confirmations, because the replica runs an older version. */
-    private final Set<Long> unconfirming = new HashSet<>();
-
     /** The members' links whose replicas cannot take over, as with {@code replica-priority 0}, or have not said that they can. */
     private final Set<Long> unpromotable = new HashSet<>();
 
@@ -67,9 +64,6 @@ public final class CountedLinks {
         Copy copy = (replica.member() ? copies : nonMembers)
                 .computeIfAbsent(
                         clientId, _ -> new Copy(replica.nodeId(), online ? replica.copyId() : replica.nextCopyId()));
-        if (replica.member() && !acked.confirms() && unconfirming.add(clientId)) {
-            checkAbilities();
-        }
         if (replica.member() && online && acked.offset() > 0 && refusal(replica) == null) {
             driver.step(new QuorumEvent.Acked(copy, replica.epoch(), acked));
         }
@@ -92,11 +86,6 @@ public final class CountedLinks {
         return unpromotable.isEmpty() && store.replies().areHeld();
     }
 
-    /** Lets reads use confirmations if every member's link supports them. */
-    void checkAbilities() {
-        store.replies().setReplicasConfirm(unconfirming.isEmpty());
-    }
-
     /** Returns the connected replicas that have {@code write-quorum-member no}. */
     List<Copy> nonMembers() {
         return nonMembers.values().stream().distinct().sorted().toList();
@@ -104,9 +93,7 @@ public final class CountedLinks {
 
     public void closed(long clientId) {
         nonMembers.remove(clientId);
-        unconfirming.remove(clientId);
         unpromotable.remove(clientId);
-        checkAbilities();
         Copy copy = copies.remove(clientId);
         if (copy != null && !copies.containsValue(copy)) {
             driver.step(new QuorumEvent.LinkClosed(copy));
@@ -129,7 +116,6 @@ public final class CountedLinks {
     void closeAll() {
         copies.clear();
         nonMembers.clear();
-        unconfirming.clear();
         unpromotable.clear();
         store.replication().closeReplicas();
     }

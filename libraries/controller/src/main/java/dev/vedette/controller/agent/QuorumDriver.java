@@ -204,7 +204,6 @@ final class QuorumDriver {
             roleSwitch.take(state.role(), map);
             if (state.role() instanceof Role.Leading && hasWriteQuorum() && !replies.areHeld()) {
                 replies.hold();
-                links.checkAbilities();
             }
             // A master that may have been replaced keeps its data unchanged, so that it can resume as a replica.
             replication.freeze(isWaitingMaster());

@@ -31,7 +31,6 @@ public class ReplyRounds {
     private final RoundQueue confirmations = new RoundQueue();
     private Runnable scheduleClose = () -> {};
     private boolean enabled;
-    private boolean replicasConfirm;
     private long committedOffset = -1;
 
     /** Sets the action that runs when a round gets its first output. It must schedule {@link CommitGate#closeRounds}. */
@@ -51,14 +50,6 @@ public class ReplyRounds {
     /** Returns the offset up to which the stream is committed in this epoch, or -1. */
     public long committedOffset() {
         return committedOffset;
-    }
-
-    /** Sets whether every connected member replies to confirmations. Otherwise reads join commit rounds. */
-    public void setReplicasConfirm(boolean all) {
-        if (replicasConfirm && !all && confirmations.lastWaiting() != 0) {
-            join(); // its GETACK follows the reads that wait, and so confirms them
-        }
-        replicasConfirm = all;
     }
 
     /** Adds output to the open commit round, and returns the round's number. Call only while enabled. */
@@ -90,7 +81,7 @@ public class ReplyRounds {
      * @param seenOffset the end of the last such change
      */
     public void joinRead(Output output, long seenOffset) {
-        long round = replicasConfirm ? joinChanges(seenOffset) : join();
+        long round = joinChanges(seenOffset);
         output.awaitRound(round);
         if (!commits.isOpen(round)) {
             output.awaitConfirmation(join(confirmations));

@@ -98,9 +98,6 @@ public interface Store {
         /** Returns whether the confirmation has neither passed nor timed out. */
         boolean awaits(long confirmation);
 
-        /** See {@link ReplyRounds#setReplicasConfirm}. */
-        void setReplicasConfirm(boolean all);
-
         /** Stops holding replies. Those that still wait are discarded with their connections, or else sent. */
         void stop(boolean discard);
 

@@ -49,25 +49,32 @@ final class Confirmations {
         }
     }
 
-    /** The replicas may have been promoted since they sent a confirmation that is still on its way. */
+    /** The replicas may have been promoted since they sent a confirmation or an acknowledgement that is still on its way. */
     static void readNeedsItsOwnConfirmation(Deployment deployment) {
         World world = deployment.world;
         Machine master = idleMaster(deployment);
         master.lagMs = 300;
+        // No reply waits for this change, as for an expiry. So its first reader opens a commit round.
+        SimulatedStore store = master.store();
+        store.apply(store.data.with(1, store.data.slot(1).next()));
+        store.replication().send();
         BooleanSupplier first = read(master);
         world.run(150);
         master.unreachable.addAll(world.machines);
         BooleanSupplier second = read(master);
+        BooleanSupplier ofTheChange = read(master, 1);
         world.require("the first read gets its reply", first);
         if (world.await(5000, second)) {
             throw new AssertionError("Safety: a read has used a confirmation that was requested before it arrived");
+        }
+        if (ofTheChange.getAsBoolean()) {
+            throw new AssertionError("Safety: a read has used an acknowledgement that was sent before it arrived");
         }
     }
 
     /** Reads of committed data add nothing to the stream, and do not wait for the fsyncs of writes to other keys. */
     static void readsTouchNoDisk(Deployment deployment) {
         World world = deployment.world;
-        world.olderVersions = false;
         Observer observer = new Observer(world, deployment);
         Machine master = idleMaster(deployment);
         observer.expect(observer.writeFor(100) > 0, "a write succeeds");
@@ -97,10 +104,14 @@ final class Confirmations {
         return deployment.master(0);
     }
 
-    /** Starts a read, and returns whether it has got its reply. */
     private static BooleanSupplier read(Machine master) {
+        return read(master, 0);
+    }
+
+    /** Starts a read, and returns whether it has got its reply. */
+    private static BooleanSupplier read(Machine master, int slot) {
         AtomicBoolean replied = new AtomicBoolean();
-        master.store().replies().replyToRead(0, () -> replied.set(true));
+        master.store().replies().replyToRead(slot, () -> replied.set(true));
         return replied::get;
     }
 

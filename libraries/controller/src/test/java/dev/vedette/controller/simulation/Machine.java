@@ -51,11 +51,6 @@ final class Machine {
         address = host + ":" + PORT;
     }
 
-    /** Returns false for a server of a version that does not reply to confirmations. */
-    boolean confirms() {
-        return !world.olderVersions || world.machines.indexOf(this) % 2 == 0;
-    }
-
     boolean isUp() {
         return process != null && process.alive;
     }

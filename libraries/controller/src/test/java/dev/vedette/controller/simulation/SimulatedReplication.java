@@ -31,7 +31,7 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
 
         long acknowledged;
 
-        /** The last confirmation that the replica has returned, or {@link Mark#UNSUPPORTED}. */
+        /** The last confirmation that the replica has returned. */
         long confirmed;
 
         long masterAckOffset;
@@ -94,7 +94,6 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
             link.master = target.store().replication();
             link.replica = this;
             link.identity = fenced ? identity : null;
-            link.confirmed = fenced && process.machine.confirms() ? 0 : Mark.UNSUPPORTED;
             link.up = new Pipe(process.machine, target.process);
             link.down = new Pipe(target, process);
             upstream = link;
@@ -163,7 +162,7 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
 
     private void requestConfirmation(Link link) {
         long number = store.replies().requestedConfirmation();
-        if (number > 0 && link.confirmed != Mark.UNSUPPORTED) {
+        if (number > 0 && link.identity != null) {
             link.down.send(() -> link.replica.confirm(link, number));
         }
     }

@@ -52,9 +52,6 @@ final class World {
 
     boolean autoRejoin;
 
-    /** Whether every second server runs a version without confirmations. */
-    boolean olderVersions;
-
     /** The feature level that the voters claim to support. */
     int featureLevel = FeatureLevel.LATEST;
 
@@ -65,7 +62,6 @@ final class World {
 
     World(long seed) {
         random = new SplittableRandom(seed);
-        olderVersions = Math.floorMod(seed, 3) == 2;
         timerSlackMs = chance(5) ? 50 : 240;
     }
 

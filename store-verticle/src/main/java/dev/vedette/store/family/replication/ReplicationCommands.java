@@ -420,8 +420,7 @@ public final class ReplicationCommands {
                 details.rdbOnly(),
                 contents,
                 profile,
-                details.identity() != null,
-                details.confirms()));
+                details.identity() != null));
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */
@@ -493,6 +492,10 @@ public final class ReplicationCommands {
         String refusal = call.session().kind() == Session.Kind.NORMAL
                 ? control.links().refusal(identity)
                 : "REPLCONF QUORUM must precede PSYNC";
+        if (refusal == null && !call.session().replica.confirms()) {
+            // It would count REPLCONF CONFIRM as part of the stream, and every read would wait for it.
+            refusal = "This replica cannot confirm reads, so it cannot join the write quorum. Upgrade it.";
+        }
         if (refusal == null) {
             call.session().replica.identify(identity);
             call.out().ok();

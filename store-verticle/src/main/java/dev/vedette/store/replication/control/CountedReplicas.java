@@ -20,7 +20,7 @@ record CountedReplicas(ControlAgent agent, ClientRegistry registry)
         if (session != null && session.replica.identity() != null) {
             boolean online = progress.status() == ToStore.ReplicaStatus.ONLINE;
             Mark acked = new Mark(
-                    progress.ackOffset(), session.replica.confirms() ? progress.confirmation() : Mark.UNSUPPORTED);
+                    progress.ackOffset(), progress.confirmation());
             if (session.replica.identity().member()) {
                 agent.links().setPromotable(progress.clientId(), progress.promotable());
             }

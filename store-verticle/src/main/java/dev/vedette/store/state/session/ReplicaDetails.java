@@ -129,9 +129,9 @@ public final class ReplicaDetails {
         return search;
     }
 
-    /** Returns whether the client sent REPLCONF QUORUM and announced {@link ReplicaProfile#CONFIRM_CAPABILITY}. */
+    /** Returns whether the client announced {@link ReplicaProfile#CONFIRM_CAPABILITY}. */
     public boolean confirms() {
-        return confirms && identity != null;
+        return confirms;
     }
 
     public int listeningPort() {

@@ -51,7 +51,6 @@ class CommitRoundsTest {
     void readsShareAConfirmationAndPassBeforeAnEarlierWrite() {
         CommitRounds rounds = new CommitRounds();
         rounds.enable();
-        rounds.setReplicasConfirm(true);
         rounds.commit(100, 0);
         Session writer = new Session(1, UNUSED, 0);
         rounds.await(writer);
@@ -92,7 +91,7 @@ class CommitRoundsTest {
         long confirmed = 0;
         for (int now = 0; now < 200; now++) {
             Session client = new Session(now, UNUSED, 0);
-            int action = now >= 198 ? now - 195 : random.nextInt(8);
+            int action = now >= 198 ? now - 195 : random.nextInt(7);
             switch (action) {
                 case 0 -> {
                     offset += 1 + random.nextInt(50);
@@ -125,7 +124,6 @@ class CommitRoundsTest {
                     rounds.discardUntil(now - 20);
                     rounds.discardConfirmationsUntil(now - 20);
                 }
-                case 6 -> rounds.setReplicasConfirm(random.nextInt(4) != 0);
                 default -> {
                     if (random.nextInt(8) == 0) {
                         rounds.disable(true);
