@@ -1,8 +1,8 @@
 package dev.vedette.launcher;
 
+import dev.vedette.demo.DemoCommand;
 import dev.vedette.file.BuildCommit;
 import dev.vedette.launcher.config.RawArguments;
-import dev.vedette.demo.DemoCommand;
 import dev.vedette.process.Version;
 import dev.vedette.tools.backup.BackupCommand;
 import dev.vedette.tools.check.CheckCommand;

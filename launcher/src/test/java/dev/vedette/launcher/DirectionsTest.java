@@ -40,7 +40,8 @@ class DirectionsTest {
             "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|forward|socket]..";
     private static final String EXTENSIONS = "dev.vedette.[json|probabilistic|search|timeseries|vectorset|array]..";
     private static final String EXTENSION_INTERFACE = "dev.vedette.store.extension";
-    private static final String LAUNCHER = "dev.vedette.[launcher|demo|assembly|process|membership|server|training|node]..";
+    private static final String LAUNCHER =
+            "dev.vedette.[launcher|demo|assembly|process|membership|server|training|node]..";
     private static final String TOOLS = "dev.vedette.tools..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 

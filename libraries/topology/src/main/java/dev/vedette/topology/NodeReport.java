@@ -21,13 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param proposals the changes that it wants; it repeats each until a map shows the outcome
  * @param stale true for a cluster-mode replica that has not synchronized with its shard, or that lost its master link
  *     longer ago than {@code cluster-replica-validity-factor} allows
- * @param featureLevel the highest {@link FeatureLevel} that the node supports; a node with 0 sends none of the following fields
+ * @param featureLevel the highest {@link FeatureLevel} that the node supports
  * @param diskFailing true while the node's persistence fails, so that it would refuse writes as a master
  * @param autoRecover the node's {@code write-quorum-auto-recover}
  * @param claimedCopies the ids that its data had before a crash; the data is complete unless its volume was rolled back
- * @param lineage null from a version that does not record it
- * @param fitness null from a version that does not report it
- * @param zone its {@code availability-zone}; null if that is not set, and from a version that does not report it
+ * @param zone its {@code availability-zone}; null if that is not set
  * @param zonesDigest the {@link Zones#digest} of the zones that it has received
  */
 public record NodeReport(
@@ -54,8 +52,8 @@ public record NodeReport(
         boolean diskFailing,
         boolean autoRecover,
         @Nullable List<String> claimedCopies,
-        @Nullable Lineage lineage,
-        @Nullable Fitness fitness,
+        Lineage lineage,
+        Fitness fitness,
         @Nullable String zone,
         @Nullable String zonesDigest) {
 
@@ -84,16 +82,16 @@ public record NodeReport(
 
     /** Returns why the node could not serve writes now as a master, or null. */
     public @Nullable Impairment impairment() {
-        return fitness != null ? fitness.impairment() : diskFailing ? Impairment.DISK : null;
+        return fitness.impairment();
     }
 
-    /** Returns true if the node has this impairment, has recently had it, or is close to it. An older version reports only its disk. */
+    /** Returns true if the node has this impairment, has recently had it, or is close to it. */
     public boolean risks(Impairment risk) {
-        return fitness != null ? fitness.risks().contains(risk) : diskFailing || risk != Impairment.DISK;
+        return fitness.risks().contains(risk);
     }
 
     public boolean isQuorumMember() {
-        return fitness == null || fitness.member();
+        return fitness.member();
     }
 
     public String zoneOrEmpty() {

@@ -64,7 +64,7 @@ public final class ZoneRisks {
         List<String> warnings = new ArrayList<>(risks);
         if (anyZone && !withoutZone.isEmpty()) {
             warnings.add("The zone of these members is unknown: " + String.join(" ", withoutZone)
-                    + ". Set availability-zone on them, and upgrade older versions");
+                    + ". Set availability-zone on them");
         }
         warnings.replaceAll(warning -> warning.replaceAll("[\r\n|]", " "));
         return warnings;

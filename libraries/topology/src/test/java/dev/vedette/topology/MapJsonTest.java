@@ -20,6 +20,7 @@ class MapJsonTest {
     private static final NodeReport REPORT = MapJson.read(
             """
             {"nodeId":"n","startId":"s","copyId":"c","endpoint":%s,"wantedQuorum":{"copies":-1},"clusterId":"g","later":1,
+             "lineage":{"replid":"r","epochs":[]},"fitness":{"risks":[],"slowReplicas":[]},
              "founding":%s,"proposals":[%s]}""".formatted(
                     MapJson.write(ENDPOINT),
                     MapJson.write(new Founding(Map.of("v", "host:26379"), MAP)),

@@ -85,9 +85,6 @@ final class CommandRequirements {
         if (module != null) {
             found.add(module.requirement(name));
         }
-        if (module == BundledModule.SEARCH) {
-            DataFeature.ofDefinition(args).forEach(feature -> found.add(feature.requirement()));
-        }
         switch (name) {
             case "SET" -> set(args, found);
             case "COPY" -> {

@@ -7,7 +7,6 @@ import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.bus.TrafficCounter;
 import dev.vedette.wire.rdb.BundledModule;
-import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.Requirement;
 import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
@@ -126,7 +125,9 @@ final class ServedReplica {
     /** True while {@link StreamSender#send} is running; prevents re-entry from write callbacks. */
     boolean pumping;
 
-    private final boolean hasSearch;
+    /** True if the replica has announced itself as Vedette, or is a tool. */
+    private final boolean vedette;
+
     private final NetSocket socket;
     private final Channel channel;
     private final Context context;
@@ -150,11 +151,10 @@ final class ServedReplica {
         boolean tool = link.listeningPort() == 0 || link.rdbOnly();
         ServerVersion announced = link.profile().announced();
         this.version = announced == null && tool ? ServerVersion.VEDETTE : announced;
-        if (ServerVersion.VEDETTE.equals(version) && (tool || link.profile().allModules())) {
+        this.vedette = ServerVersion.VEDETTE.equals(version);
+        if (vedette) {
             this.modules = BundledModule.PROBED;
         }
-        this.hasSearch =
-                ServerVersion.VEDETTE.equals(version) && (tool || link.profile().search());
         this.sinceMillis = nowMillis;
         this.lastSentMillis = nowMillis;
         this.name = link.host() + ":" + (link.listeningPort() == 0 ? "<unknown-replica-port>" : link.listeningPort());
@@ -163,11 +163,7 @@ final class ServedReplica {
     /** Returns true if the replica is known to have the feature. */
     boolean meets(Requirement requirement) {
         if (requirement.module() == BundledModule.SEARCH) {
-            return hasSearch;
-        }
-        // Releases without time series keep them unread, so a rolling upgrade can still sync such a replica.
-        if (ServerVersion.VEDETTE.equals(version) && requirement.equals(DataFeature.TIME_SERIES.requirement())) {
-            return true;
+            return vedette;
         }
         if (requirement.module() != null) {
             return modules != null && modules.contains(requirement.module());
@@ -185,7 +181,7 @@ final class ServedReplica {
 
     /** Returns true if the replica is known to meet every requirement, so that its stream needs no gate. */
     boolean meetsAll() {
-        return hasSearch && BundledModule.PROBED.equals(modules);
+        return vedette;
     }
 
     State state() {

@@ -1,8 +1,8 @@
 package dev.vedette.demo;
 
-import dev.vedette.file.Directories;
 import dev.vedette.demo.DemoPlan.Kind;
 import dev.vedette.demo.DemoPlan.Node;
+import dev.vedette.file.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

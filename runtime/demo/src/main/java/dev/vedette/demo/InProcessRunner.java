@@ -81,13 +81,7 @@ public final class InProcessRunner implements NodeRunner {
         new DemoFiles(plan).prepare(false);
         InProcessRunner runner = new InProcessRunner(plan);
         try {
-            new DemoStart(
-                            runner,
-                            plan,
-                            ReplicationMode.PLAIN,
-                            DemoStart.SILENT,
-                            START_TIMEOUT,
-                            new CountDownLatch(1))
+            new DemoStart(runner, plan, ReplicationMode.PLAIN, DemoStart.SILENT, START_TIMEOUT, new CountDownLatch(1))
                     .run();
             return runner;
         } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {

@@ -1,8 +1,8 @@
 package dev.vedette.demo;
 
 import dev.vedette.client.ListedReplica;
-import dev.vedette.info.InfoFields;
 import dev.vedette.demo.DemoPlan.Node;
+import dev.vedette.info.InfoFields;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
@@ -119,8 +119,7 @@ final class Readiness {
     /** Returns the master according to the first sentinel that replies. */
     Optional<Node> masterOfSentinels() {
         return plan.sentinelNodes().stream()
-                .flatMap(sentinel ->
-                        ask(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME " + DemoPlan.MASTER_NAME).stream())
+                .flatMap(sentinel -> ask(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME " + DemoPlan.MASTER_NAME).stream())
                 .findFirst()
                 .flatMap(address -> plan.servers().stream()
                         .filter(server -> address.textAt(1).equals(Integer.toString(server.port())))

@@ -102,8 +102,8 @@ class DemoFilesTest {
 
     @Test
     void portsOutOfRangeAreRefused() {
-        IllegalArgumentException refused = assertThrows(
-                IllegalArgumentException.class, () -> new DemoPlan(directory, 65535, 2, 7100, 3, 0, 1500));
+        IllegalArgumentException refused =
+                assertThrows(IllegalArgumentException.class, () -> new DemoPlan(directory, 65535, 2, 7100, 3, 0, 1500));
         assertEquals("The master's port must be 1 to 65533, but is 65535.", refused.getMessage());
     }
 }

@@ -96,8 +96,8 @@ final class GroupChanges {
                         } else if (report.shared() != null) {
                             settings = settings.merge(report.shared().settings());
                         } else if (report.isNode()) {
-                            throw new Refusal(report.host()
-                                    + " runs a version without 'vedette group'. Upgrade all nodes first.");
+                            throw new Refusal(
+                                    report.host() + " did not return the group's settings. Check its log, and retry.");
                         }
                         reports.add(report);
                     }

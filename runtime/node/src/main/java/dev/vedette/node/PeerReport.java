@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param seen the {@link StartRules#seen} of the node's last poll
  * @param empty whether it is certain that the node has no data now
  * @param group null until the node has joined
- * @param shared null from a sentinel that is not a node, and from a version without {@code vedette group}
+ * @param shared null from a sentinel that is not a node, or if the node refused to return them
  */
 record PeerReport(
         String host,

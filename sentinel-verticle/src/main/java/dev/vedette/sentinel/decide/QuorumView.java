@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param listed the nodes in the map, which take their role from it
  * @param promotable the replicas that the controller would promote, best first
  * @param fault why the master counts as down even if it replies to PING, or null
- * @param fitnessKnown true if the master reports its fitness, so that {@code fault} covers its disk
+ * @param fitnessKnown true if the master has sent a report, so that {@code fault} covers its disk
  */
 public record QuorumView(
         boolean leading,

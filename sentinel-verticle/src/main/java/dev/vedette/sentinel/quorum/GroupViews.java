@@ -193,7 +193,7 @@ final class GroupViews {
                 List.copyOf(listed),
                 promotable,
                 fault,
-                report != null && report.fitness() != null);
+                report != null);
     }
 
     /** Keeps the configured address while it reaches the map's master, even if that server announces another one. */

@@ -175,15 +175,6 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     }
 
     @Override
-    public long keys(String address) {
-        MonitoredServer server =
-                views.master().nodeAt(linkTo(HostPort.parse(address)).address());
-        return server == null || server.contents().keys() == DatasetSummary.KEYS_UNKNOWN
-                ? -1
-                : server.contents().keys();
-    }
-
-    @Override
     public void opinionReceived(String runId, boolean down) {
         Master master = views.master();
         environment

@@ -27,8 +27,6 @@ public final class MessageRelay {
     public enum Kind {
         /** Deliver it to the subscribers of a channel. */
         CHANNEL,
-        /** Deliver it to the subscribers of a channel, and forward it to the rest of the shard. Only older versions send it. */
-        FORWARD,
         /** Deliver it to the subscribers of a shard channel. */
         SHARD
     }
@@ -64,7 +62,7 @@ public final class MessageRelay {
         batch.held.joinRound();
         batch.sends.add(() -> {
             if (sharded) {
-                sendToOwnShard(Kind.SHARD, channel, message);
+                sendToOwnShard(channel, message);
             } else {
                 sendToAll(channel, message);
             }
@@ -75,16 +73,13 @@ public final class MessageRelay {
     public void receive(Kind kind, byte[] channel, byte[] message) {
         received++;
         pubSub.publishRelayed(kind == Kind.SHARD, channel, message);
-        if (kind == Kind.FORWARD) {
-            sendToOwnShard(Kind.CHANNEL, channel, message);
-        }
     }
 
-    private void sendToOwnShard(Kind kind, byte[] channel, byte[] message) {
+    private void sendToOwnShard(byte[] channel, byte[] message) {
         SlotLayout layout = state.layout();
         Shard own = layout.shard();
         if (own != null && !layout.replicasOf(own).isEmpty()) {
-            byte[] command = encode(kind, channel, message);
+            byte[] command = encode(Kind.SHARD, channel, message);
             send(layout.map().masterOf(own), command);
             layout.replicasOf(own).forEach(replica -> send(replica, command));
         }

@@ -67,8 +67,7 @@ class MessageRelayTest implements MessageLinks {
 
         sent.clear();
         relay.receive(MessageRelay.Kind.CHANNEL, TEXT, TEXT);
-        relay.receive(MessageRelay.Kind.FORWARD, TEXT, TEXT);
-        assertEquals(List.of("own-replica CHANNEL"), sent);
+        assertEquals(List.of(), sent);
     }
 
     @Test

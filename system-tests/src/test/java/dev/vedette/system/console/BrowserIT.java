@@ -180,12 +180,7 @@ class BrowserIT {
         family.plan()
                 .sentinelNodes()
                 .forEach(sentinel -> TestClient.text(
-                        sentinel.port(),
-                        "SENTINEL",
-                        "SET",
-                        DemoPlan.MASTER_NAME,
-                        "down-after-milliseconds",
-                        "60000"));
+                        sentinel.port(), "SENTINEL", "SET", DemoPlan.MASTER_NAME, "down-after-milliseconds", "60000"));
         awaitPosted("failover failover");
         browser.awaitText("#failover-writers", "Writes unavailable for up to");
         browser.awaitText(".card.silent", ":" + old.port());

@@ -1,9 +1,9 @@
 package dev.vedette.system.console;
 
 import dev.vedette.console.Browser;
-import dev.vedette.embedded.VedetteNode;
 import dev.vedette.demo.DemoPlan;
 import dev.vedette.demo.InProcessRunner;
+import dev.vedette.embedded.VedetteNode;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;

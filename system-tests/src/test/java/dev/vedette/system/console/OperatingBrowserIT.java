@@ -58,8 +58,8 @@ class OperatingBrowserIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         DemoPlan free = DemoPlan.onFreePorts(folder.resolve("family"), 2, 3);
-        family = InProcessRunner.start(new DemoPlan(
-                free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, Ports.reserve(), 30_000));
+        family = InProcessRunner.start(
+                new DemoPlan(free.directory(), free.masterPort(), 2, free.sentinelPort(), 3, Ports.reserve(), 30_000));
         for (DemoPlan.Node server : free.servers()) {
             ask(server.port(), "CONFIG", "SET", "save", "");
         }

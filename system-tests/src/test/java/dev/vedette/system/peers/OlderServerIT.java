@@ -101,67 +101,41 @@ class OlderServerIT {
         }
     }
 
-    /** Vedette 44afb3a has no JSON and no probabilistic types, and ece5beb has both. Their handshakes are the same. */
     @Test
-    void anOlderVedetteGetsOnlyTheTypesThatItHas() throws IOException {
+    void aReplicaGetsOnlyTheTypesThatItHas() throws IOException {
         try (Servers servers = new Servers(directory)) {
             Node master = servers.start(Maker.VEDETTE);
-            int withoutTypes = servers.start(Maker.REDIS).port();
-            int withTypes = master.port();
-            assertTrue(psync(master, withoutTypes, "vedette").startsWith("FULLRESYNC"));
-            for (String write : List.of("JSON.SET k $ 1", "CMS.INITBYDIM k 10 2", "FT.SUGADD k a 1")) {
+            int redis = servers.start(Maker.REDIS).port();
+            assertTrue(psync(master, redis).startsWith("FULLRESYNC"));
+            for (String write : List.of(
+                    "JSON.SET k $ 1",
+                    "CMS.INITBYDIM k 10 2",
+                    "FT.SUGADD k a 1",
+                    "TS.CREATE k",
+                    "VADD k VALUES 1 1 a",
+                    "ARSET k 0 a")) {
                 String name = write.substring(0, write.indexOf(' '));
-                try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes);
-                        TestClient capable = resumeAsOlderVedette(master, withTypes)) {
+                try (TestClient lacking = resume(master, redis, "psync2");
+                        TestClient capable = resume(master, master.port(), "vedette")) {
                     run(master, write);
-                    master.awaitLog(withoutTypes + " (Vedette) cannot apply " + name);
+                    master.awaitLog("cannot apply " + name);
                     assertFalse(lacking.readToEnd().contains(name));
                     Eventually.match(name, () -> capable.read().toString(), command -> command.contains(name));
                 }
-                assertTrue(psync(master, withoutTypes, "vedette").contains("(Vedette) cannot load the dataset"));
-                assertTrue(psync(master, withTypes, "vedette").startsWith("FULLRESYNC"));
-                assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules")
-                        .contains("cannot load"));
-                assertTrue(psync(master, withoutTypes, "vedette", "vedette-modules-3")
-                        .startsWith("FULLRESYNC"));
+                assertTrue(psync(master, redis).contains("cannot load the dataset"), name);
+                assertTrue(psync(master, redis, "vedette").startsWith("FULLRESYNC"), name);
                 run(master, "DEL k");
             }
-            try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes, "vedette-modules-2")) {
-                run(master, "TS.ADD series 1 1");
-                master.awaitLog(withoutTypes + " (Vedette) cannot apply TS.CREATE");
-                assertFalse(lacking.readToEnd().contains("TS."));
-            }
-            assertTrue(psync(master, withoutTypes).contains("has a time series"), "Redis without the module");
-            assertTrue(
-                    psync(master, withoutTypes, "vedette", "vedette-modules-2").startsWith("FULLRESYNC"));
-            for (String write : List.of("VADD points VALUES 1 1 a", "ARSET seats 0 a")) {
-                try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes, "vedette-modules-2")) {
-                    String name = write.substring(0, write.indexOf(' '));
-                    run(master, write);
-                    master.awaitLog(withoutTypes + " (Vedette) cannot apply " + name);
-                    assertFalse(lacking.readToEnd().contains(name));
-                }
-            }
-            run(master, "FT.CREATE i SCHEMA t TEXT");
-            assertTrue(psync(master, withoutTypes, "vedette", "vedette-search").startsWith("FULLRESYNC"));
-            try (TestClient lacking = resumeAsOlderVedette(master, withoutTypes, "vedette-search")) {
-                run(master, "FT.ALTER i SCHEMA ADD p TEXT PHONETIC dm:en");
-                assertFalse(lacking.readToEnd().contains("PHONETIC"));
-            }
-            assertTrue(psync(master, withoutTypes, "vedette", "vedette-search").contains("PHONETIC"));
-            assertTrue(psync(master, withTypes, "vedette", "vedette-search").startsWith("FULLRESYNC"));
         }
     }
 
     /** Returns a connection that receives the master's further writes. The master probes the given port. */
-    private static TestClient resumeAsOlderVedette(Node master, int port, String... capabilities) throws IOException {
+    private static TestClient resume(Node master, int port, String capability) throws IOException {
         long next = Long.parseLong(master.info("replication", "master_repl_offset")) + 1;
         TestClient replica = master.connect();
-        replica.text("REPLCONF", "listening-port", "" + port, "capa", "vedette", "version", "9.1.0");
-        for (String capability : capabilities) {
-            replica.text("REPLCONF", "capa", capability);
-        }
-        assertEquals("CONTINUE", replica.text("PSYNC", master.info("replication", "master_replid"), "" + next));
+        replica.text("REPLCONF", "listening-port", "" + port, "capa", capability);
+        String reply = replica.text("PSYNC", master.info("replication", "master_replid"), "" + next);
+        assertTrue(reply.startsWith("CONTINUE"), reply);
         return replica;
     }
 

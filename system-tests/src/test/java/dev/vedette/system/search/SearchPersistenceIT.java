@@ -122,11 +122,6 @@ class SearchPersistenceIT {
         send(master, CREATE, "HSET user:1 name ada");
         master.awaitLog("cannot apply FT.CREATE, which needs Vedette with search");
         master.awaitLog("cannot load the dataset: " + INDEX);
-        try (TestClient older = master.connect()) {
-            older.call("REPLCONF", "listening-port", "" + redis.port(), "capa", "vedette", "capa", "vedette-modules");
-            assertTrue(String.valueOf(older.call("PSYNC", "?", "-1").text())
-                    .contains("(Vedette) cannot load the dataset: " + INDEX));
-        }
 
         send(master, "FT.DROPINDEX users");
         Eventually.equal("the key", "ada", () -> TestClient.text(redis.port(), "HGET", "user:1", "name"));

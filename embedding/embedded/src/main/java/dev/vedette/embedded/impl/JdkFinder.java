@@ -62,7 +62,8 @@ final class JdkFinder {
         if (!variable.isEmpty()) {
             return require(variable, "The environment variable " + VARIABLE);
         }
-        Stream<Path> homes = Stream.of(properties.getProperty("java.home", ""), environment.getOrDefault("JAVA_HOME", ""))
+        Stream<Path> homes = Stream.of(
+                        properties.getProperty("java.home", ""), environment.getOrDefault("JAVA_HOME", ""))
                 .flatMap(this::path);
         Stream<Path> searchPath = Stream.of(environment.getOrDefault("PATH", "").split(isWindows() ? ";" : ":"))
                 .flatMap(this::path);
@@ -81,7 +82,9 @@ final class JdkFinder {
     /** Parses a path, which Windows users often quote. Returns nothing if it is empty or invalid. */
     private Stream<Path> path(String text) {
         try {
-            return text.isEmpty() ? Stream.empty() : Stream.of(files.getPath(isWindows() ? text.replace("\"", "") : text));
+            return text.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(files.getPath(isWindows() ? text.replace("\"", "") : text));
         } catch (InvalidPathException e) {
             return Stream.empty();
         }
@@ -116,8 +119,7 @@ final class JdkFinder {
                 + " to the directory of a JDK " + VERSION + ", the one that contains bin/java."
                 + " You can download one from https://adoptium.net/temurin/releases/?version=" + VERSION);
         if (!properties.containsKey("org.gradle.test.worker")) {
-            text.append("\nWith Maven, you can also run 'mvn test -D"
-                    + PROPERTY + "=DIRECTORY'.");
+            text.append("\nWith Maven, you can also run 'mvn test -D" + PROPERTY + "=DIRECTORY'.");
         }
         if (!properties.containsKey("surefire.test.class.path")) {
             text.append("""

@@ -46,7 +46,8 @@ class JdkFinderTest {
         Path variable = jdk("variable", "26-ea");
         Path home = jdk("home", "25");
         jdk("path", "25");
-        Map<String, String> environment = new HashMap<>(Map.of("JAVA_HOME", root + "/home", "PATH", root + "/path/bin"));
+        Map<String, String> environment =
+                new HashMap<>(Map.of("JAVA_HOME", root + "/home", "PATH", root + "/path/bin"));
         assertEquals(home, finder(environment).find(null));
         environment.put("VEDETTE_JAVA_HOME", root + "/variable");
         assertEquals(variable, finder(environment).find(null));
@@ -62,7 +63,8 @@ class JdkFinderTest {
         Path link = Files.createDirectories(root.resolve("usr/bin")).resolve("java");
         Files.createSymbolicLink(link, jdk("c", "25"));
         String path = root + "/none::" + root + "/a/bin:" + root + "/usr/bin";
-        assertEquals(link, finder(Map.of("JAVA_HOME", root + "/b", "PATH", path)).find(null));
+        assertEquals(
+                link, finder(Map.of("JAVA_HOME", root + "/b", "PATH", path)).find(null));
     }
 
     @Test

@@ -89,7 +89,8 @@ class QuorumNodeIT {
             group.found("one");
             NodeReport b = group.b.report();
             String epoch = Long.toString(group.shard().epoch());
-            List<String> identity = new ArrayList<>(List.of("REPLCONF", "QUORUM", "one", epoch, b.nodeId(), "copy", "next"));
+            List<String> identity =
+                    new ArrayList<>(List.of("REPLCONF", "QUORUM", "one", epoch, b.nodeId(), "copy", "next"));
             if (group.map().featureLevel() > 0) {
                 identity.addAll(List.of("START", b.startId()));
             }

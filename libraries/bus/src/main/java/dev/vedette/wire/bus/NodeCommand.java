@@ -4,7 +4,6 @@ import dev.vedette.syntax.ByteText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /**
  * The console's request to run a command on a node, sent to {@link NodeAddresses#command()}. The response is the raw
@@ -23,27 +22,13 @@ public record NodeCommand(List<String> arguments, String user, String password) 
     static final JsonCodec<NodeCommand> CODEC = new JsonCodec<>(
             "vedette.NodeCommand",
             c -> new JsonObject()
-                    // Older nodes ignore "bytes" and read the text in "arguments".
-                    .put("arguments", texts(c.arguments, ByteText::decode))
-                    .put("bytes", texts(c.arguments, argument -> argument))
+                    .put("bytes", new JsonArray(c.arguments))
                     .put("user", c.user)
                     .put("password", c.password),
             j -> new NodeCommand(
-                    j.containsKey("bytes")
-                            ? texts(j, "bytes")
-                            : texts(j, "arguments").stream()
-                                    .map(ByteText::encode)
-                                    .toList(),
+                    j.getJsonArray("bytes", new JsonArray()).stream()
+                            .map(String::valueOf)
+                            .toList(),
                     j.getString("user", ""),
                     j.getString("password", "")));
-
-    private static JsonArray texts(List<String> texts, UnaryOperator<String> change) {
-        return new JsonArray(texts.stream().map(change).toList());
-    }
-
-    private static List<String> texts(JsonObject json, String name) {
-        return json.getJsonArray(name, new JsonArray()).stream()
-                .map(String::valueOf)
-                .toList();
-    }
 }

@@ -151,11 +151,9 @@ public final class GroupCommands implements OperatorCommands.Members {
     public Future<Map<NodeReport, Long>> survey(ClusterMap map) {
         Map<NodeReport, Long> keys = new LinkedHashMap<>();
         Set<String> seen = new HashSet<>();
-        controller.nodes.forEachResponsive((link, node) -> {
+        controller.nodes.forEachResponsive((_, node) -> {
             if (seen.add(node.startId())) {
-                keys.put(
-                        node,
-                        node.featureLevel() > 0 || node.loading() ? node.keys() : group.monitor.keys(link.address));
+                keys.put(node, node.keys());
             }
         });
         return Future.succeededFuture(keys);

@@ -56,7 +56,7 @@ public final class GroupStatus {
                 .filter(peer -> peer.votesIn().equals(map.clusterId()) && (!voting || raft.hasVoter(peer.voterId())))
                 .forEach(peer -> {
                     if (unreachable.remove(peer.address())) {
-                        voterZones.put(peer.address(), peer.zoneOrEmpty());
+                        voterZones.put(peer.address(), peer.zone());
                     }
                 });
         PeerStatus leadingPeer = voting ? null : group.leadingPeer(map);

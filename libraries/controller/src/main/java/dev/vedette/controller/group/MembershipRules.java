@@ -42,7 +42,7 @@ final class MembershipRules {
             spares.add(peer);
         }
         Map<String, String> zones = new HashMap<>();
-        Stream.concat(peers.stream(), Stream.of(self)).forEach(peer -> zones.put(peer.voterId(), peer.zoneOrEmpty()));
+        Stream.concat(peers.stream(), Stream.of(self)).forEach(peer -> zones.put(peer.voterId(), peer.zone()));
         zones.keySet().retainAll(voters.stream().map(Voter::id).toList());
         return spares.isEmpty() ? null : spread(voters, zones, spares, self.voterId());
     }
@@ -54,7 +54,7 @@ final class MembershipRules {
      */
     private static Mode.@Nullable VoterChange spread(
             List<Voter> voters, Map<String, String> zones, List<PeerStatus> spares, String leaderId) {
-        ToIntFunction<PeerStatus> besideSpare = spare -> Collections.frequency(zones.values(), spare.zoneOrEmpty());
+        ToIntFunction<PeerStatus> besideSpare = spare -> Collections.frequency(zones.values(), spare.zone());
         ToIntFunction<Voter> besideVoter =
                 voter -> Collections.frequency(zones.values(), zones.getOrDefault(voter.id(), "")) - 1;
         PeerStatus best = Collections.min(spares, Comparator.comparingInt(besideSpare));

@@ -32,9 +32,6 @@ public interface Monitor {
     /** Returns the sentinel's {@code availability-zone}, or an empty string. */
     String zone();
 
-    /** Returns the number of keys in a node's last INFO, or -1. Needed for nodes that do not report it. */
-    long keys(String node);
-
     /** Receives a peer's opinion on the map's current master. */
     void opinionReceived(String runId, boolean down);
 

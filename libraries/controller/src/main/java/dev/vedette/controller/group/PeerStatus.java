@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param currentEpoch its Sentinel epoch
  * @param downEpoch the epoch in the map whose master it considers down, or 0
  * @param featureLevel the highest feature level that it supports
- * @param zone its {@code availability-zone}, or empty; null from a version that does not send it
+ * @param zone its {@code availability-zone}, or empty
  */
 public record PeerStatus(
         String runId,
@@ -31,11 +31,7 @@ public record PeerStatus(
         long currentEpoch,
         long downEpoch,
         int featureLevel,
-        @Nullable String zone) {
-
-    String zoneOrEmpty() {
-        return zone == null ? "" : zone;
-    }
+        String zone) {
 
     boolean supports(String clusterId) {
         return votesIn.equals(clusterId)

@@ -41,7 +41,7 @@ final class ClusterMembers implements OperatorCommands.Members {
      * The Raft group's state as its leader sees it.
      *
      * @param advice null unless an operator must act
-     * @param zoneWarning empty if there is none; null from an older version
+     * @param zoneWarning empty if there is none
      * @param spreading true while the leader is changing the voters of a cluster that has zones
      */
     record Group(
@@ -50,7 +50,7 @@ final class ClusterMembers implements OperatorCommands.Members {
             List<String> voters,
             List<String> unresponsive,
             @Nullable String advice,
-            @Nullable String zoneWarning,
+            String zoneWarning,
             boolean spreading) {
         static Group withoutLeader(List<String> voters, @Nullable String advice) {
             return new Group("", 0, voters, List.of(), advice, "", false);
@@ -194,7 +194,7 @@ final class ClusterMembers implements OperatorCommands.Members {
         if (group.spreading) {
             lines.add("spreading:1");
         }
-        if (group.zoneWarning != null && !group.zoneWarning.isEmpty()) {
+        if (!group.zoneWarning.isEmpty()) {
             lines.add("zone_warning:" + group.zoneWarning);
         }
         lines.add("error:" + Objects.toString(own.error(), Objects.toString(group.advice, "")));

@@ -13,7 +13,6 @@ import dev.vedette.topology.local.ToVoter.FailoverMode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * CLUSTER FAILOVER. By default the replica has its master run a {@link Handover}, catches up, and
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManualFailover implements Handover.Successor {
 
-    /** @param replicaId the sender, or null if that is an earlier version */
-    record Pause(String clusterId, long epoch, @Nullable String replicaId) {}
+    /** @param replicaId the sender */
+    record Pause(String clusterId, long epoch, String replicaId) {}
 
     record Paused(long offset) {}
 
@@ -67,9 +66,9 @@ final class ManualFailover implements Handover.Successor {
     }
 
     /** With a write quorum, the successor may be unable to commit until this node replicates from it. */
-    private Future<Void> logIn(@Nullable String replicaId) {
+    private Future<Void> logIn(String replicaId) {
         ClusterMap map = node.map();
-        Node replica = map == null || replicaId == null ? null : map.nodes().get(replicaId);
+        Node replica = map == null ? null : map.nodes().get(replicaId);
         if (map == null || replica == null || !map.writeQuorum().enabled()) {
             return Future.succeededFuture();
         }

@@ -15,9 +15,6 @@ final class ZoneDirectory {
     private static final Topic<Zones, Empty> TOPIC = new Topic<>("zones", Zones.class, Empty.class);
     private static final long REPEAT_MS = 250;
 
-    /** The interval after a failure. An older version refuses every request. */
-    private static final long RETRY_MS = 5_000;
-
     private final LocalNode node;
     private final NodeLinks links;
     private final Set<String> sending = new HashSet<>();
@@ -41,8 +38,7 @@ final class ZoneDirectory {
             if (outdated && sending.add(link.address)) {
                 node.transport()
                         .request(link.address, TOPIC, zones)
-                        .onComplete(result -> node.platform()
-                                .after(result.succeeded() ? REPEAT_MS : RETRY_MS, () -> sending.remove(link.address)));
+                        .onComplete(_ -> node.platform().after(REPEAT_MS, () -> sending.remove(link.address)));
             }
         });
     }

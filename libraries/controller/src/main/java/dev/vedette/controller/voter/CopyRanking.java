@@ -48,9 +48,7 @@ final class CopyRanking {
     }
 
     private static Stream<Epoch> recordedBy(List<NodeReport> copies) {
-        return copies.stream()
-                .flatMap(copy -> Stream.ofNullable(copy.lineage()))
-                .flatMap(lineage -> lineage.epochs().stream());
+        return copies.stream().flatMap(copy -> copy.lineage().epochs().stream());
     }
 
     /** Returns the copies that can be promoted, best first. */
@@ -117,9 +115,7 @@ final class CopyRanking {
 
     /** A set at its minimum size still lists a node that has left the shard. If that node returns, its data is no longer the member's. */
     boolean wasInSync(NodeReport copy) {
-        Lineage lineage = copy.lineage();
-        boolean returned = lineage != null && lineage.isNewToShard();
-        return !returned && rules.shard().inSyncCopyOf(copy.nodeId()) != null;
+        return !copy.lineage().isNewToShard() && rules.shard().inSyncCopyOf(copy.nodeId()) != null;
     }
 
     Evidence evidence(NodeReport copy) {
@@ -138,20 +134,20 @@ final class CopyRanking {
         return epochs.stream()
                 .max(Comparator.comparingLong(Epoch::number).thenComparingLong(Epoch::startOffset))
                 .filter(last -> last.number() < rules.shard().epoch() && last.startOffset() <= copy.offset())
-                .filter(last -> lineage != null && lineage.isRelatedTo(last))
+                .filter(lineage::isRelatedTo)
                 .isPresent();
     }
 
     private boolean predatesEpochs(NodeReport copy) {
         Lineage lineage = copy.lineage();
-        return lineage == null || epochs.isEmpty() || (lineage.epochs().isEmpty() && wasInSync(copy));
+        return epochs.isEmpty() || (lineage.epochs().isEmpty() && wasInSync(copy));
     }
 
     /** Returns the epoch of the copy's data, or 0. An in-sync node's record prevails, because other replicas may have had outdated maps. */
     long epoch(NodeReport copy) {
         Lineage lineage = copy.lineage();
         return epochs.stream()
-                .filter(epoch -> lineage != null && epoch.replid().equals(lineage.replid()))
+                .filter(epoch -> epoch.replid().equals(lineage.replid()))
                 .max(Comparator.comparing(Epoch::hasStart).thenComparingLong(Epoch::number))
                 .map(Epoch::number)
                 .orElse(0L);

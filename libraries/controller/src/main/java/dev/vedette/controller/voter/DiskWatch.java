@@ -96,8 +96,7 @@ final class DiskWatch {
 
     private void query(Voter peer) {
         transport.request(peer.address(), topic, new Empty()).onComplete(reply -> {
-            // An older version refuses the topic.
-            if (reply.succeeded() ? reply.result().millis() < PERIOD_MS : reply.cause() instanceof Transport.Refused) {
+            if (reply.succeeded() && reply.result().millis() < PERIOD_MS) {
                 promptPeers.add(peer);
             }
         });

@@ -23,7 +23,7 @@ record FitnessRules(PromotionRules rules, NodeReport master) {
     private @Nullable String symptom(long shardAgeMs, long downAfterMs) {
         Fitness fitness = master.fitness();
         Impairment impairment = master.impairment();
-        if (fitness != null && impairment != null) {
+        if (impairment != null) {
             return fitness.impairedMs() > Math.max(downAfterMs, MIN_IMPAIRED_MS) ? impairment.symptom : null;
         }
         long blockedMs =
@@ -38,8 +38,7 @@ record FitnessRules(PromotionRules rules, NodeReport master) {
         Fitness fitness = master.fitness();
         Impairment impairment = master.impairment();
         return replica.impairment() == null
-                && (fitness == null
-                        || impairment == null
+                && (impairment == null
                         || (!replica.risks(impairment)
                                 && (rules.isEnforced() || replica.offset() >= fitness.impairedAtOffset())));
     }

@@ -79,7 +79,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
 
     private boolean describesFormerShard(NodeReport report) {
         Lineage lineage = report.lineage();
-        return lineage != null && lineage.shardPrefix() != null && !shard.id().startsWith(lineage.shardPrefix());
+        return lineage.shardPrefix() != null && !shard.id().startsWith(lineage.shardPrefix());
     }
 
     private boolean hasSeen(NodeReport report, Node registered) {
@@ -210,7 +210,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
                 .filter(other -> other.offset() <= claimant.offset())
                 .toList();
         long crashed = notAhead.stream().filter(this::hasClaim).count();
-        // An older server reports offset 0 for a complete copy whose AOF was truncated, which proves nothing.
+        // Offset 0 proves nothing: it is also that of a complete copy whose position is unknown.
         return crashed >= Math.min(shard.minInSync(), shard.inSync().size())
                 || (masterEnded
                         && notAhead.stream()

@@ -22,7 +22,7 @@ final class RecoveryPlan {
     private final CopyRanking ranking;
 
     /**
-     * @param keys each node's number of keys, or -1 while that is unknown
+     * @param keys each node's number of keys
      * @param choice matches the server that the operator has named, if any
      */
     RecoveryPlan(
@@ -37,8 +37,6 @@ final class RecoveryPlan {
             refusal = "This shard has no write quorum. To change its master, use CLUSTER FAILOVER FORCE";
         } else if (objection != null) {
             refusal = objection;
-        } else if (choice == null && keys.containsValue(-1L)) {
-            refusal = "A server has not reported its keys yet. Repeat the command in a moment";
         } else if (chosen == null) {
             refusal = (choice == null ? "No server is" : "That server is not")
                     + " ready to become the master. Start it and wait until it has loaded its data. DRYRUN lists the shard's servers";

@@ -65,7 +65,6 @@ public final class RecoveryRules {
         Lineage lineage = report.lineage();
         return report.isFencedAgainst(rules.map())
                 && rules.shard().inSync().contains(report.copy())
-                && lineage != null
                 && lineage.epochs().stream()
                         .allMatch(epoch -> epoch.number() < rules.shard().epoch());
     }

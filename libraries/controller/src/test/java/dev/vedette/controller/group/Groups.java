@@ -36,12 +36,12 @@ public final class Groups {
         public long mapVersion = 1;
         public long fence;
         public long blockedMs;
-        public @Nullable Fitness fitness;
+        public Fitness fitness = new Fitness(null, 0, 0, List.of(), true, List.of());
         public long keys;
         public boolean stale;
         public List<MapChange> proposals = List.of();
         public @Nullable List<String> claimedCopies;
-        public @Nullable Lineage lineage;
+        public Lineage lineage = new Lineage("", List.of());
 
         @Nullable
         Founding founding;
@@ -117,7 +117,6 @@ public final class Groups {
     }
 
     public static PeerStatus sentinel(String name, String votesIn, String follows) {
-        return new PeerStatus(
-                name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0, null);
+        return new PeerStatus(name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0, "");
     }
 }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Fitness;
 import dev.vedette.topology.Leader;
+import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.NodeReport;
@@ -73,8 +75,8 @@ final class Maps {
                 false,
                 false,
                 null,
-                null,
-                null,
+                new Lineage("", List.of()),
+                new Fitness(null, 0, 0, List.of(), true, List.of()),
                 null,
                 null);
     }

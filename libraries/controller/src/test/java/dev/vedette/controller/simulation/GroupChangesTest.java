@@ -150,9 +150,13 @@ class GroupChangesTest {
         (only == null ? LongStream.range(first, first + SEEDS) : LongStream.of(only))
                 .parallel()
                 .forEach(seed -> {
+                    Run run = new Run(seed);
                     try {
-                        assertTrue(new Run(seed).growAndShrink().acknowledged.size() >= 4);
+                        assertTrue(run.growAndShrink().acknowledged.size() >= 4);
                     } catch (AssertionError failure) {
+                        if (only != null) {
+                            run.world.transcript.forEach(System.out::println);
+                        }
                         throw new AssertionError("-Dvedette.sim.seed=" + seed + ": " + failure.getMessage(), failure);
                     }
                 });

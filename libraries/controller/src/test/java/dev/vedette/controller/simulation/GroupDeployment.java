@@ -72,11 +72,6 @@ final class GroupDeployment extends Deployment {
         }
 
         @Override
-        public long keys(String node) {
-            return -1;
-        }
-
-        @Override
         public void opinionReceived(String runId, boolean down) {}
 
         @Override

@@ -176,12 +176,12 @@ class CopyRankingTest {
 
     @Test
     void anEarlierVersionsTruncatedAofOutranksACopyOutsideTheSet() {
-        p.lineage = null;
+        p.lineage = new Lineage("old", List.of());
         p.keys = 3;
         holds(q, "first", 400, 4);
         assertEquals("pqm", order());
-        m.lineage = null;
-        q.lineage = null;
+        m.lineage = new Lineage("empty", List.of());
+        q.lineage = new Lineage("old", List.of());
         assertEquals("pqm", order());
     }
 

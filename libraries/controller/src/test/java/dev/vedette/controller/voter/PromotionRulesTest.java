@@ -218,7 +218,7 @@ class PromotionRulesTest {
 
     @Test
     void anImpairedInSyncReplicaIsTheLastChoice() {
-        p.diskFailing = true;
+        p.fitness = impaired(Impairment.DISK, 0);
         p.offset++;
         assertEquals(List.of(q.build(), p.build()), rules(p, q).candidates());
     }

@@ -22,7 +22,6 @@ public enum BundledModule {
     SUGGESTIONS("a search module with suggestions", "FT.SUGLEN"),
     TIME_SERIES("Redis's time series module", "TS.INFO"),
     VECTOR_SETS("Redis's vector set module", "VCARD"),
-    /** Redis builds arrays in, but older versions of Vedette lack their commands. */
     ARRAYS("the array commands of Redis 8.8", "ARLEN"),
     /** Redis has the same commands, but cannot load a {@link DefinitionRecord}. So a replica must announce this one. */
     SEARCH("Vedette with search", null);

@@ -4,7 +4,6 @@ import static dev.vedette.wire.rdb.ServerVersion.redis;
 import static dev.vedette.wire.rdb.ServerVersion.valkey;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -25,8 +24,6 @@ public enum DataFeature {
     SUGGESTIONS(BundledModule.SUGGESTIONS.requirement("a suggestion dictionary")),
     TIME_SERIES(BundledModule.TIME_SERIES.requirement("a time series")),
     SEARCH_INDEX(BundledModule.SEARCH.requirement("a definition in Vedette's format")),
-    /** Vedette gained PHONETIC together with suggestions. An older version would load the dump without the index. */
-    PHONETIC_INDEX(BundledModule.SUGGESTIONS.requirement("PHONETIC")),
     /** A function library that fails to load where Lua has no {@code server} table. */
     SERVER_LUA_API("a call of server.register_function", null, valkey(7, 2));
 
@@ -59,16 +56,6 @@ public enum DataFeature {
             case "trietype0" -> SUGGESTIONS;
             default -> null;
         };
-    }
-
-    /** Returns the features that a command with a schema needs in addition to {@link #SEARCH_INDEX}. */
-    public static Set<DataFeature> ofDefinition(List<String> args) {
-        for (int i = 1; i < args.size(); i++) {
-            if (args.get(i - 1).equalsIgnoreCase("PHONETIC") && args.get(i).startsWith("dm:")) {
-                return Set.of(PHONETIC_INDEX);
-            }
-        }
-        return Set.of();
     }
 
     /** Returns the features of a function library, judged by its source text. */

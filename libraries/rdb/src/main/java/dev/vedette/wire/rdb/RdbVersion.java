@@ -55,14 +55,8 @@ public enum RdbVersion {
             case FIELD_TTL, FAR_FIELD_TTL -> number >= REDIS_7_4.number;
             case STREAM_IDEMPOTENCE -> streamType >= TYPE_STREAM_LISTPACKS_4;
             case STREAM_NACK, ARRAY -> this == REDIS_8_8;
-            case VECTOR_SET,
-                    PROBABILISTIC_TYPE,
-                    JSON_TYPE,
-                    TIME_SERIES,
-                    SUGGESTIONS,
-                    SEARCH_INDEX,
-                    PHONETIC_INDEX,
-                    SERVER_LUA_API -> true;
+            case VECTOR_SET, PROBABILISTIC_TYPE, JSON_TYPE, TIME_SERIES, SUGGESTIONS, SEARCH_INDEX, SERVER_LUA_API ->
+                true;
         };
     }
 

@@ -16,8 +16,6 @@ public record Mark(long offset, long confirmation) {
 
     /** Adds an acknowledgement. It may come from a new link, which has received fewer requests. */
     Mark plus(Mark next) {
-        return new Mark(
-                Math.max(offset, next.offset),
-                Math.max(confirmation, next.confirmation));
+        return new Mark(Math.max(offset, next.offset), Math.max(confirmation, next.confirmation));
     }
 }

@@ -34,9 +34,7 @@ public record QuorumState(
     /** Returns true for a newer map of this node's cluster, or for a first map. */
     public boolean accepts(ClusterMap other) {
         if (map != null && map.clusterId().equals(other.clusterId())) {
-            // An older sentinel drops the level from a map that it passes on.
-            boolean whole = other.featureLevel() >= map.featureLevel() || other.generation() > map.generation();
-            return whole && other.version() > map.version() && other.generation() >= fence;
+            return other.version() > map.version() && other.generation() >= fence;
         }
         return !isForeign(other) && !other.released();
     }

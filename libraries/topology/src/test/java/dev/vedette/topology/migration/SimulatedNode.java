@@ -2,7 +2,9 @@ package dev.vedette.topology.migration;
 
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Fitness;
 import dev.vedette.topology.Leader;
+import dev.vedette.topology.Lineage;
 import dev.vedette.topology.Migration;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
@@ -104,8 +106,8 @@ final class SimulatedNode {
                 false,
                 false,
                 null,
-                null,
-                null,
+                new Lineage("", List.of()),
+                new Fitness(null, 0, 0, List.of(), true, List.of()),
                 null,
                 null);
     }

@@ -397,8 +397,6 @@ public final class ReplicationCommands {
         SnapshotContents contents = details.contents();
         ReplicaProfile profile = new ReplicaProfile(
                 details.version(),
-                details.allModules(),
-                details.search(),
                 Objects.requireNonNull(ServerVersion.parse(config.getString("repl-assumed-replica-version"))),
                 DatasetFeatures.of(
                         contents,

@@ -6,7 +6,6 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.ModuleKeys;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueFeature;
-import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import java.util.EnumMap;
@@ -14,7 +13,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds the features that a server needs to load a value or a snapshot. */
 public final class DatasetFeatures {
@@ -43,10 +41,6 @@ public final class DatasetFeatures {
             }
             if (!definitions.isEmpty()) {
                 used.put(DataFeature.SEARCH_INDEX, ModuleRecords.describe(definitions.getFirst()));
-            }
-            for (byte[][] definition : definitions) {
-                DataFeature.ofDefinition(Stream.of(definition).map(ByteText::of).toList())
-                        .forEach(feature -> used.putIfAbsent(feature, ModuleRecords.describe(definition)));
             }
         }
         if (contents != SnapshotContents.NOTHING) {

@@ -19,8 +19,7 @@ record CountedReplicas(ControlAgent agent, ClientRegistry registry)
         Session session = registry.get(progress.clientId());
         if (session != null && session.replica.identity() != null) {
             boolean online = progress.status() == ToStore.ReplicaStatus.ONLINE;
-            Mark acked = new Mark(
-                    progress.ackOffset(), progress.confirmation());
+            Mark acked = new Mark(progress.ackOffset(), progress.confirmation());
             if (session.replica.identity().member()) {
                 agent.links().setPromotable(progress.clientId(), progress.promotable());
             }

@@ -31,8 +31,6 @@ public final class ReplicaDetails {
     /** True after REPLCONF capa vedette. */
     private boolean vedette;
 
-    private boolean allModules;
-    private boolean search;
     private boolean confirms;
     /** The value of REPLCONF version, which only Valkey and Vedette send. */
     private @Nullable ServerVersion valkeyVersion;
@@ -58,8 +56,6 @@ public final class ReplicaDetails {
                 eof |= args.is(i + 1, "eof");
                 psync2 |= args.is(i + 1, "psync2");
                 vedette |= args.is(i + 1, ReplicaProfile.CAPABILITY);
-                allModules |= args.is(i + 1, ReplicaProfile.MODULES_CAPABILITY);
-                search |= args.is(i + 1, ReplicaProfile.SEARCH_CAPABILITY);
                 confirms |= args.is(i + 1, ReplicaProfile.CONFIRM_CAPABILITY);
             }
             case "version" -> {
@@ -117,16 +113,6 @@ public final class ReplicaDetails {
     /** Returns the server version that the client announced, or null. */
     public @Nullable ServerVersion version() {
         return vedette ? ServerVersion.VEDETTE : valkeyVersion;
-    }
-
-    /** Returns whether the client announced {@link ReplicaProfile#MODULES_CAPABILITY}. */
-    public boolean allModules() {
-        return allModules;
-    }
-
-    /** Returns whether the client announced {@link ReplicaProfile#SEARCH_CAPABILITY}. */
-    public boolean search() {
-        return search;
     }
 
     /** Returns whether the client announced {@link ReplicaProfile#CONFIRM_CAPABILITY}. */
