@@ -133,13 +133,19 @@ class GroupChangesTest {
         }
 
         private void awaitWhole() {
+            requireAllMembers();
+            group.requireWrites("after the change");
+            world.require("a change commits", () -> world.reply(increment()).startsWith("Changed"));
+            // A late failover can shrink the in-sync set to two. Losing one and crashing the other needs RECOVER-SHARD.
+            requireAllMembers();
+        }
+
+        private void requireAllMembers() {
             world.require(
                     "exactly the members vote and are in sync",
                     () -> world.ledger.map.voters().size() == hosts.size()
                             && world.ledger.map.nodes().size() == hosts.size()
                             && hosts.stream().allMatch(host -> group.isInSync(host.server)));
-            group.requireWrites("after the change");
-            world.require("a change commits", () -> world.reply(increment()).startsWith("Changed"));
         }
     }
 
