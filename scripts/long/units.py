@@ -14,7 +14,7 @@ SIMULATED = "-Dvedette.sim.first=$FIRST_SEED ${SEED:+-Dvedette.sim.seed=$SEED}"
 PEERS = "scripts/with-peers.sh "
 PACKAGING = "cd packaging/tests && python3 -m unittest -v $ARGS "
 SANDBOXED = "cd packaging/tests && sandbox/run.sh {} python3 -m unittest -v $ARGS "
-PREVIOUS_CHART = "7b429bc5"
+LAST_RELEASE = "7b429bc5"
 
 
 class Unit(NamedTuple):
@@ -82,7 +82,7 @@ def programs() -> Iterator[Unit]:
                    "build", "namespaces")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
-    for commit in (os.environ.get("FROM") or "44afb3a ece5beb d3358ee 2b06c35").split():
+    for commit in (os.environ.get("FROM") or LAST_RELEASE).split():
         yield Unit(f"upgrade/{commit}", f"scripts/test-upgrade.sh {commit}", "build")
 
 
@@ -103,7 +103,7 @@ def chart() -> Iterator[Unit]:
         # check.sh fetches the schemas first, because the sandbox has no network.
         steps = ["packaging/kubernetes/check.sh"]
         if own_cluster and "test_chart_upgrades" in selection:
-            steps += [f"export OLD_IMAGE=localhost/vedette:{PREVIOUS_CHART}", f"old=$(scripts/build-commit.sh {PREVIOUS_CHART})",
+            steps += [f"export OLD_IMAGE=localhost/vedette:{LAST_RELEASE}", f"old=$(scripts/build-commit.sh {LAST_RELEASE})",
                       "TAG=$OLD_IMAGE $old/packaging/image.sh"]
         command = " && ".join([*steps, SANDBOXED.format("kubernetes") + selection])
         yield Unit(f"kubernetes/{part}", command, *(("packaging-tools image", "namespaces cgroups") if own_cluster else ("", "helm")))

@@ -30,7 +30,7 @@ public final class OperatorCommands {
 
     /** The other processes, as this one reaches them whether or not it votes. */
     public interface Members {
-        /** Returns the reports of the responsive nodes, each with its number of keys, or -1 while that is unknown. */
+        /** Returns the reports of the responsive nodes, each with its number of keys. */
         Future<Map<NodeReport, Long>> survey(ClusterMap map);
 
         /** Makes a node refuse the maps of earlier generations. Returns its map, unless that is no newer than the given one. */
