@@ -93,7 +93,7 @@ class DirectionsTest {
                             .and(not(resideInAnyPackage(
                                     EXTENSIONS,
                                     EXTENSION_INTERFACE,
-                                    "dev.vedette.[commands|syntax]",
+                                    "dev.vedette.[commands|file|syntax]",
                                     "dev.vedette.wire.[rdb|resp]")))
                             .and(
                                     not(

@@ -146,7 +146,7 @@ final class ServedReplica {
         this.channel = VertxInternals.channel(socket);
         this.context = context;
         this.traffic = traffic;
-        this.onOneLoop = VertxInternals.eventLoop(context) == channel.eventLoop();
+        this.onOneLoop = VertxInternals.eventLoop(context).equals(channel.eventLoop());
         // A client without a port is a tool such as redis-cli, which stores or prints everything that it receives.
         boolean tool = link.listeningPort() == 0 || link.rdbOnly();
         ServerVersion announced = link.profile().announced();

@@ -13,7 +13,6 @@ import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.control.RespTransport;
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DatasetSummary;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.KnownSentinel;

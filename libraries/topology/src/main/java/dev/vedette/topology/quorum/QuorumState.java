@@ -96,7 +96,7 @@ public record QuorumState(
         if (leadership.proposal() != null) {
             changes.add(leadership.proposal());
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     /** Returns true if the map shows this start, and so was committed after it. */

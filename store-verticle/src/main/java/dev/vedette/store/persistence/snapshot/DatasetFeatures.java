@@ -9,10 +9,10 @@ import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the features that a server needs to load a value or a snapshot. */
 public final class DatasetFeatures {
@@ -72,9 +72,7 @@ public final class DatasetFeatures {
         if (features.isEmpty()) {
             return Set.of();
         }
-        Set<DataFeature> used = EnumSet.noneOf(DataFeature.class);
-        features.forEach(feature -> used.add(inRdb(feature)));
-        return used;
+        return features.stream().map(DatasetFeatures::inRdb).collect(Collectors.toUnmodifiableSet());
     }
 
     private static DataFeature inRdb(ValueFeature feature) {
