@@ -73,12 +73,15 @@ record ClaimFile(Platform platform, Path path, Path aofDirectory) {
         return id;
     }
 
+    /** A failure leaves the old or the new claim. By inode, the file cannot be replaced: it is emptied first, and a part is invalid. */
     void write(Claim claim, boolean byInode) throws IOException {
         Disk disk = platform.disk();
         if (byInode) {
             disk.write(path, "");
+            disk.write(path, MapJson.write(new Contents(claim, disk.inode(path))) + "\n");
+        } else {
+            disk.replace(path, MapJson.write(new Contents(claim, "")) + "\n");
         }
-        disk.write(path, MapJson.write(new Contents(claim, byInode ? disk.inode(path) : "")) + "\n");
     }
 
     String describe(IOException failure) {

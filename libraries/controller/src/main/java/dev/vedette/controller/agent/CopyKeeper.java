@@ -241,6 +241,11 @@ final class CopyKeeper {
                                     copyId, false, savedReplid, store.offset(), "", "", starts, formerIds),
                     !succession);
         } catch (IOException e) {
+            if (stopped && succession) {
+                // A claim for the AOF stays valid, as it would after a crash.
+                platform.warn("The next start may treat this shutdown as a crash: " + file.describe(e));
+                return;
+            }
             platform.warn("This node will be a new copy after a restart: " + file.describe(e));
             retryAtMs = platform.nowMs() + RETRY_MS;
             revoke();

@@ -52,4 +52,19 @@ class ShutdownTest {
 
         assertEquals("new", machine.volume.files.get(file));
     }
+
+    @Test
+    void aClaimThatCannotBeReplacedStays() {
+        GroupDeployment group = new GroupDeployment(world, new Setup(false, 3, true, false, FeatureLevel.LATEST));
+        group.createUnderLoad();
+        world.run(2000);
+        Machine master = group.master(0);
+        Path claim = Path.of(master.store().stateFile() + ".copy");
+        String forTheAof = Objects.requireNonNull(master.volume.files.get(claim));
+
+        master.disk = Machine.DiskState.FULL;
+        master.agent().stop(master.store().replid());
+
+        assertEquals(forTheAof, master.volume.files.get(claim));
+    }
 }
