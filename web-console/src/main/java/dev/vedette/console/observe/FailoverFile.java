@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Persists the failover history across console restarts. The first I/O error is logged, and the console continues
- * without the file. Runs on the console's event loop.
+ * Persists the failover history across console restarts. The first I/O error is logged, and a failed write is
+ * repeated at the next call. Runs on the console's event loop.
  */
 public final class FailoverFile {
 
@@ -60,13 +60,13 @@ public final class FailoverFile {
             return;
         }
         busy = true;
-        kept = over;
         JsonArray json = new JsonArray();
         over.forEach(failover -> json.add(FailoverJson.of(failover)));
         vertx.executeBlocking(() -> {
                     AtomicFile.write(Path.of(path), json.toBuffer().getBytes());
                     return true;
                 })
+                .onSuccess(_ -> kept = over)
                 .onFailure(cause -> warnOnce("write", cause))
                 .onComplete(done -> busy = false);
     }
