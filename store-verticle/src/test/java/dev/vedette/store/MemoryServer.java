@@ -46,8 +46,13 @@ public final class MemoryServer {
     }
 
     public MemoryServer(System.Logger log, String... configuration) {
+        this(FOLDER, log, configuration);
+    }
+
+    /** Unlike the {@code dir} directive, the directory may be on another file system. */
+    public MemoryServer(Path directory, System.Logger log, String... configuration) {
         try {
-            ServerConfig config = ServerConfig.of(Files.createDirectories(FOLDER), configuration);
+            ServerConfig config = ServerConfig.of(Files.createDirectories(directory), configuration);
             NodeFacts facts = new NodeFacts(
                     "test",
                     "/test/vedette-server",

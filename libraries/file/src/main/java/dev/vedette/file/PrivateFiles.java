@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ public final class PrivateFiles {
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
     private static final boolean UMASK_DECIDES = umaskExcludesOthers();
+
+    /** New entries that could neither be fsynced nor deleted. The next call repeats the fsync. */
+    private static final Set<Path> NOT_DURABLE = ConcurrentHashMap.newKeySet();
 
     private PrivateFiles() {}
 
@@ -53,7 +57,7 @@ public final class PrivateFiles {
 
     /** Durably creates an empty file and its directories, unless the file exists. */
     public static void createFile(Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (!Files.exists(file) || NOT_DURABLE.contains(file)) {
             createDirectories(Fsync.parent(file));
             open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
             fsyncOrDelete(file);
@@ -63,7 +67,7 @@ public final class PrivateFiles {
     /** Durably creates a directory and its parents, unless it exists, and returns it. */
     public static Path createDirectories(Path directory) throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
-        if (parent != null && !Files.isDirectory(directory)) {
+        if (parent != null && (!Files.isDirectory(directory) || NOT_DURABLE.contains(directory))) {
             createDirectories(parent);
             Files.createDirectories(directory, attributes(directory, UMASK_DECIDES ? "rwxrwx---" : "rwx------"));
             fsyncOrDelete(directory);
@@ -75,10 +79,12 @@ public final class PrivateFiles {
     private static void fsyncOrDelete(Path created) throws IOException {
         try {
             Fsync.parentOf(created);
+            NOT_DURABLE.remove(created);
         } catch (IOException notDurable) {
             try {
                 Files.delete(created);
             } catch (IOException alsoFailed) {
+                NOT_DURABLE.add(created);
                 notDurable.addSuppressed(alsoFailed);
             }
             throw notDurable;

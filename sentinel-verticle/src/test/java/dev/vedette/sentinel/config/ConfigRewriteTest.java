@@ -9,6 +9,7 @@ import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.SentinelConfigReader.Outcome;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,5 +216,16 @@ class ConfigRewriteTest {
         assertEquals(
                 config.settings().masters().getFirst().options().renamedCommands(),
                 master.options().renamedCommands());
+    }
+
+    @Test
+    void aFailedWriteLeavesTheOldOrTheNewFile() throws IOException {
+        StoredFileContract.check(
+                directory,
+                (disk, version) -> new ConfigFile(disk.resolve("sentinel.conf"))
+                        .rewrite(read("sentinel monitor m 10.0.0.1 " + version + " 2\n")),
+                disk -> Files.exists(disk.resolve("sentinel.conf"))
+                        ? new ConfigFile(disk.resolve("sentinel.conf")).read()
+                        : "");
     }
 }

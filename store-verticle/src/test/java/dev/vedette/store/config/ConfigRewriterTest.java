@@ -1,16 +1,22 @@
 package dev.vedette.store.config;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.file.LocalDisk;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.Words;
+import dev.vedette.testkit.filesystem.StoredFileContract;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -128,5 +134,21 @@ class ConfigRewriterTest {
     private static List<String> assertWords(@org.jspecify.annotations.Nullable List<String> words) {
         assertNotNull(words);
         return words;
+    }
+
+    @Test
+    void aFailedWriteLeavesTheOldOrTheNewFile(@TempDir Path home) throws IOException {
+        StoredFileContract.check(
+                home,
+                (disk, version) -> {
+                    Path file = disk.resolve("redis.conf");
+                    PrivateFiles.createFile(file);
+                    ServerConfig config =
+                            assertDoesNotThrow(() -> ServerConfig.parse(file, "timeout " + version, disk, false));
+                    ConfigRewriter.rewrite(config, NO_USERS, false);
+                },
+                disk -> Objects.toString(
+                                new LocalDisk(Runnable::run, Runnable::run).read(disk.resolve("redis.conf")), "")
+                        .replace(disk.toString(), "DIR"));
     }
 }

@@ -16,6 +16,7 @@ public final class FaultyDisk {
         WRITE,
         TRUNCATE,
         RENAME,
+        DELETE,
         FSYNC
     }
 
@@ -46,6 +47,7 @@ public final class FaultyDisk {
     private Fault fault = Fault.EIO;
     private int failingOperation = Integer.MAX_VALUE;
     private int operations;
+    private boolean deletesFail;
     private String injected = "no fault";
 
     FaultyDisk(Path root) {
@@ -62,6 +64,11 @@ public final class FaultyDisk {
         failingOperation = operations + operation;
         fault = error;
         random = new Random(seed);
+    }
+
+    /** Makes deletions count as operations, so that they can fail too. */
+    synchronized void includeDeletes() {
+        deletesFail = true;
     }
 
     public synchronized void heal() {
@@ -81,6 +88,9 @@ public final class FaultyDisk {
     }
 
     synchronized void attempt(Operation operation, Path path) throws IOException {
+        if (operation == Operation.DELETE && !deletesFail) {
+            return;
+        }
         int number = operations++;
         if (number == failingOperation) {
             injected = fault + " at " + operation + " of " + root.relativize(path);
@@ -90,6 +100,7 @@ public final class FaultyDisk {
         }
         switch (operation) {
             case CREATE, RENAME -> unsyncedNames.add(path);
+            case DELETE -> {}
             case WRITE, TRUNCATE -> unsyncedContents.add(path);
             case FSYNC -> {
                 unsyncedContents.remove(path);

@@ -92,6 +92,9 @@ public final class FaultyFileSystem extends ForwardingProvider {
 
     @Override
     public void delete(Path path) throws IOException {
+        if (Files.exists(path)) {
+            attempt(Operation.DELETE, path);
+        }
         delegate.delete(unwrap(path));
     }
 }

@@ -66,6 +66,7 @@ public final class StoredFileContract {
 
     private static FaultyDisk prepare(Path home, Writer writer, int version) throws IOException {
         FaultyDisk disk = FaultyFileSystem.mount(Files.createTempDirectory(home, "disk"));
+        disk.includeDeletes();
         if (version > 1) {
             writer.write(disk.root(), version - 1);
         }
@@ -73,7 +74,10 @@ public final class StoredFileContract {
     }
 
     private static void assertStored(FaultyDisk disk, Object state, Reader reader) throws IOException {
-        assertEquals(List.of(), disk.unsynced(), "acknowledged without an fsync, after " + disk);
+        List<Path> unsynced = disk.unsynced().stream()
+                .filter(file -> !file.toString().endsWith(".tmp")) // left behind by a failed delete
+                .toList();
+        assertEquals(List.of(), unsynced, "acknowledged without an fsync, after " + disk);
         assertEquals(List.of(), exposed(disk.root()), "open to every account, after " + disk);
         assertEquals(state, reader.read(disk.root()), disk::toString);
     }

@@ -8,8 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.AclException;
 import dev.vedette.acl.ManagedUsers;
+import dev.vedette.file.LocalDisk;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.testkit.RecordingLog;
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -192,5 +196,23 @@ class UserFileTest {
                 text(client, "ACL", "SAVE"));
         assertTrue(text(client, "ACL", "LOAD").startsWith("ERR Error loading ACLs, opening file 'users.acl': "));
         assertEquals("OK", text(client, "AUTH", "alice", "x"));
+    }
+
+    @Test
+    void aFailedSaveIsReportedAndLeavesTheOldOrTheNewUsers() throws IOException {
+        StoredFileContract.check(
+                folder,
+                (disk, version) -> {
+                    Path file = disk.resolve("users.acl");
+                    PrivateFiles.createFile(file);
+                    MemoryClient client = new MemoryServer(disk, new RecordingLog(), "aclfile users.acl").client();
+                    assertEquals("OK", text(client, "ACL", "SETUSER", "user" + version, "on", ">secret"));
+                    String reply = text(client, "ACL", "SAVE");
+                    if (!reply.equals("OK")) {
+                        throw new IOException(reply);
+                    }
+                },
+                disk -> Objects.toString(
+                        new LocalDisk(Runnable::run, Runnable::run).read(disk.resolve("users.acl")), ""));
     }
 }

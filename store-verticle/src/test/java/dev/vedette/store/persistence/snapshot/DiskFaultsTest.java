@@ -1,19 +1,27 @@
 package dev.vedette.store.persistence.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.file.AtomicFile;
 import dev.vedette.file.LocalDisk;
+import dev.vedette.file.PrivateFiles;
+import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.filesystem.StoredFileContract;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +58,34 @@ class DiskFaultsTest {
                 directory -> StoredFileContract.text(directory.resolve("dump.rdb")));
     }
 
-    /** The same writer serves configuration and ACL files. */
+    @Test
+    void aDumpFromTheMaster() throws IOException {
+        SnapshotEnvironment environment = new SnapshotEnvironment(
+                Runnable::run, Runnable::run, (_, task) -> task.run(), () -> 0, () -> 0, 1, new RecordingLog());
+        StoredFileContract.check(
+                home,
+                (directory, version) -> {
+                    Path received = directory.resolve("temp.rdb");
+                    try (FileChannel file = PrivateFiles.open(received, CREATE, WRITE, TRUNCATE_EXISTING)) {
+                        AtomicFile.writeFully(file, UTF_8.encode("version " + version));
+                    }
+                    AtomicBoolean notKept = new AtomicBoolean();
+                    ServerConfig config = assertDoesNotThrow(() -> ServerConfig.of(directory));
+                    new ReceivedDump(
+                                    config,
+                                    environment,
+                                    new DumpReplacement(),
+                                    received,
+                                    _ -> {},
+                                    () -> notKept.set(true))
+                            .inForce();
+                    if (notKept.get()) {
+                        throw new IOException("not kept");
+                    }
+                },
+                directory -> StoredFileContract.text(directory.resolve("dump.rdb")));
+    }
+
     @Test
     void aStateFile() throws IOException {
         StoredFileContract.check(
