@@ -1,10 +1,15 @@
 package dev.vedette.extensions;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.wire.resp.Reply;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -12,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command whose temporary memory grows with the data gets its result or an OOM error. */
@@ -29,6 +35,9 @@ class WorkingMemoryTest {
         batches(12, "SADD set", i -> padding + i);
         batches(12, "ZADD zset", i -> "1 " + padding + i);
         batches(130, "GEOADD places", i -> "1 1." + i + " " + i);
+        batches(26, "SADD largeSet", i -> padding + i);
+        batches(3, "HSET largeHash", i -> i + " " + padding.repeat(10));
+        batches(400, "ZADD largeZset", i -> i + " " + i);
         server.run("SETRANGE text 2000 x");
         server.run("SET result kept");
         for (int i = 0; i < 20_000; i++) {
@@ -117,5 +126,35 @@ class WorkingMemoryTest {
             })
     void needsAlmostNoMemory(String command) {
         assertEquals(server.run(command), whenNearlyFull(command));
+    }
+
+    /** Each count is at most a third of its collection, and would take over 8 MB to remember. Only a scan keeps the stored order. */
+    @ParameterizedTest
+    @CsvSource({
+        "HRANDFIELD largeHash, 1000, HKEYS largeHash",
+        "SRANDMEMBER largeSet, 8600, SMEMBERS largeSet",
+        "ZRANDMEMBER largeZset, 133000, ZRANGE largeZset 0 -1"
+    })
+    void aRandomSelectionScansIfItsDrawsDoNotFit(String command, int count, String listing) {
+        Map<String, Integer> positions = new HashMap<>();
+        server.run(listing).elements().forEach(element -> positions.put(element.text(), positions.size()));
+        int[] drawn = positionsOf(server.run(command + " " + count), positions, count);
+        int[] scanned = positionsOf(whenNearlyFull(command + " " + count), positions, count);
+
+        assertFalse(Arrays.equals(IntStream.of(drawn).sorted().toArray(), drawn));
+        assertArrayEquals(IntStream.of(scanned).sorted().toArray(), scanned);
+        // The median of a uniform selection is near the middle. This margin is over ten standard deviations.
+        assertEquals(0.5, (double) scanned[count / 2] / positions.size(), 0.2);
+    }
+
+    /** Checks that the reply has {@code count} distinct elements of the collection, and returns their positions. */
+    private static int[] positionsOf(Reply reply, Map<String, Integer> positions, int count) {
+        assertFalse(reply.isError(), reply::toString);
+        int[] found = reply.elements().stream()
+                .mapToInt(element -> positions.getOrDefault(element.text(), -1))
+                .toArray();
+        assertEquals(count, found.length);
+        assertEquals(count, IntStream.of(found).filter(position -> position >= 0).distinct().count());
+        return found;
     }
 }
