@@ -15,8 +15,6 @@
   <properties>
     <!-- The random tests run long enough to gain from the optimizing compiler. -->
     <unit.test.jit/>
-    <!-- The store's test fixtures need it. -->
-    <indirectly.used>:vedette-testkit</indirectly.used>
     <transitive.in.tests>:vedette-machine,:vertx-core</transitive.in.tests>
   </properties>
 

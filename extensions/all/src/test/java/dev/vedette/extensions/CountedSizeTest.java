@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.type.DataTypes;
+import dev.vedette.testkit.LiveHeap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -154,7 +154,9 @@ class WorkingMemoryTest {
                 .mapToInt(element -> positions.getOrDefault(element.text(), -1))
                 .toArray();
         assertEquals(count, found.length);
-        assertEquals(count, IntStream.of(found).filter(position -> position >= 0).distinct().count());
+        assertEquals(
+                count,
+                IntStream.of(found).filter(position -> position >= 0).distinct().count());
         return found;
     }
 }

@@ -30,7 +30,8 @@ final class LabelQueryHandlers {
         if (shards == null || shards.serves(ShardQuery.allSlots())) {
             List<SeriesValue> selected = select(call, query);
             List<Match> matches = permitted(query, matches(call, query, selected), mayRead);
-            new QueryMemory(call, query).checkGroups(selected);
+            QueryMemory memory = new QueryMemory(call, query);
+            memory.check(memory.groupingBytes(selected));
             new MatchReplies(query, call.out()).write(matches);
         } else if (call.mayBlock()) {
             new ShardQuery(shards, query, List.of(words), mayRead, call.defer()).send();
@@ -55,7 +56,7 @@ final class LabelQueryHandlers {
     }
 
     /** Returns a view that creates each match on demand, so that a query over all series needs almost no memory. */
-    private static List<Match> matches(ModuleCall call, LabelQuery query, List<SeriesValue> selected) {
+    static List<Match> matches(ModuleCall call, LabelQuery query, List<SeriesValue> selected) {
         return new AbstractList<>() {
             @Override
             public Match get(int index) {

@@ -24,12 +24,15 @@ record QueryMemory(ModuleCall call, LabelQuery query) {
     private static final int SHARD_MATCH_BYTES = 520;
     private static final int SHARD_LABEL_BYTES = 280;
 
-    /** The groups are reduced one at a time, with an open cursor on each member. */
-    void checkGroups(List<SeriesValue> selected) {
+    /**
+     * Returns the heap that GROUPBY needs. The groups are reduced one at a time, with an open cursor on each member. Refuses the query if
+     * even this calculation does not fit.
+     */
+    long groupingBytes(List<SeriesValue> selected) {
         RangeQuery range = query.range();
         LabelQuery.Grouping grouping = query.grouping();
         if (range == null || grouping == null) {
-            return;
+            return 0;
         }
         Map<String, Long> groups = new HashMap<>();
         long members = 0;
@@ -46,7 +49,7 @@ record QueryMemory(ModuleCall call, LabelQuery query) {
                 }
             }
         }
-        check(members * MEMBER_BYTES + (long) groups.size() * GROUP_BYTES + largest);
+        return members * MEMBER_BYTES + (long) groups.size() * GROUP_BYTES + largest;
     }
 
     /** Returns the heap that the merging server needs for these matches, without their rows. */

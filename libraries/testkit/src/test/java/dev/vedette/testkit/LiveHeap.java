@@ -1,4 +1,4 @@
-package dev.vedette.extensions;
+package dev.vedette.testkit;
 
 import java.lang.management.ManagementFactory;
 import java.util.Comparator;
@@ -10,12 +10,12 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /** The reachable objects of this JVM, from its class histogram. Unlike the heap's usage, that is exact with every collector. */
-record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
+public record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
 
     /** Only the largest classes are kept, because a measurement is itself part of the next one. */
     private static final int CLASSES_MAX = 50;
 
-    static LiveHeap now() throws JMException {
+    public static LiveHeap now() throws JMException {
         String histogram = (String) ManagementFactory.getPlatformMBeanServer()
                 .invoke(
                         new ObjectName("com.sun.management:type=DiagnosticCommand"),
@@ -39,14 +39,14 @@ record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
         return new LiveHeap(total, largest);
     }
 
-    LiveHeap minus(LiveHeap other) {
+    public LiveHeap minus(LiveHeap other) {
         Map<String, Long> grown = new HashMap<>(bytesByClass);
         other.bytesByClass.forEach((name, size) -> grown.merge(name, -size, Long::sum));
         return new LiveHeap(bytes - other.bytes, grown);
     }
 
     /** Lists the classes with the largest change, with their bytes divided by {@code count}. */
-    String largestPer(long count) {
+    public String largestPer(long count) {
         return bytesByClass.entrySet().stream()
                 .sorted(Comparator.comparingLong(each -> -Math.abs(each.getValue())))
                 .limit(14)
