@@ -132,9 +132,9 @@ class TransferChecksIT {
     void aReplicaThatCannotBeSavedNeedsTheWaiver() throws IOException {
         Node target = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
         send(target, "SET k v");
+        Object[] arguments = {dump(target), "-p", target.port(), "--yes", "--no-backup"};
         Node replica = servers.start(Maker.REDIS, "save 3600 1", "replicaof 127.0.0.1 " + target.port());
         replica.awaitUp();
-        Object[] arguments = {dump(target), "-p", target.port(), "--yes", "--no-backup"};
 
         // A refusal of SAVE shows only in the Verify step.
         send(replica, "ACL SETUSER default -bgsave -save");
@@ -148,11 +148,11 @@ class TransferChecksIT {
     void theMasterConfirmsTheFsyncOfAReplicaThatCannotBeQueried() throws IOException {
         Node target = embedded.start(Maker.VEDETTE, "appendonly yes", "repl-diskless-sync-delay 0");
         send(target, "SET k v");
+        Object[] arguments = {dump(target), "-p", target.port(), "--yes", "--no-backup"};
         Node replica = embedded.start(Maker.VEDETTE, "appendonly yes", "replicaof 127.0.0.1 " + target.port());
         replica.awaitSynced(target);
         replica.awaitInfo("persistence", "aof_rewrite_in_progress", "0");
         send(replica, "ACL SETUSER default -info");
-        Object[] arguments = {dump(target), "-p", target.port(), "--yes", "--no-backup"};
 
         assertContains(restore(0, arguments), "Target: has the source's data, saved to disk.");
         assertEquals("OK", send(replica, "CONFIG SET appendonly no"));
