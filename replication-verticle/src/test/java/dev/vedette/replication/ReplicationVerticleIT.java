@@ -183,7 +183,7 @@ class ReplicationVerticleIT {
                 socket.write("+OK\r\n");
                 return;
             }
-            ReplicaProfile profile = new ReplicaProfile(ServerVersion.VEDETTE, ServerVersion.VEDETTE, Map.of());
+            ReplicaProfile profile = new ReplicaProfile(ServerVersion.VEDETTE, ServerVersion.VEDETTE, Map.of(), false);
             send(new ToReplication.ReplicaLink(
                     1,
                     socket,

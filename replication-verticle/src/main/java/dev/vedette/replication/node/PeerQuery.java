@@ -9,6 +9,7 @@ import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Sends commands to a master or replica on a separate connection, because a replication link carries no replies. */
@@ -20,6 +21,19 @@ public final class PeerQuery {
     private static final ReplyLimits LIMITS = new ReplyLimits(1024 * 1024, 100);
 
     private PeerQuery() {}
+
+    /** Like {@link #send}, after a login with masteruser and masterauth. The reply to AUTH is left out. */
+    public static Future<List<Reply>> sendLoggedIn(
+            Vertx vertx, ReplicationConfig config, String host, int port, List<List<String>> commands) {
+        List<List<String>> all = new ArrayList<>(commands);
+        String password = config.masterAuth();
+        String user = config.masterUser();
+        if (password != null) {
+            all.addFirst(user == null ? List.of("AUTH", password) : List.of("AUTH", user, password));
+        }
+        return send(vertx, config, host, port, all)
+                .map(replies -> replies.subList(replies.size() - commands.size(), replies.size()));
+    }
 
     /**
      * Pipelines the commands on the caller's event loop and returns one reply for each. The future fails on a timeout, a

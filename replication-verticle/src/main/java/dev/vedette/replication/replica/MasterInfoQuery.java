@@ -6,7 +6,6 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,18 +20,11 @@ final class MasterInfoQuery {
 
     /** Runs the query on the caller's event loop. The future fails on a timeout or an invalid reply. */
     static Future<MasterInfo> ask(Vertx vertx, ReplicationConfig config, String host, int port) {
-        List<List<String>> commands = new ArrayList<>();
-        String password = config.masterAuth();
-        String user = config.masterUser();
-        if (password != null) {
-            commands.add(user == null ? List.of("AUTH", password) : List.of("AUTH", user, password));
-        }
-        SECTIONS.forEach(section -> commands.add(List.of("INFO", section)));
-        return PeerQuery.send(vertx, config, host, port, commands)
-                .map(replies -> MasterInfo.of(replies.stream()
-                        .skip(replies.size() - (long) SECTIONS.size())
-                        .map(MasterInfoQuery::text)
-                        .collect(Collectors.joining("\r\n"))));
+        List<List<String>> commands =
+                SECTIONS.stream().map(section -> List.of("INFO", section)).toList();
+        return PeerQuery.sendLoggedIn(vertx, config, host, port, commands)
+                .map(replies -> MasterInfo.of(
+                        replies.stream().map(MasterInfoQuery::text).collect(Collectors.joining("\r\n"))));
     }
 
     private static String text(Reply reply) {

@@ -39,7 +39,7 @@ class SentinelJudgementIT {
     @TempDir
     Path directory;
 
-    @SuppressWarnings("NullAway.Init") // Each test calls start() first.
+    @SuppressWarnings("NullAway.Init") // Each test creates it first.
     private Deployment group;
 
     @AfterEach
@@ -177,6 +177,29 @@ class SentinelJudgementIT {
         assertEquals(before.get("config-epoch"), after.get("config-epoch"));
         assertEquals("2", after.get("num-slaves"));
         assertEquals("2", after.get("num-other-sentinels"));
+    }
+
+    @Test
+    void aRestartedMasterDoesNotEmptyItsRedisReplicasWhileTheSentinelsArePaused() throws Exception {
+        group = new Deployment(directory);
+        Node master = group.withMaker(Maker.VEDETTE).startServer("repl-diskless-sync-delay 0");
+        Node replica = group.withMaker(Maker.REDIS).startServer("replicaof 127.0.0.1 " + master.port());
+        replica.awaitUp();
+        assertEquals("OK", TestClient.text(master.port(), "SET", "k", "v"));
+        replica.awaitSynced(master);
+        Node sentinel = group.withMaker(Maker.VEDETTE).startSentinels(1, 1).getFirst();
+        Eventually.holds(
+                "the sentinel has subscribed",
+                () -> assertTrue(
+                        TestClient.text(replica.port(), "CLIENT", "LIST").contains(" sub=1 ")));
+
+        sentinel.signal("STOP");
+        killAndStartEmpty();
+        master.awaitLog("Full resync refused to replica");
+        sentinel.signal("CONT");
+
+        assertEquals(replica, awaitNewMaster());
+        Eventually.equal("the restored key", "v", () -> TestClient.text(master.port(), "GET", "k"));
     }
 
     @Test

@@ -403,7 +403,10 @@ public final class ReplicationCommands {
                         dataset.keyspace,
                         dataset.persistence.functionLibraries,
                         dataset.persistence.definitions.current(),
-                        call.nowMillis()));
+                        call.nowMillis()),
+                !bareSync
+                        && !dataset.control.isManaged()
+                        && roles.emptyMaster.mayHoldLostData(session.userName(), replid));
         outbox.tell(new ToReplication.ReplicaLink(
                 session.id(),
                 handed.socket(),

@@ -4,6 +4,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
@@ -17,7 +18,7 @@ public final class EmptyMasterPolicy {
     /** The time for the sentinels to reconnect to a server that has started. They try once per second. */
     static final long RECONNECT_MILLIS = 2000;
 
-    /** The time for the sentinels to replace the master after a majority has returned. */
+    /** The time for the sentinels to replace the master, after its start or the return of a majority. */
     static final long FAILOVER_MILLIS = 60_000;
 
     private final Instance instance;
@@ -56,6 +57,19 @@ public final class EmptyMasterPolicy {
         } else {
             reply.accept(protectedKeys(loss));
         }
+    }
+
+    /**
+     * On a master, returns true if the sender of a PSYNC may have data that this server lost in its restart. The check that follows sends
+     * masterauth to an address that the sender has announced, so the sender must have logged in as that user.
+     */
+    public boolean mayHoldLostData(String user, String replid) {
+        return dataset.replication.startedEmpty()
+                && instance.clock.nowMillis() - startedMillis < FAILOVER_MILLIS
+                && !hasMode("no")
+                && !replid.startsWith("?")
+                && !replid.equalsIgnoreCase(dataset.replication.replid())
+                && user.equals(Objects.requireNonNullElse(instance.config.getStringOrNull("masteruser"), "default"));
     }
 
     private long protectedKeys(ToStore.MasterLostData loss) {

@@ -10,6 +10,7 @@ import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.change.ReplicationState;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +122,27 @@ class EmptyMasterPolicyTest {
         hello(1);
         server.advance(10_000);
         assertEquals(0, judge(false).get());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "auto, default, other, 59999, true",
+        "auto, default, other, 60000, false",
+        "no, default, other, 0, false",
+        "auto, application, other, 0, false",
+        "auto, default, ?, 0, false",
+        "auto, default, , 0, false"
+    })
+    void aMasterChecksItsReplicasForAMinuteAfterAnEmptyStart(
+            String mode, String user, @Nullable String replid, long ageMillis, boolean checked) {
+        client("CONFIG SET replica-refuse-empty-master " + mode);
+        EmptyMasterPolicy policy = server.store.roles.emptyMaster;
+        state.setStartedEmpty(true);
+        policy.started();
+        server.advance(ageMillis);
+        assertEquals(checked, policy.mayHoldLostData(user, replid == null ? state.replid() : replid));
+        client(FOLLOW);
+        assertFalse(policy.mayHoldLostData(user, REPLID));
     }
 
     @Test
