@@ -8,9 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -65,24 +64,27 @@ final class LogFiles {
     /** Reads the log. Throws {@link DamagedFileException} unless it continues the snapshot up to the acknowledged index. */
     LogFiles(Path directory, long snapshotIndex, long acknowledged) throws IOException {
         this.snapshotIndex = snapshotIndex;
-        TreeMap<Long, Path> files = new TreeMap<>();
+        List<Segment> segments = new ArrayList<>();
         for (Path file : Directories.list(directory)) {
             Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
             if (name.matches()) {
-                files.put(Long.parseLong(name.group(1)), file);
+                segments.add(read(file, Long.parseLong(name.group(1))));
             }
         }
+        segments.sort(Comparator.comparingLong(Segment::start));
         long lastIndex = snapshotIndex;
         Path newest = directory;
-        for (Map.Entry<Long, Path> file : files.entrySet()) {
-            newest = file.getValue();
-            if (file.getKey() > lastIndex + 1) {
+        for (Segment segment : segments) {
+            newest = segment.file();
+            if (segment.start() > lastIndex + 1) {
                 throw new DamagedFileException(
-                        newest, "the snapshot or segment with entry " + (file.getKey() - 1) + " is missing");
+                        newest, "the snapshot or segment with entry " + (segment.start() - 1) + " is missing");
             }
-            Segment segment = read(newest, file.getKey());
-            boolean last = file.getKey().equals(files.lastKey());
-            if (segment.torn() && (segment.end() < acknowledged || !last || !segment.isOpen())) {
+            // After a failed truncation, Ratis starts an empty segment among those that it could not delete.
+            boolean unfinished = segment.isOpen()
+                    && (segment.entries().isEmpty()
+                            || newest.equals(segments.getLast().file()));
+            if (segment.torn() && (segment.end() < acknowledged || !unfinished)) {
                 throw new DamagedFileException(newest, "an entry is corrupt");
             }
             boolean useless = segment.entries().isEmpty() || segment.end() < snapshotIndex;

@@ -47,7 +47,6 @@ public final class FaultyDisk {
     private Fault fault = Fault.EIO;
     private int failingOperation = Integer.MAX_VALUE;
     private int operations;
-    private boolean deletesFail;
     private String injected = "no fault";
 
     FaultyDisk(Path root) {
@@ -66,16 +65,11 @@ public final class FaultyDisk {
         random = new Random(seed);
     }
 
-    /** Makes deletions count as operations, so that they can fail too. */
-    synchronized void includeDeletes() {
-        deletesFail = true;
-    }
-
     public synchronized void heal() {
         failingOperation = Integer.MAX_VALUE;
     }
 
-    /** Returns the number of creations, writes, truncations, renames and fsyncs so far. */
+    /** Returns the number of creations, writes, truncations, renames, deletes and fsyncs so far. */
     public synchronized int operations() {
         return operations;
     }
@@ -88,9 +82,6 @@ public final class FaultyDisk {
     }
 
     synchronized void attempt(Operation operation, Path path) throws IOException {
-        if (operation == Operation.DELETE && !deletesFail) {
-            return;
-        }
         int number = operations++;
         if (number == failingOperation) {
             injected = fault + " at " + operation + " of " + root.relativize(path);

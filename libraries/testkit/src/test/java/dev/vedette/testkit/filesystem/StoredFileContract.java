@@ -66,7 +66,6 @@ public final class StoredFileContract {
 
     private static FaultyDisk prepare(Path home, Writer writer, int version) throws IOException {
         FaultyDisk disk = FaultyFileSystem.mount(Files.createTempDirectory(home, "disk"));
-        disk.includeDeletes();
         if (version > 1) {
             writer.write(disk.root(), version - 1);
         }
