@@ -1,21 +1,20 @@
 #!/usr/bin/env python3
 """Upgrades a running deployment from an older build to this one, and checks that data and failover are unaffected.
 
-Usage: scripts/rolling_upgrade.py OLD_INSTALLATION [sentinel|quorum|cluster]...
+Usage: scripts/rolling_upgrade.py OLD_INSTALLATION [nodes|sentinel|quorum|cluster]...
 
-The default is every mode that the old build has. The scenarios are in system-tests/upgrade. They run on loopback, need redis-cli and
+The default is every mode. The scenarios are in system-tests/upgrade. They run on loopback, need redis-cli and
 take a few minutes.
 """
-import subprocess
 import sys
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "system-tests"))
 from fixture.network import interrupt_on_signals  # noqa: E402
 from fixture.waiting import Unmet  # noqa: E402
-from upgrade import sentinels, voters  # noqa: E402
+from upgrade import nodes, sentinels, voters  # noqa: E402
 
-MODES = {"sentinel": sentinels.upgrade, "quorum": voters.upgrade_quorum, "cluster": voters.upgrade_cluster}
+MODES = {"nodes": nodes.upgrade, "sentinel": sentinels.upgrade, "quorum": voters.upgrade_quorum, "cluster": voters.upgrade_cluster}
 
 
 def main() -> None:
@@ -23,10 +22,7 @@ def main() -> None:
         sys.exit(__doc__)
     interrupt_on_signals()
     old = Path(sys.argv[1]).resolve()
-    has_voters = "  cluster " in subprocess.run([old / "bin/vedette", "--help"], capture_output=True, text=True).stdout
-    if not has_voters:
-        print("The old build has neither quorum mode nor cluster mode.")
-    for mode in sys.argv[2:] or (MODES if has_voters else ["sentinel"]):
+    for mode in sys.argv[2:] or MODES:
         print(f"Mode: {mode}", flush=True)
         try:
             MODES[mode](old)

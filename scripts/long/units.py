@@ -82,8 +82,8 @@ def programs() -> Iterator[Unit]:
                    "build", "namespaces")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
-    for commit in (os.environ.get("FROM") or LAST_RELEASE).split():
-        yield Unit(f"upgrade/{commit}", f"scripts/test-upgrade.sh {commit}", "build")
+    for mode in "nodes", "sentinel", "quorum", "cluster":
+        yield Unit(f"upgrade/{mode}", f"scripts/test-upgrade.sh {os.environ.get('FROM') or LAST_RELEASE} {mode}", "build")
 
 
 def packages() -> Iterator[Unit]:

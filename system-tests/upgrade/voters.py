@@ -4,7 +4,6 @@ Under writes, it upgrades every process, goes back to the old version, upgrades 
 """
 import contextlib
 import itertools
-import subprocess
 import time
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
@@ -16,18 +15,12 @@ from fixture.node import Node
 from fixture.program import HOME, vedette
 from fixture.replicated import Layout
 from fixture.resp import Command, ErrorReply
-from fixture.waiting import LIMIT_S, eventually, require
+from fixture.waiting import eventually, require
 from fixture.writer import Writer
 
-from .steps import DIRECTIVES, reinstall, wait_until
+from .steps import DIRECTIVES, reinstall, run, wait_until
 
 LATEST_FEATURE_LEVEL = "2"
-
-
-def run(*command: str | Path, text: str = "") -> str:
-    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=LIMIT_S)
-    require(done.returncode == 0, done.stdout + done.stderr)
-    return done.stdout
 
 
 class Scenario(ABC):
