@@ -9,6 +9,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.fixture.Run;
+import dev.vedette.tools.fixture.ScriptedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A rejected login names the flaw of its password file. */
 class PasswordFileIT {
+
+    @Test
+    void aSentinelThatNeedsAPasswordNamesItsOption(@TempDir Path scratch) throws Exception {
+        try (ScriptedServer sentinel = new ScriptedServer(_ -> "-NOAUTH Authentication required.\r\n", () -> "")) {
+            Run.restore(scratch.resolve("dump.rdb"), "--sentinel", "127.0.0.1:" + sentinel.port(), "--master-name", "m")
+                    .expect(3, "NOAUTH", "password with --sentinel-password-file");
+        }
+    }
 
     @Test
     void eachKindOfConnectionNamesTheFlaw(@TempDir Path scratch) throws Exception {

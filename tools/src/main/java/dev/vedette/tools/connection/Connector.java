@@ -207,7 +207,11 @@ public final class Connector implements AutoCloseable {
                 failures.add(failure.getMessage());
             }
         }
-        throw ToolException.failed("cannot find the master '" + name + "': " + String.join("; ", failures));
+        String causes = String.join("; ", failures);
+        String remedy = causes.contains("NOAUTH")
+                ? "\nPass the sentinels' password with --sentinel-password-file, and the master's with --password-file."
+                : "";
+        throw ToolException.failed("cannot find the master '" + name + "': " + causes + remedy);
     }
 
     private static List<Reply> replicas(BlockingConnection sentinel, String name) throws IOException {
