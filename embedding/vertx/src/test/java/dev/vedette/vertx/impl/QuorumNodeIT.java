@@ -459,6 +459,27 @@ class QuorumNodeIT {
     }
 
     @Test
+    void aCompleteAofLetsAServerStopWithoutItsDumpUnlessSaveIsRequested() throws IOException {
+        try (QuorumGroup group =
+                new QuorumGroup(directory, ON, "save 3600 1", "appendonly yes", "appendfsync always").found("one")) {
+            Server c = group.c;
+            awaitClaim(c, true);
+            assertEquals("OK", group.a.call("SET", "k", "v"));
+            Copy before = c.report().copy();
+            Files.deleteIfExists(c.home.resolve("dump.rdb"));
+            Files.createDirectories(c.home.resolve("dump.rdb/obstacle"));
+            assertStarts("ERR Errors trying to SHUTDOWN", c.call("SHUTDOWN", "SAVE"));
+
+            c.stop();
+            c.start();
+
+            group.vote(c);
+            assertEquals(before, c.report().copy());
+            assertEquals("v", c.call("GET", "k"));
+        }
+    }
+
+    @Test
     void aCopyThatStopsFsyncingButCannotDeleteItsClaimGivesUpItsId() throws IOException {
         try (QuorumGroup group = new QuorumGroup(directory, ON, "appendonly yes", "appendfsync always").found("one")) {
             List.of(group.a, group.b, group.c).forEach(server -> awaitClaim(server, true));

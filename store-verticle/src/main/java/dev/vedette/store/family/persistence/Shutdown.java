@@ -274,9 +274,20 @@ public final class Shutdown implements Handover.Successor {
         if (saving.save()) {
             return true;
         }
-        boolean anyway = options.contains(Option.FORCE);
+        boolean anyway = options.contains(Option.FORCE) || isDumpRedundant();
         log(WARNING, "Error trying to save the DB" + (anyway ? ". Exit anyway." : ", can't exit."));
+        if (!anyway) {
+            log(WARNING, "Fix the disk and stop the server again. SHUTDOWN FORCE exits without the unsaved changes.");
+        }
         return anyway;
+    }
+
+    /** The next start loads a complete AOF and ignores the dump. A server without a write quorum still refuses, as Redis does. */
+    private boolean isDumpRedundant() {
+        return dataset.control.hasWriteQuorum()
+                && !options.contains(Option.SAVE)
+                && dataset.appendOnly.progress.isOn()
+                && dataset.appendOnly.writeError() == null;
     }
 
     private void cancel() {
