@@ -102,6 +102,8 @@ class BackupIT {
         backup("-p", redis.port(), "--user", "backup", "-a", "pw").expect(0, "100 keys");
         Run.check(file).expect(0, "checksum verified");
         Run.vedette(scratch, "backup", file, "-p", redis.port()).expect(4, "--force");
+        Run.vedette(scratch, "backup", scratch + "/missing/", "-p", redis.port())
+                .expect(2, "not a directory");
     }
 
     @Test

@@ -29,6 +29,16 @@ class PasswordFileIT {
     }
 
     @Test
+    void aSourceThatNeedsAPasswordNamesItsOption(@TempDir Path scratch) throws Exception {
+        try (Servers servers = new Servers(scratch)) {
+            Node source = servers.start(Maker.REDIS, "user default on >secret ~* +@all");
+            Node target = servers.start(Maker.REDIS);
+            Run.vedette(scratch, "import", target.address(), "--from", source.address(), "--dry-run")
+                    .expect(3, "NOAUTH", "--from-password-file");
+        }
+    }
+
+    @Test
     void eachKindOfConnectionNamesTheFlaw(@TempDir Path scratch) throws Exception {
         Path file = scratch.resolve("password");
         try (Servers servers = new Servers(scratch)) {

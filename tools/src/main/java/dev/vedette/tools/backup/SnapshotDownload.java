@@ -195,8 +195,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
         try {
             // All settings are optional. Without the first, the server saves to its own disk before it sends.
             if (ErrorKind.of(server.call("REPLCONF", "capa", "eof").text()) == ErrorKind.LOGIN) {
-                throw ToolException.permanent(server.address()
-                        + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
+                throw ToolException.permanent(server.address() + " requires authentication. " + ErrorKind.LOGIN_ADVICE);
             }
             if (!follow) {
                 server.call("REPLCONF", "rdb-only", "1");

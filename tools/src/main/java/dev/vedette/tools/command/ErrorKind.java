@@ -26,6 +26,11 @@ public enum ErrorKind {
     /** The server lacks the command, forbids it or rejects its arguments. */
     REFUSAL("NOPERM|ERR unknown (sub)?command");
 
+    /** The remedy for {@link #LOGIN}. A command with two deployments has separate options for each. */
+    public static final String LOGIN_ADVICE =
+            "Use --password-file, --password or REDISCLI_AUTH. The other deployment of an"
+                    + " import, export or comparison needs --from-password-file, --to-password-file or --second-password-file instead.";
+
     /** A proxy has no error codes for its own trouble. A wrong match costs only a wait and a clear failure. */
     private static final Pattern TEMPORARY_WORDS = Pattern.compile(
             "(?i)try (again|later)|\\bretry|timed out|\\btimeout(?! is)|temporar(ily|y (error|failure))|(?<!already )\\bbusy"

@@ -81,8 +81,8 @@ public final class Probe implements AutoCloseable {
             String error = reply == null ? "ERR the server closes the connection" : String.valueOf(reply.text());
             ErrorKind kind = ErrorKind.of(error);
             if (kind == ErrorKind.LOGIN) {
-                throw ToolException.permanent(server + " requires authentication (" + error
-                        + "); use --password-file, --password or REDISCLI_AUTH");
+                throw ToolException.permanent(
+                        server + " requires authentication (" + error + "). " + ErrorKind.LOGIN_ADVICE);
             }
             // Like a redirection, this error shows that the command is available. The probe key's slot may never get an
             // owner.

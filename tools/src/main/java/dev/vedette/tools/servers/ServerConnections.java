@@ -164,8 +164,7 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     public static ToolException refusal(ServerAddress node, String command, String error) {
-        String advice =
-                ErrorKind.of(error) == ErrorKind.LOGIN ? " Use --password-file, --password or REDISCLI_AUTH." : "";
+        String advice = ErrorKind.of(error) == ErrorKind.LOGIN ? " " + ErrorKind.LOGIN_ADVICE : "";
         return ToolException.ofReply(node + " refused " + command + ": " + error + advice, error);
     }
 
