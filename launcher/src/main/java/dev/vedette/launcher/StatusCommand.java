@@ -7,6 +7,7 @@ import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.status.Reading;
 import dev.vedette.console.status.StatusReport;
+import dev.vedette.net.HostNames;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.tools.command.ToolException;
@@ -15,6 +16,7 @@ import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.PrintWriter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +49,7 @@ import picocli.CommandLine.Spec;
             "0:Healthy",
             "1:Writes succeed, but there is a problem",
             "2:Invalid arguments",
-            "3:Unknown: no address replies, or the deployment is starting",
+            "3:Unknown: no address replies, no name resolves, or the deployment is starting",
             "4:Writes fail"
         })
 final class StatusCommand implements Callable<Integer> {
@@ -86,6 +88,7 @@ final class StatusCommand implements Callable<Integer> {
         picocli.CommandLine output = Objects.requireNonNull(spec).commandLine();
         try {
             StatusReport report = read();
+            checkNames(report, output.getErr());
             if (json) {
                 output.getOut().println(StatusOutput.json(report).encodePrettily());
             } else {
@@ -106,6 +109,22 @@ final class StatusCommand implements Callable<Integer> {
             output.getErr().println("vedette status: " + failure.getMessage());
             return failure.status();
         }
+    }
+
+    /** A stopped container's name disappears, so one name proves no DNS failure. Without any name, the report says nothing about the group. */
+    private static void checkNames(StatusReport report, PrintWriter err) throws ToolException {
+        List<String> names = report.hostNames();
+        List<String> unresolved =
+                names.stream().filter(host -> !HostNames.SHARED.isKnown(host)).toList();
+        if (unresolved.isEmpty()) {
+            return;
+        }
+        String problem = "this host cannot resolve " + String.join(", ", unresolved)
+                + ". The nodes there may be running: check the name server or /etc/hosts before you act.";
+        if (unresolved.equals(names) && report.health() == StatusReport.Health.UNAVAILABLE) {
+            throw ToolException.failed(problem);
+        }
+        err.println("vedette status: " + problem);
     }
 
     private StatusReport read() throws ToolException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.vedette.node;
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.client.Endpoint;
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
 import dev.vedette.process.system.StateFileLock;
 import dev.vedette.sentinel.config.ConfigFile;
@@ -81,9 +82,11 @@ final class NodeFiles {
         createPrivate(sentinelFile);
         for (String owner : stored("announce-ip")) {
             if (!owner.equals(options.peers().self()) && options.peers().hosts().contains(owner)) {
-                throw new IOException(
-                        server.directory() + " has the files of " + owner
-                                + ", with its sentinel's ID and votes. Check --bind and --dir, or start with an empty directory.");
+                throw new IOException(server.directory() + " has the files of " + owner
+                        + (HostNames.SHARED.isKnown(owner)
+                                ? ", with its sentinel's ID and votes. Check --bind and --dir, or start with an empty directory."
+                                : ", but that name does not resolve. Keep the directory. Check the name server, or add the"
+                                        + " group's names to /etc/hosts, and start again."));
             }
         }
         Path map = server.resolve("quorum-" + access.serverPort() + ".json");

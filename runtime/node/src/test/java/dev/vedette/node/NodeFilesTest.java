@@ -88,6 +88,17 @@ class NodeFilesTest {
     }
 
     @Test
+    void aNodeWhoseNameDoesNotResolveKeepsItsDirectory() throws Exception {
+        ServerConfig config = ServerConfig.of(directory);
+        Peers peers = Peers.of(List.of("own..invalid", "10.0.0.1", "10.0.0.3"), List.of("10.0.0.2"));
+        NodeFiles files = new NodeFiles(
+                config, new NodeOptions(peers, false, "m", 26379, 0, 1, null, null), new NodeAccess(config, List.of()));
+        Files.writeString(files.sentinelFile(), "sentinel announce-ip own..invalid\n");
+        String message = assertThrows(IOException.class, files::open).toString();
+        assertTrue(message.contains("does not resolve. Keep the directory"), message);
+    }
+
+    @Test
     void theSentinelsPortHasTheNodesKeepAlive() throws Exception {
         NodeFiles files = files("m", "tcp-keepalive 7");
         files.open();

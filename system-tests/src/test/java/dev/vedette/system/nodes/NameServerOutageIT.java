@@ -3,10 +3,12 @@ package dev.vedette.system.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Environment;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Roughness;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
@@ -46,6 +48,11 @@ class NameServerOutageIT {
             Roughness.forgetNames();
             assertThrows(UnknownHostException.class, () -> InetAddress.getByName(group.host(master)));
             ips.values().forEach(ip -> awaitWrite(ip, group.masterPort));
+            Program.Result status = Program.bin("vedette", "status", ips.get(master) + ":" + group.sentinelPort)
+                    .env("REDISCLI_AUTH", NodeGroup.FIRST_PASSWORD)
+                    .run();
+            assertEquals(3, status.status(), status.output());
+            assertTrue(status.output().contains("this host cannot resolve"), status.output());
             group.stop(master, "KILL");
             ips.remove(master);
             ips.values().forEach(ip -> awaitWrite(ip, group.masterPort));

@@ -8,6 +8,7 @@ import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.info.InfoFields;
+import io.netty.util.NetUtil;
 import java.util.Comparator;
 import java.util.List;
 
@@ -75,6 +76,15 @@ public record StatusReport(DeploymentView view, List<Condition> conditions) {
         return view.nodes().stream()
                 .filter(node -> ofNodes && node.role().equals("sentinel") && !node.isKnownAlive())
                 .map(node -> NodeId.host(node.id()))
+                .toList();
+    }
+
+    /** Returns the hosts that the deployment lists by name. */
+    public List<String> hostNames() {
+        return view.nodes().stream()
+                .map(node -> NodeId.host(node.id()))
+                .filter(host -> NetUtil.createInetAddressFromIpAddressString(host) == null)
+                .distinct()
                 .toList();
     }
 
