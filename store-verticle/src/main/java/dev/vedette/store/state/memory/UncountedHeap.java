@@ -76,12 +76,13 @@ final class UncountedHeap {
             long live = measureLiveBytes(liveMax, changes);
             bytes = Math.max(0, live - expectedBytes);
             lowestDataBytes = dataBytes;
-            if (live >= liveMax) {
+            if (bytes > 0) {
                 log.log(
                         Level.WARNING,
                         "After a full GC, live objects take " + (live >> 20) + " of " + (max >> 20)
                                 + " MB of Java heap, although data and clients are counted as " + (countedBytes >> 20)
-                                + " MB. Delete keys, or raise -Xmx.");
+                                + " MB. The difference counts towards the limit."
+                                + (live >= liveMax ? " Delete keys, or raise -Xmx." : ""));
             }
         }
         return max - used;
