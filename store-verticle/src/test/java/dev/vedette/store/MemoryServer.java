@@ -179,7 +179,8 @@ public final class MemoryServer {
 
         @Override
         public OtherServers otherServers() {
-            return (server, opening, commands, replies) -> otherServers.ask(server, opening, commands, replies);
+            return (server, timeoutMillis, opening, commands, replies) ->
+                    otherServers.ask(server, timeoutMillis, opening, commands, replies);
         }
 
         @Override

@@ -1,11 +1,11 @@
 package dev.vedette.client;
 
 import dev.vedette.net.HostNames;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -99,7 +99,7 @@ public final class Client {
     }
 
     private Future<NetSocket> openTcp(String host, int port) {
-        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)
+        return HostPort.isIp(host)
                 ? sockets.connect(port, host)
                 : new ConnectByName(vertx.getOrCreateContext(), sockets, names, host, port).start();
     }

@@ -121,13 +121,6 @@ public final class HostNames {
 
     /** As in {@link InetAddress#getByName}, an empty host is the loopback address. */
     private static @Nullable InetAddress literal(String host) {
-        if (host.isEmpty()) {
-            return InetAddress.getLoopbackAddress();
-        }
-        try {
-            return host.contains(":") || Character.isDigit(host.charAt(0)) ? InetAddress.ofLiteral(host) : null;
-        } catch (IllegalArgumentException isName) {
-            return null;
-        }
+        return host.isEmpty() ? InetAddress.getLoopbackAddress() : HostPort.ipOrNull(host);
     }
 }

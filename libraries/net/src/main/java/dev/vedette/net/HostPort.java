@@ -56,6 +56,26 @@ public record HostPort(String host, int port) {
         return ip == null ? host : NetUtil.toAddressString(ip) + bare.substring(zone);
     }
 
+    /** Returns whether the host is an IPv4 address in four parts or an IPv6 address, which may have brackets and a zone. */
+    public static boolean isIp(String host) {
+        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+    }
+
+    /** Parses an {@linkplain #isIp IP address} without a DNS lookup. Returns null for a name, or a zone that this machine lacks. */
+    public static @Nullable InetAddress ipOrNull(String host) {
+        try {
+            return isIp(host) ? InetAddress.ofLiteral(host) : null;
+        } catch (IllegalArgumentException unknownZone) {
+            return null;
+        }
+    }
+
+    /** Returns whether the host is a loopback IP address, in any spelling. */
+    public static boolean isLoopback(String host) {
+        InetAddress ip = ipOrNull(host);
+        return ip != null && ip.isLoopbackAddress();
+    }
+
     /** Like {@link #equals}, but ignores the case of host names. */
     public boolean matches(HostPort other) {
         return port == other.port && host.equalsIgnoreCase(other.host);
@@ -63,7 +83,7 @@ public record HostPort(String host, int port) {
 
     /** Returns whether the host is a loopback IP address. */
     public boolean isLoopback() {
-        return host.equals("::1") || (host.startsWith("127.") && NetUtil.isValidIpV4Address(host));
+        return isLoopback(host);
     }
 
     /** Returns the form of CLIENT LIST and of command lines, with an IPv6 address in brackets. */

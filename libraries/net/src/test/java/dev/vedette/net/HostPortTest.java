@@ -1,12 +1,15 @@
 package dev.vedette.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -63,5 +66,19 @@ class HostPortTest {
                 assertEquals(address, HostPort.parse(address.toString()), text.toString());
             }
         }
+    }
+
+    @Test
+    void distinguishesIpAddressesFromNames() {
+        for (String ip : List.of("10.0.0.1", "::1", "[::1]", "::ffff:10.0.0.1", "2001:DB8:0:0:0:0:0:1")) {
+            assertTrue(HostPort.isIp(ip), ip);
+            assertEquals(InetAddress.ofLiteral(ip), HostPort.ipOrNull(ip));
+        }
+        for (String name : List.of("", "db", "1", "10.0.1", "10.0.0.256", "10.0.0.1.example", "abc", ":", "db:1")) {
+            assertFalse(HostPort.isIp(name), name);
+            assertNull(HostPort.ipOrNull(name));
+        }
+        assertTrue(HostPort.isLoopback("0:0:0:0:0:0:0:1"));
+        assertFalse(HostPort.isLoopback("127.0.0.1.example"));
     }
 }

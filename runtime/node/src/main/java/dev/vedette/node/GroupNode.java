@@ -18,7 +18,6 @@ import dev.vedette.server.MonitoringPort;
 import dev.vedette.server.PidFile;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.training.jit.WarmUpSwitch;
 import io.vertx.core.Future;
@@ -345,7 +344,7 @@ public final class GroupNode {
             Future<HazelcastMember> member)
             throws IOException {
         boolean hasStoredPassword = ConfigRewriter.hasStoredWithheld(config);
-        config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
+        config.setMaster(master == null ? null : master.address());
         HostedServer node = settings.attach(
                 config,
                 () -> HostedServer.of(

@@ -11,7 +11,6 @@ import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.tls.Encryption;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
@@ -19,7 +18,6 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -169,8 +167,7 @@ final class ClusterPort {
         }
 
         private boolean isLoopback() {
-            InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
-            return address != null && address.isLoopbackAddress();
+            return HostPort.isLoopback(host);
         }
 
         private void run(List<String> words) {

@@ -12,7 +12,6 @@ import dev.vedette.syntax.ConfigLines;
 import dev.vedette.syntax.PathGlob;
 import dev.vedette.syntax.UnreadableTextException;
 import dev.vedette.syntax.Words;
-import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -424,9 +423,7 @@ public final class SentinelConfigReader {
         String host = values.get(1);
         long port = leadingNumber(values.get(2));
         require(port >= 0 && port <= 65535, "Invalid port number.");
-        require(
-                resolveHostnames || NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host),
-                "Can't resolve instance hostname.");
+        require(resolveHostnames || HostPort.isIp(host), "Can't resolve instance hostname.");
         return new HostPort(host, (int) port);
     }
 

@@ -5,7 +5,6 @@ import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.sentinel.decide.Info;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
@@ -50,14 +49,9 @@ public final class HostResolver {
         this.names = names;
     }
 
-    /** Returns true if the host is an IPv4 or IPv6 literal. */
-    public static boolean isIp(String host) {
-        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
-    }
-
     /** Resolves a host. The result is empty if the name cannot be resolved or resolve-hostnames is off. */
     public Future<Optional<Address>> locate(String host, int port) {
-        if (isIp(host)) {
+        if (HostPort.isIp(host)) {
             return Future.succeededFuture(Optional.of(Address.of(HostPort.canonical(host), port)));
         }
         return lookUp(host)
@@ -100,8 +94,8 @@ public final class HostResolver {
     /** Resolves the hosts in an INFO reply. Replicas whose hosts do not resolve are omitted. */
     public Future<Info> resolved(Info info) {
         @Nullable Address master = info.master();
-        if (info.replicas().stream().allMatch(replica -> isIp(replica.host()))
-                && (master == null || isIp(master.host()))) {
+        if (info.replicas().stream().allMatch(replica -> HostPort.isIp(replica.host()))
+                && (master == null || HostPort.isIp(master.host()))) {
             return Future.succeededFuture(info);
         }
         List<Future<?>> all = new ArrayList<>();
@@ -140,7 +134,7 @@ public final class HostResolver {
             return Future.succeededFuture(Optional.empty());
         }
         Address master = hello.masterAddress();
-        if (isIp(sender.host()) && isIp(master.host())) {
+        if (HostPort.isIp(sender.host()) && HostPort.isIp(master.host())) {
             return Future.succeededFuture(Optional.of(hello));
         }
         Future<Optional<Address>> from = locate(sender.host(), sender.port());

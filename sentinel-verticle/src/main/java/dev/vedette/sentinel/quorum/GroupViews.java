@@ -12,7 +12,6 @@ import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.QuorumView;
-import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.NodeReport;
@@ -96,7 +95,7 @@ final class GroupViews {
     Address locate(Endpoint endpoint) {
         HostPort target = new HostPort(endpoint.host(), endpoint.portFor(environment.encryption() != null));
         Address known = monitored(target);
-        if (known != null || HostResolver.isIp(target.host())) {
+        if (known != null || HostPort.isIp(target.host())) {
             return known != null ? known : Address.of(target.host(), target.port());
         }
         if (controller.platform.nowMs() >= lookupDueMs.getOrDefault(target, 0L)) {

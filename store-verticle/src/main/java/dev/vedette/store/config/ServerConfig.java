@@ -5,6 +5,7 @@ import dev.vedette.config.Directive;
 import dev.vedette.config.Directive.Trait;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
+import dev.vedette.net.HostPort;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
@@ -236,9 +237,10 @@ public final class ServerConfig {
     }
 
     /** Returns the {@code replicaof} address, or null if this node is a master. */
-    public @Nullable MasterAddress master() {
+    @ApiStatus.Internal
+    public @Nullable HostPort master() {
         CompoundSyntax.ReplicaOf.Master master = (CompoundSyntax.ReplicaOf.Master) value("replicaof");
-        return master.host() == null ? null : new MasterAddress(master.host(), master.port());
+        return master.host() == null ? null : new HostPort(master.host(), master.port());
     }
 
     /**
@@ -552,7 +554,8 @@ public final class ServerConfig {
     }
 
     /** Records the master set by REPLICAOF, or null for none, so that CONFIG REWRITE persists it. */
-    public void setMaster(@Nullable MasterAddress master) {
+    @ApiStatus.Internal
+    public void setMaster(@Nullable HostPort master) {
         values.put(
                 directive("replicaof"),
                 master == null

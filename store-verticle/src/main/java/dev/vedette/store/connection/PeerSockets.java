@@ -4,6 +4,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint.Tcp;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.wire.resp.Reply;
@@ -34,7 +35,7 @@ public final class PeerSockets implements PeerLink.Dialer {
     @Override
     public PeerLink open(Endpoint node, Consumer<String> failed) {
         Link link = new Link(failed);
-        client.connect(new Tcp(node.host(), node.portFor(encryption.get() != null)))
+        client.connect(new Tcp(new HostPort(node.host(), node.portFor(encryption.get() != null))))
                 .onComplete(link::connected, link::lost);
         return link;
     }

@@ -3,6 +3,7 @@ package dev.vedette.store.connection;
 import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Endpoint.Tcp;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.sharding.MessageLinks;
@@ -132,7 +133,7 @@ public final class RelayLinks implements MessageLinks {
             }
             long timeout = Math.max(TIMEOUT_MILLIS_MIN, config.getLong("cluster-node-timeout"));
             timer = vertx.setPeriodic(timeout, due -> checkProgress());
-            client.openSocket(new Tcp(endpoint.host(), endpoint.portFor(encryption.get() != null)))
+            client.openSocket(new Tcp(new HostPort(endpoint.host(), endpoint.portFor(encryption.get() != null))))
                     .onSuccess(this::connected)
                     .onFailure(failure -> fail(String.valueOf(failure.getMessage())));
         }

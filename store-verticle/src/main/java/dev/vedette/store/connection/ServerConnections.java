@@ -5,6 +5,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -36,7 +37,7 @@ public final class ServerConnections implements OtherServers {
     private final Vertx vertx;
     private final Client client;
     /** Least recently used first. */
-    private final LinkedHashMap<String, Idle> idle = new LinkedHashMap<>();
+    private final LinkedHashMap<HostPort, Idle> idle = new LinkedHashMap<>();
 
     private record Idle(Connection connection, long timer) {}
 
@@ -58,9 +59,13 @@ public final class ServerConnections implements OtherServers {
 
     @Override
     public void ask(
-            Address server, List<List<byte[]>> opening, List<StreamBytes> commands, Consumer<List<Reply>> replies) {
-        Exchange exchange = new Exchange(server, opening, commands, replies);
-        Idle kept = idle.remove(name(server));
+            HostPort server,
+            long timeoutMillis,
+            List<List<byte[]>> opening,
+            List<StreamBytes> commands,
+            Consumer<List<Reply>> replies) {
+        Exchange exchange = new Exchange(server, timeoutMillis, opening, commands, replies);
+        Idle kept = idle.remove(server);
         if (kept != null) {
             vertx.cancelTimer(kept.timer);
             exchange.begin(kept.connection, true);
@@ -69,30 +74,25 @@ public final class ServerConnections implements OtherServers {
         }
     }
 
-    private static String name(Address server) {
-        return server.host() + " " + server.port();
-    }
-
-    private void keep(Address server, Connection connection) {
-        String name = name(server);
-        if (idle.containsKey(name)) {
+    private void keep(HostPort server, Connection connection) {
+        if (idle.containsKey(server)) {
             connection.close();
             return;
         }
         if (idle.size() == KEPT_MAX) {
-            Map.Entry<String, Idle> oldest = idle.firstEntry();
+            Map.Entry<HostPort, Idle> oldest = idle.firstEntry();
             forget(oldest.getKey(), oldest.getValue().connection);
         }
-        long timer = vertx.setTimer(KEPT_MILLIS, due -> forget(name, connection));
-        idle.put(name, new Idle(connection, timer));
-        connection.onMessage(unexpected -> forget(name, connection));
-        connection.onLost(failure -> forget(name, connection));
+        long timer = vertx.setTimer(KEPT_MILLIS, due -> forget(server, connection));
+        idle.put(server, new Idle(connection, timer));
+        connection.onMessage(unexpected -> forget(server, connection));
+        connection.onLost(failure -> forget(server, connection));
     }
 
-    private void forget(String name, Connection connection) {
-        Idle kept = idle.get(name);
+    private void forget(HostPort server, Connection connection) {
+        Idle kept = idle.get(server);
         if (kept != null && kept.connection == connection) {
-            idle.remove(name);
+            idle.remove(server);
             vertx.cancelTimer(kept.timer);
             connection.close();
         }
@@ -100,7 +100,8 @@ public final class ServerConnections implements OtherServers {
 
     /** One batch of commands and the replies received so far. */
     private final class Exchange {
-        private final Address server;
+        private final HostPort server;
+        private final long timeoutMillis;
         private final List<List<byte[]>> opening;
         private final List<StreamBytes> commands;
         private final Consumer<List<Reply>> done;
@@ -111,8 +112,14 @@ public final class ServerConnections implements OtherServers {
         private boolean ended;
         private long timer = -1;
 
-        Exchange(Address server, List<List<byte[]>> opening, List<StreamBytes> commands, Consumer<List<Reply>> done) {
+        Exchange(
+                HostPort server,
+                long timeoutMillis,
+                List<List<byte[]>> opening,
+                List<StreamBytes> commands,
+                Consumer<List<Reply>> done) {
             this.server = server;
+            this.timeoutMillis = timeoutMillis;
             this.opening = opening;
             this.commands = commands;
             this.done = done;
@@ -124,9 +131,8 @@ public final class ServerConnections implements OtherServers {
                 end(false);
                 return;
             }
-            startTimer(server.timeoutMillis());
-            client.connect(Endpoint.of(server.host(), server.port()))
-                    .onComplete(opened -> begin(opened, false), failure -> end(false));
+            startTimer(timeoutMillis);
+            client.connect(new Endpoint.Tcp(server)).onComplete(opened -> begin(opened, false), failure -> end(false));
         }
 
         void begin(Connection with, boolean wasIdle) {
@@ -167,7 +173,7 @@ public final class ServerConnections implements OtherServers {
             if (ended || to != connection) {
                 return;
             }
-            startTimer(server.timeoutMillis());
+            startTimer(timeoutMillis);
             Buffer bytes = Buffer.buffer();
             while (parts.hasNext() && bytes.length() < StreamBytes.CHUNK_BYTES) {
                 bytes.appendBytes(ByteBufUtil.getBytes(parts.next()));
@@ -179,7 +185,7 @@ public final class ServerConnections implements OtherServers {
         }
 
         private Future<?> sendOpening(Connection to) {
-            startTimer(server.timeoutMillis());
+            startTimer(timeoutMillis);
             List<Future<Reply>> sent = to.sendAll(opening.stream()
                     .map(request -> request.toArray(byte[][]::new))
                     .toList());
@@ -210,8 +216,8 @@ public final class ServerConnections implements OtherServers {
             long idleMillis = connection == null
                     ? Long.MAX_VALUE
                     : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connection.lastReceivedNanos());
-            if (idleMillis < server.timeoutMillis()) {
-                startTimer(server.timeoutMillis() - idleMillis);
+            if (idleMillis < timeoutMillis) {
+                startTimer(timeoutMillis - idleMillis);
             } else {
                 end(false);
             }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.bus.local.StreamBytes;
-import dev.vedette.store.command.OtherServers;
+import dev.vedette.net.HostPort;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
@@ -34,11 +34,15 @@ class ServerConnectionsIT {
     void replacesAStaleConnectionAndKeepsTheRepliesBeforeAFailure(Vertx vertx) throws Exception {
         try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             target.setSoTimeout(LIMIT_MILLIS);
-            OtherServers.Address address = new OtherServers.Address("127.0.0.1", target.getLocalPort(), LIMIT_MILLIS);
+            HostPort address = new HostPort("127.0.0.1", target.getLocalPort());
             ServerConnections connections = new ServerConnections(vertx, () -> null);
             BlockingQueue<List<Reply>> results = new LinkedBlockingQueue<>();
             Handler<Void> request = _ -> connections.ask(
-                    address, List.of(List.of("SELECT".getBytes(US_ASCII))), commands("A", "B"), results::add);
+                    address,
+                    LIMIT_MILLIS,
+                    List.of(List.of("SELECT".getBytes(US_ASCII))),
+                    commands("A", "B"),
+                    results::add);
 
             vertx.runOnContext(request);
             try (Socket cached = target.accept()) {

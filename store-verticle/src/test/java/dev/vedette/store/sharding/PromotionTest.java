@@ -35,7 +35,7 @@ class PromotionTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         node = new ClusterNode(directory);
-        node.server.otherServers = (_, _, _, replies) -> requests.add(replies);
+        node.server.otherServers = (_, _, _, _, replies) -> requests.add(replies);
         node.join("b", 7001, SlotSet.of(0, 16383));
         node.commit(new MapChange.Replicate(node.id(), "b"));
         node.server.store.roles.loaded(REPLID, 100, false);

@@ -63,7 +63,7 @@ class UncommittedStateTest {
     void migrateSendsOnlyCommittedValues(boolean committed) {
         enableQuorum();
         List<StreamBytes> sent = new ArrayList<>();
-        node.server.otherServers = (_, _, commands, _) -> sent.addAll(commands);
+        node.server.otherServers = (_, _, _, commands, _) -> sent.addAll(commands);
         send(node.server.client(), "SET b 1");
         assertEquals("(waits)", send(client, "MIGRATE 127.0.0.1 7001 b 0 1000 COPY"));
         node.server.advance(5);

@@ -4,7 +4,6 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Redirect;
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.InputStream;
@@ -209,7 +208,7 @@ final class CliSession {
             if (redirect == null) {
                 break;
             }
-            Endpoint owner = redirect.target(ServerAddress.of(used.endpoint()).host());
+            Endpoint owner = redirect.target(used.endpoint().host());
             if (options.showsRedirects()) {
                 write("-> Redirected to slot [" + redirect.slot() + "] located at " + owner + "\n");
             }

@@ -1,10 +1,11 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -37,8 +38,8 @@ final class AddShardCommand extends SeededTool {
 
     @Override
     int run(ServerConnections nodes, PrintWriter out) throws ToolException {
-        ServerAddress master = ServerAddress.parse(newMaster);
-        List<ServerAddress> replicas = ServerAddress.parse(newReplicas);
+        Endpoint master = ConnectionOptions.parse(newMaster);
+        List<Endpoint> replicas = ConnectionOptions.parse(newReplicas);
         Layout layout = nodes.layout(seed());
         Resharding resharding = new Resharding(nodes, layout, options, out, reporters.apply(out));
         Formation formation = new Formation(nodes);
@@ -46,7 +47,7 @@ final class AddShardCommand extends SeededTool {
         if (!leader.isMaster()) {
             throw ToolException.refused(master + " is a replica in this cluster");
         }
-        for (ServerAddress address : replicas) {
+        for (Endpoint address : replicas) {
             Member replica = formation.inspect(address, layout);
             if (replica.isMaster()
                     ? !replica.slots().isEmpty()
@@ -55,8 +56,8 @@ final class AddShardCommand extends SeededTool {
             }
         }
         out.println("New shard: master " + master + (replicas.isEmpty() ? ", no replica" : ", replicas ")
-                + replicas.stream().map(ServerAddress::toString).collect(Collectors.joining(" ")));
-        List<ServerAddress> shard =
+                + replicas.stream().map(Endpoint::toString).collect(Collectors.joining(" ")));
+        List<Endpoint> shard =
                 Stream.concat(Stream.of(master), replicas.stream()).toList();
         Formation.warnOfSharedHosts(List.of(shard), out);
         String quorum = nodes.info(layout.self().address()).text("write_quorum");

@@ -1,5 +1,6 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -13,7 +14,6 @@ import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.Background;
 import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
 import java.io.IOException;
@@ -69,16 +69,16 @@ final class ClusterBackupCommand extends SeededTool {
         }
     }
 
-    private VerifiedRdb read(ServerConnections nodes, ServerAddress master, Path file, PrintWriter out)
+    private VerifiedRdb read(ServerConnections nodes, Endpoint master, Path file, PrintWriter out)
             throws IOException, ToolException {
-        nodes.connector().budget(master.endpoint()).sample();
+        nodes.connector().budget(master).sample();
         if (scan) {
             return new ScanBackup(nodes.connector(), nodes.open(master), file).writeVerified(completeness, out);
         }
         try {
             return nodes.download(master, file).verified();
         } catch (ToolException failure) {
-            throw SnapshotDownload.advised(failure, nodes.connector(), master.endpoint());
+            throw SnapshotDownload.advised(failure, nodes.connector(), master);
         }
     }
 

@@ -2,9 +2,9 @@ package dev.vedette.tools.cluster;
 
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public record ClusterOperation(String name, String seed, List<String> arguments,
         PrintWriter out = new PrintWriter(new LineWriter(notes));
         try (ServerConnections nodes = new ServerConnections(credentials, out)) {
             if (name.equals("backup")) {
-                for (Member master : StableCluster.mastersOf(nodes, ServerAddress.parse(seed))) {
+                for (Member master : StableCluster.mastersOf(nodes, ConnectionOptions.parse(seed))) {
                     transfers.accept(new PlannedTransfer(
                             master.address().toString(),
                             "",

@@ -1,10 +1,10 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,11 +25,11 @@ final class Completion {
     static List<Placement.Group> plan(List<Member> servers, int replicas, ServerZones zones) throws ToolException {
         Layout layout = new Layout(servers);
         int wanted = servers.size() / (replicas + 1);
-        List<List<ServerAddress>> shards = new ArrayList<>();
-        List<ServerAddress> unused = new ArrayList<>();
-        Map<ServerAddress, Integer> ownedSlots = new HashMap<>();
+        List<List<Endpoint>> shards = new ArrayList<>();
+        List<Endpoint> unused = new ArrayList<>();
+        Map<Endpoint, Integer> ownedSlots = new HashMap<>();
         for (Member master : layout.masters()) {
-            List<ServerAddress> shard = new ArrayList<>(List.of(master.address()));
+            List<Endpoint> shard = new ArrayList<>(List.of(master.address()));
             layout.replicasOf(master).forEach(replica -> shard.add(replica.address()));
             ownedSlots.put(master.address(), master.slots().size());
             if (master.slots().isEmpty() && shard.size() == 1) {
@@ -49,9 +49,9 @@ final class Completion {
     }
 
     private static List<Placement.Group> withSlots(
-            List<List<ServerAddress>> shards, Map<ServerAddress, Integer> ownedSlots, BitSet unassigned) {
+            List<List<Endpoint>> shards, Map<Endpoint, Integer> ownedSlots, BitSet unassigned) {
         List<Placement.Group> groups = new ArrayList<>();
-        for (List<ServerAddress> shard : shards) {
+        for (List<Endpoint> shard : shards) {
             int share = Placement.boundary(groups.size() + 1, shards.size())
                     - Placement.boundary(groups.size(), shards.size());
             BitSet slots = new BitSet();

@@ -1,10 +1,11 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.FunctionLibraries;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.topology.ClusterMap;
 import java.io.PrintWriter;
@@ -48,7 +49,7 @@ final class CreateCommand extends ClusterTool {
         CredentialOptions.require(
                 given.isEmpty() == discovery.isWanted(), "specify either servers or --cluster-config");
         CredentialOptions.require(replicas >= 0, "--replicas must not be negative");
-        List<ServerAddress> addresses = discovery.isWanted() ? discovery.find(nodes, log) : ServerAddress.parse(given);
+        List<Endpoint> addresses = discovery.isWanted() ? discovery.find(nodes, log) : ConnectionOptions.parse(given);
         if (given.size() == 1) {
             addresses = discovery.findThrough(nodes, addresses.getFirst());
         }
@@ -56,8 +57,8 @@ final class CreateCommand extends ClusterTool {
                 addresses.size() > replicas,
                 "--replicas " + replicas + " needs at least " + (replicas + 1L) + " servers, not " + addresses.size());
         Formation formation = new Formation(nodes);
-        Map<ServerAddress, String> hosts = new HashMap<>();
-        for (ServerAddress address : addresses) {
+        Map<Endpoint, String> hosts = new HashMap<>();
+        for (Endpoint address : addresses) {
             formation.inspect(address, null);
             hosts.put(address, address.ip());
         }
@@ -99,7 +100,7 @@ final class CreateCommand extends ClusterTool {
             table.add(
                     shard.master(),
                     shard.slots(),
-                    shard.replicas().stream().map(ServerAddress::toString).collect(Collectors.joining(" ")));
+                    shard.replicas().stream().map(Endpoint::toString).collect(Collectors.joining(" ")));
         }
         table.print(out);
         Formation.warnOfSharedHosts(shards.stream().map(Placement.Group::nodes).toList(), out);

@@ -1,9 +1,9 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 final class EvictionWatch {
 
     private final ServerConnections nodes;
-    private final Map<ServerAddress, Long> counters = new HashMap<>();
-    private final Map<ServerAddress, Long> evicted = new LinkedHashMap<>();
+    private final Map<Endpoint, Long> counters = new HashMap<>();
+    private final Map<Endpoint, Long> evicted = new LinkedHashMap<>();
     private boolean unexpected;
 
     EvictionWatch(ServerConnections nodes) {
@@ -23,7 +23,7 @@ final class EvictionWatch {
     }
 
     /** Reads the node's counter, unless it refuses INFO. */
-    void observe(ServerAddress node, boolean mayEvict) throws ToolException {
+    void observe(Endpoint node, boolean mayEvict) throws ToolException {
         String stats = String.valueOf(nodes.send(node, "INFO", "stats").text());
         long now = InfoFields.parse(stats).number("evicted_keys", -1);
         Long before = now < 0 ? null : counters.put(node, now);

@@ -1,8 +1,8 @@
 package dev.vedette.tools.cluster;
 
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.LiveOptions;
 import dev.vedette.tools.transfer.Pipeline;
@@ -61,7 +61,7 @@ final class ExportCommand extends SeededTool {
         Side cluster = new Side(nodes, seed(), access);
         CredentialOptions otherAccess = access.with(toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
         try (ServerConnections others = new ServerConnections(otherAccess, out)) {
-            Side other = new Side(others, ServerAddress.parse(to), otherAccess);
+            Side other = new Side(others, ConnectionOptions.parse(to), otherAccess);
             new Pipeline(this, options, out).requiringClusterMode(cluster).move(cluster, other, live, Summary.EXPORT);
             return 0;
         }

@@ -1,5 +1,6 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
@@ -7,7 +8,6 @@ import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
@@ -24,7 +24,7 @@ final class Formation {
 
     private final ServerConnections nodes;
     /** The nodes that {@link #inspect} has accepted. */
-    private final Map<ServerAddress, Member> newcomers = new LinkedHashMap<>();
+    private final Map<Endpoint, Member> newcomers = new LinkedHashMap<>();
 
     Formation(ServerConnections nodes) {
         this.nodes = nodes;
@@ -35,7 +35,7 @@ final class Formation {
      *
      * @param cluster a cluster of which the node may already be a member, or null
      */
-    Member inspect(ServerAddress address, @Nullable Layout cluster) throws ToolException {
+    Member inspect(Endpoint address, @Nullable Layout cluster) throws ToolException {
         Layout seen = nodes.layout(address);
         Member self = seen.self();
         for (Member other : newcomers.values()) {
@@ -61,7 +61,7 @@ final class Formation {
     }
 
     /** Introduces the accepted nodes to a member, and waits until they all know each other. */
-    void join(ServerAddress member) throws ToolException {
+    void join(Endpoint member) throws ToolException {
         String memberId = nodes.layout(member).self().id();
         for (Member node : newcomers.values()) {
             String[] meet = {
@@ -83,7 +83,7 @@ final class Formation {
                 return node + " has not joined. Check that its cluster port is reachable, and read its log.";
             });
         }
-        for (ServerAddress address : newcomers.keySet()) {
+        for (Endpoint address : newcomers.keySet()) {
             nodes.await(() -> {
                 Layout seen = nodes.layout(address);
                 return seen.byId(memberId) != null
@@ -96,7 +96,7 @@ final class Formation {
     }
 
     /** Waits until the cluster can lose a node, or a zone where possible, without losing the majority of its voters. */
-    void awaitVoters(ServerAddress member) throws ToolException {
+    void awaitVoters(Endpoint member) throws ToolException {
         nodes.await(() -> nodes.map(member)
                 .filter(map -> !map.hasAllVoters())
                 .map(map -> "the cluster has " + map.voters().size() + " of " + map.wantedVoters() + " voters")
@@ -113,22 +113,22 @@ final class Formation {
     }
 
     /** Returns the fields of CLUSTER VOTERS. Redis and Valkey have none. */
-    static InfoFields voters(ServerConnections nodes, ServerAddress member) throws ToolException {
+    static InfoFields voters(ServerConnections nodes, Endpoint member) throws ToolException {
         Reply reply = nodes.send(member, "CLUSTER", "VOTERS");
         return InfoFields.parse(reply.isError() ? "" : String.valueOf(reply.text()));
     }
 
-    void replicate(ServerAddress master, List<ServerAddress> replicas) throws ToolException {
+    void replicate(Endpoint master, List<Endpoint> replicas) throws ToolException {
         String masterId = Objects.requireNonNull(newcomers.get(master)).id();
-        for (ServerAddress replica : replicas) {
+        for (Endpoint replica : replicas) {
             nodes.commit(replica, "CLUSTER", "REPLICATE", masterId);
         }
     }
 
     /** Waits until the shard serves its slots and its replicas are synchronized. */
-    void awaitReady(ServerAddress master, List<ServerAddress> replicas) throws ToolException {
+    void awaitReady(Endpoint master, List<Endpoint> replicas) throws ToolException {
         nodes.await(() -> {
-            for (ServerAddress replica : replicas) {
+            for (Endpoint replica : replicas) {
                 if (!nodes.info(replica).text("master_link_status").equals("up") || !nodes.isClusterUp(replica)) {
                     return replica + " has not synchronized with its master " + master
                             + ConnectedReplicas.syncProgress(nodes.info(replica));
@@ -146,15 +146,14 @@ final class Formation {
         Table table = new Table("MASTER", "REPLICAS");
         shards.forEach(shard -> table.add(
                 shard.master(),
-                shard.replicas().stream().map(ServerAddress::toString).collect(Collectors.joining(" "))));
+                shard.replicas().stream().map(Endpoint::toString).collect(Collectors.joining(" "))));
         table.print(out);
     }
 
     /** Warns if one host's failure would take out a master together with a replica. */
-    static void warnOfSharedHosts(List<List<ServerAddress>> shards, PrintWriter out) {
+    static void warnOfSharedHosts(List<List<Endpoint>> shards, PrintWriter out) {
         if (shards.stream()
-                .anyMatch(shard ->
-                        shard.stream().map(ServerAddress::ip).distinct().count() < shard.size())) {
+                .anyMatch(shard -> shard.stream().map(Endpoint::ip).distinct().count() < shard.size())) {
             out.println("Warning: some nodes of one shard are on the same host.");
         }
     }

@@ -1,8 +1,8 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ final class MemoryEstimate {
     /** The shards that receive data from a node that has evicted keys. A target's own evictions may be due to an earlier move. */
     private final Set<String> caches = new HashSet<>();
 
-    private final Set<ServerAddress> warned = new HashSet<>();
+    private final Set<Endpoint> warned = new HashSet<>();
 
     MemoryEstimate(ServerConnections nodes, boolean evictionAllowed, PrintWriter out) {
         this.nodes = nodes;
@@ -33,7 +33,7 @@ final class MemoryEstimate {
     }
 
     /** Adds a planned move of this many keys to a shard. */
-    void add(String shard, ServerAddress source, long keys) throws ToolException {
+    void add(String shard, Endpoint source, long keys) throws ToolException {
         InfoFields info = inspect(source);
         noteSource(shard, info);
         long dataBytes =
@@ -49,7 +49,7 @@ final class MemoryEstimate {
      * @param node the shard's master, or the node that will replace it
      * @param strict whether to refuse a node with {@code noeviction} too, which loses no key but aborts the migration
      */
-    void check(String shard, ServerAddress master, ServerAddress node, boolean strict) throws ToolException {
+    void check(String shard, Endpoint master, Endpoint node, boolean strict) throws ToolException {
         InfoFields current = inspect(master);
         if (!node.equals(master)) {
             noteSource(shard, current);
@@ -82,7 +82,7 @@ final class MemoryEstimate {
     }
 
     /** Returns no fields if INFO is refused, because moving slots does not require that permission. */
-    private InfoFields inspect(ServerAddress node) throws ToolException {
+    private InfoFields inspect(Endpoint node) throws ToolException {
         return InfoFields.parse(String.valueOf(nodes.send(node, "INFO").text()));
     }
 

@@ -1,6 +1,6 @@
 package dev.vedette.tools.cluster;
 
-import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.client.Endpoint;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,24 +21,24 @@ import java.util.stream.Stream;
 final class Placement {
 
     /** One planned shard. */
-    record Group(ServerAddress master, List<ServerAddress> replicas, SlotSet slots) {
+    record Group(Endpoint master, List<Endpoint> replicas, SlotSet slots) {
 
         /** Returns the shard whose master is the first of these nodes. */
-        static Group of(List<ServerAddress> nodes, SlotSet slots) {
+        static Group of(List<Endpoint> nodes, SlotSet slots) {
             return new Group(nodes.getFirst(), List.copyOf(nodes.subList(1, nodes.size())), slots);
         }
 
-        List<ServerAddress> nodes() {
+        List<Endpoint> nodes() {
             return Stream.concat(Stream.of(master), replicas.stream()).toList();
         }
     }
 
-    private final List<List<ServerAddress>> shards = new ArrayList<>();
-    private final Function<ServerAddress, String> domainOf;
+    private final List<List<Endpoint>> shards = new ArrayList<>();
+    private final Function<Endpoint, String> domainOf;
     /** The chosen master of each shard, by index. */
-    private final Map<Integer, ServerAddress> masters = new TreeMap<>();
+    private final Map<Integer, Endpoint> masters = new TreeMap<>();
 
-    private Placement(Function<ServerAddress, String> domainOf) {
+    private Placement(Function<Endpoint, String> domainOf) {
         this.domainOf = domainOf;
     }
 
@@ -46,8 +46,7 @@ final class Placement {
      * Plans as many shards as have {@code replicas} replicas each, of which there must be one. Nodes left over become
      * further replicas.
      */
-    static List<Group> of(
-            List<ServerAddress> nodes, int replicas, Function<ServerAddress, String> hostOf, ServerZones zones) {
+    static List<Group> of(List<Endpoint> nodes, int replicas, Function<Endpoint, String> hostOf, ServerZones zones) {
         Placement placement = new Placement(node -> zones.of(node).isEmpty() ? hostOf.apply(node) : zones.of(node));
         int count = nodes.size() / (replicas + 1);
         placement.deal(groupedBy(hostOf, nodes), count);
@@ -74,30 +73,30 @@ final class Placement {
     }
 
     /** Deals the nodes to the shards in turn, domain by domain, so that one domain's nodes go to different shards. */
-    private void deal(List<ServerAddress> nodes, int count) {
+    private void deal(List<Endpoint> nodes, int count) {
         for (int i = 0; i < count; i++) {
             shards.add(new ArrayList<>());
         }
         int next = 0;
-        for (ServerAddress node : groupedBy(domainOf, nodes)) {
+        for (Endpoint node : groupedBy(domainOf, nodes)) {
             shards.get(next++ % count).add(node);
         }
     }
 
     /** Makes nodes with the same key adjacent, and otherwise keeps their order. */
-    private static List<ServerAddress> groupedBy(Function<ServerAddress, String> key, List<ServerAddress> nodes) {
-        Map<String, List<ServerAddress>> groups =
+    private static List<Endpoint> groupedBy(Function<Endpoint, String> key, List<Endpoint> nodes) {
+        Map<String, List<Endpoint>> groups =
                 nodes.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
         return groups.values().stream().flatMap(List::stream).toList();
     }
 
     /** Finds a master whose domain has fewer than {@code limit}, changing other shards' masters if needed (an augmenting path). */
     private boolean chooseMaster(int shard, int limit, Set<String> tried) {
-        List<ServerAddress> candidates = shards.get(shard).stream()
+        List<Endpoint> candidates = shards.get(shard).stream()
                 .sorted(Comparator.comparingInt(
                         node -> ledFrom(domainOf.apply(node)).size()))
                 .toList();
-        for (ServerAddress node : candidates) {
+        for (Endpoint node : candidates) {
             String domain = domainOf.apply(node);
             if (tried.add(domain)) {
                 List<Integer> rivals = ledFrom(domain);

@@ -1,14 +1,14 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.topology.WriteQuorum;
 
 /** Compares the size of a shard with its write quorum. */
-record QuorumMargin(ServerAddress master, int nodes, WriteQuorum quorum) {
+record QuorumMargin(Endpoint master, int nodes, WriteQuorum quorum) {
 
     /** @param setting the {@code write_quorum} field of INFO, which is empty without a write quorum */
-    static QuorumMargin of(ServerAddress master, int nodes, String setting) {
+    static QuorumMargin of(Endpoint master, int nodes, String setting) {
         return new QuorumMargin(master, nodes, setting.isEmpty() ? WriteQuorum.OFF : WriteQuorum.parse(setting));
     }
 

@@ -1,13 +1,14 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ final class ReconcileCommand extends ClusterTool {
                 replicas >= 0 && replicas < given.size(), "--replicas must be between 0 and " + (given.size() - 1));
         CredentialOptions.require(stateFile == null || onlyIfGrown, "--state-file needs --rebalance-if-grown");
         List<Layout> views = new ArrayList<>();
-        for (ServerAddress address : ServerAddress.parse(given)) {
+        for (Endpoint address : ConnectionOptions.parse(given)) {
             nodes.await(() -> nodes.info(address).number("loading", 0) == 0
                     ? null
                     : address + " is loading" + ConnectedReplicas.syncProgress(nodes.info(address)));
@@ -72,9 +73,9 @@ final class ReconcileCommand extends ClusterTool {
                         .thenComparingInt(view -> view.self().slots().size()));
         Layout servers = new Layout(views.stream().map(Layout::self).toList());
         requireOneCluster(nodes, cluster, views, servers);
-        ServerZones zones = ServerZones.query(nodes, ServerAddress.parse(given));
+        ServerZones zones = ServerZones.query(nodes, ConnectionOptions.parse(given));
         List<Placement.Group> shards = Completion.plan(servers.members(), replicas, zones);
-        ServerAddress seed = cluster.self().address();
+        Endpoint seed = cluster.self().address();
         Formation.print(shards, out);
         zones.warnOfCluster(shards, nodes.info(seed).text("write_quorum"), out);
         if (options.dryRun) {
@@ -146,7 +147,7 @@ final class ReconcileCommand extends ClusterTool {
     /** A server that has lost its disk returns as a new node at the same address. */
     private static void forgetReplaced(ServerConnections nodes, Layout cluster, Layout servers) throws ToolException {
         for (Member member : cluster.members()) {
-            ServerAddress address = member.address();
+            Endpoint address = member.address();
             if (servers.byId(member.id()) == null
                     && servers.members().stream()
                             .map(Member::address)
@@ -158,12 +159,10 @@ final class ReconcileCommand extends ClusterTool {
     }
 
     private static void form(
-            ServerConnections nodes, ServerAddress seed, Layout servers, List<Placement.Group> shards, PrintWriter out)
+            ServerConnections nodes, Endpoint seed, Layout servers, List<Placement.Group> shards, PrintWriter out)
             throws ToolException {
-        List<ServerAddress> masters =
-                servers.masters().stream().map(Member::address).toList();
-        List<ServerAddress> owners =
-                servers.owners().stream().map(Member::address).toList();
+        List<Endpoint> masters = servers.masters().stream().map(Member::address).toList();
+        List<Endpoint> owners = servers.owners().stream().map(Member::address).toList();
         FunctionLibraries libraries = FunctionLibraries.ofNewcomers(nodes, owners.isEmpty() ? masters : owners);
         Formation formation = new Formation(nodes);
         servers.members().forEach(formation::add);

@@ -1,11 +1,11 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seed a node that stays
  */
-record Regrouping(ServerConnections nodes, ServerAddress seed, List<Member> staying, PrintWriter out) {
+record Regrouping(ServerConnections nodes, Endpoint seed, List<Member> staying, PrintWriter out) {
 
     /** Longer than one attempt of CLUSTER FAILOVER. */
     private static final Duration FAILOVER_RETRY = Duration.ofSeconds(6);
@@ -100,7 +100,7 @@ record Regrouping(ServerConnections nodes, ServerAddress seed, List<Member> stay
 
     /** Returns null once all the planned nodes have the shard's data. */
     private @Nullable String unsynchronized(Placement.Group shard) throws ToolException {
-        for (ServerAddress node : shard.nodes()) {
+        for (Endpoint node : shard.nodes()) {
             InfoFields info = nodes.info(node);
             if (!info.text("role").equals("master")
                     && !info.text("master_link_status").equals("up")) {

@@ -1,10 +1,10 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
@@ -33,7 +33,7 @@ final class Removal {
     }
 
     /** Resets a node only after it has ceased to be a voter, so that the voters never lose their majority. */
-    static void remove(ServerConnections nodes, ServerAddress staying, Member leaving, PrintWriter out)
+    static void remove(ServerConnections nodes, Endpoint staying, Member leaving, PrintWriter out)
             throws ToolException {
         nodes.commit(staying, "CLUSTER", "FORGET", leaving.id());
         nodes.await(() -> isVoter(nodes, staying, leaving) ? leaving + " is still a voter" : null);
@@ -46,7 +46,7 @@ final class Removal {
         }
     }
 
-    private static boolean isVoter(ServerConnections nodes, ServerAddress asked, Member node) throws ToolException {
+    private static boolean isVoter(ServerConnections nodes, Endpoint asked, Member node) throws ToolException {
         String voter = node.address().host() + ":" + node.clusterPort();
         return nodes.map(asked).filter(map -> map.voters().contains(voter)).isPresent();
     }

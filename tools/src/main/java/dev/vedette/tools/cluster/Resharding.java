@@ -1,5 +1,6 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
@@ -7,7 +8,6 @@ import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
 import dev.vedette.topology.SlotSet;
@@ -83,8 +83,7 @@ final class Resharding {
      *
      * @param outsiders the addresses, by node id, of masters that have not joined yet
      */
-    List<Rebalancing.Move> plan(List<Rebalancing.Share> shares, Map<String, ServerAddress> outsiders)
-            throws ToolException {
+    List<Rebalancing.Move> plan(List<Rebalancing.Share> shares, Map<String, Endpoint> outsiders) throws ToolException {
         if (shares.stream().noneMatch(share -> share.weight() > 0)) {
             throw ToolException.refused("no shard would be left to take the slots");
         }
@@ -94,11 +93,11 @@ final class Resharding {
             return moves;
         }
         List<PlannedTransfer> transfers = new ArrayList<>();
-        Map<String, ServerAddress> targets = new LinkedHashMap<>();
+        Map<String, Endpoint> targets = new LinkedHashMap<>();
         for (Rebalancing.Move move : moves) {
-            ServerAddress source = layout.masterOf(move.sourceId()).address();
-            ServerAddress outsider = outsiders.get(move.targetId());
-            ServerAddress target =
+            Endpoint source = layout.masterOf(move.sourceId()).address();
+            Endpoint outsider = outsiders.get(move.targetId());
+            Endpoint target =
                     outsider == null ? layout.masterOf(move.targetId()).address() : outsider;
             long keys = nodes.keysIn(source, move.slots());
             transfers.add(new PlannedTransfer(
@@ -107,14 +106,14 @@ final class Resharding {
             targets.put(move.targetId(), target);
         }
         reporter.plan(transfers);
-        for (Map.Entry<String, ServerAddress> target : targets.entrySet()) {
+        for (Map.Entry<String, Endpoint> target : targets.entrySet()) {
             memory.check(target.getKey(), target.getValue(), target.getValue(), false);
         }
         return moves;
     }
 
     /** Refuses unless the node can hold the data that this master will have after the planned moves, or may evict. */
-    void requireMemory(Member master, ServerAddress node) throws ToolException {
+    void requireMemory(Member master, Endpoint node) throws ToolException {
         memory.check(master.id(), master.address(), node, true);
     }
 
@@ -222,7 +221,7 @@ final class Resharding {
     }
 
     /** Returns null on success, or else the cause. */
-    private @Nullable String migrate(ServerAddress source, ServerAddress target, SlotSet slots, boolean mayEvict) {
+    private @Nullable String migrate(Endpoint source, Endpoint target, SlotSet slots, boolean mayEvict) {
         try {
             evictions.observe(target, mayEvict);
             String id = nodes.text(target, ServerConnections.withRanges(slots, "CLUSTER", "MIGRATION", "IMPORT"));
@@ -254,7 +253,7 @@ final class Resharding {
         }
     }
 
-    private Map<String, String> status(ServerAddress node, String id) throws ToolException {
+    private Map<String, String> status(Endpoint node, String id) throws ToolException {
         List<Reply> tasks =
                 nodes.call(node, "CLUSTER", "MIGRATION", "STATUS", "ID", id).elements();
         return tasks.isEmpty() ? Map.of() : tasks.getFirst().fields();

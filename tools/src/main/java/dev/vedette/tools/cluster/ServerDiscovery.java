@@ -1,10 +1,10 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.net.HostPort;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.host.ToolProcess;
 import dev.vedette.tools.servers.Layout;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,11 +52,11 @@ final class ServerDiscovery {
     /** Lists the servers of the Hazelcast cluster. */
     @FunctionalInterface
     private interface Directory {
-        List<ServerAddress> servers() throws ToolException;
+        List<Endpoint> servers() throws ToolException;
     }
 
     /** Joins the Hazelcast cluster, and returns its cluster-mode servers that are alone and own no slots. */
-    List<ServerAddress> find(ServerConnections nodes, System.Logger log) throws ToolException {
+    List<Endpoint> find(ServerConnections nodes, System.Logger log) throws ToolException {
         ToolProcess.MemberFiles files =
                 new ToolProcess.MemberFiles(Objects.requireNonNull(config), secret, certificate, key, authorities);
         try (ToolProcess.Members members = ToolProcess.get().join(files, log)) {
@@ -71,7 +71,7 @@ final class ServerDiscovery {
     }
 
     /** Like {@link #find}, through a server. Returns only that server if it has no Hazelcast cluster. */
-    List<ServerAddress> findThrough(ServerConnections nodes, ServerAddress seed) throws ToolException {
+    List<Endpoint> findThrough(ServerConnections nodes, Endpoint seed) throws ToolException {
         nodes.layout(seed);
         Directory directory = () -> nodes.text(seed, "CLUSTER", "DISCOVER")
                 .lines()
@@ -80,11 +80,10 @@ final class ServerDiscovery {
         return expected <= 1 && directory.servers().size() <= 1 ? List.of(seed) : unused(nodes, directory);
     }
 
-    private List<ServerAddress> unused(ServerConnections nodes, Directory directory) throws ToolException {
-        Set<ServerAddress> found =
-                new TreeSet<>(Comparator.comparing(ServerAddress::host).thenComparingInt(ServerAddress::port));
+    private List<Endpoint> unused(ServerConnections nodes, Directory directory) throws ToolException {
+        Set<Endpoint> found = new TreeSet<>(Comparator.comparing(Endpoint::host).thenComparingInt(Endpoint::port));
         nodes.await(() -> {
-            for (ServerAddress server : directory.servers()) {
+            for (Endpoint server : directory.servers()) {
                 if (nodes.isInClusterMode(server) && isUnused(nodes.layout(server))) {
                     found.add(server);
                 }
@@ -102,10 +101,9 @@ final class ServerDiscovery {
     }
 
     /** Parses {@code host:port}, where the host may be empty. Returns nothing for any other text. */
-    private static Stream<ServerAddress> parse(String node, String defaultHost) {
+    private static Stream<Endpoint> parse(String node, String defaultHost) {
         return Stream.ofNullable(HostPort.parseOrNull(node))
                 .filter(address -> address.port() > 0)
-                .map(address ->
-                        new ServerAddress(address.host().isEmpty() ? defaultHost : address.host(), address.port()));
+                .map(address -> Endpoint.of(address.host().isEmpty() ? defaultHost : address.host(), address.port()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.ZoneRisks;
@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.Map;
 
 /** The {@code availability-zone} of each server in a plan. */
-record ServerZones(Map<ServerAddress, String> byAddress) {
+record ServerZones(Map<Endpoint, String> byAddress) {
 
-    static ServerZones query(ServerConnections nodes, List<ServerAddress> servers) throws ToolException {
-        Map<ServerAddress, String> zones = new LinkedHashMap<>();
-        for (ServerAddress server : servers) {
+    static ServerZones query(ServerConnections nodes, List<Endpoint> servers) throws ToolException {
+        Map<Endpoint, String> zones = new LinkedHashMap<>();
+        for (Endpoint server : servers) {
             zones.put(server, nodes.info(server).text("availability_zone"));
         }
         return new ServerZones(zones);
     }
 
     /** Returns the server's zone, or an empty string. */
-    String of(ServerAddress server) {
+    String of(Endpoint server) {
         return byAddress.getOrDefault(server, "");
     }
 
     /** Counts the other nodes in the server's zone. A server without a zone has none. */
-    long neighbors(ServerAddress server, List<ServerAddress> nodes) {
+    long neighbors(Endpoint server, List<Endpoint> nodes) {
         String zone = of(server);
         return zone.isEmpty()
                 ? 0
@@ -45,10 +45,10 @@ record ServerZones(Map<ServerAddress, String> byAddress) {
      * @param shards the nodes of each shard, master first
      * @param quorum the {@code write_quorum} field of INFO
      */
-    void warnOfShards(List<List<ServerAddress>> shards, String quorum, PrintWriter out) {
+    void warnOfShards(List<List<Endpoint>> shards, String quorum, PrintWriter out) {
         ZoneRisks risks = new ZoneRisks();
         byAddress.forEach((server, zone) -> risks.addMember(server.toString(), zone));
-        for (List<ServerAddress> shard : shards) {
+        for (List<Endpoint> shard : shards) {
             List<String> zones = shard.stream().map(this::of).toList();
             int minInSync = QuorumMargin.of(shard.getFirst(), shard.size(), quorum)
                     .quorum()

@@ -1,11 +1,12 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -38,11 +39,11 @@ final class ShrinkCommand extends ClusterTool {
     int run(ServerConnections nodes, PrintWriter out) throws ToolException {
         CredentialOptions.require(
                 replicas >= 0 && replicas < given.size(), "--replicas must be between 0 and " + (given.size() - 1));
-        ServerAddress seed = ServerAddress.parse(given.getFirst());
+        Endpoint seed = ConnectionOptions.parse(given.getFirst());
         Layout layout = nodes.layout(seed);
         Resharding resharding = new Resharding(nodes, layout, options, out, reporters.apply(out));
         List<Member> staying = staying(nodes, layout);
-        List<ServerAddress> addresses = staying.stream().map(Member::address).toList();
+        List<Endpoint> addresses = staying.stream().map(Member::address).toList();
         ServerZones zones = ServerZones.query(nodes, addresses);
         ShrinkPlan plan = ShrinkPlan.of(layout, addresses, replicas, zones);
 
@@ -70,7 +71,7 @@ final class ShrinkCommand extends ClusterTool {
 
     private List<Member> staying(ServerConnections nodes, Layout layout) throws ToolException {
         List<Member> staying = new ArrayList<>();
-        for (ServerAddress address : ServerAddress.parse(given)) {
+        for (Endpoint address : ConnectionOptions.parse(given)) {
             Member member = layout.byId(nodes.layout(address).self().id());
             if (member == null || member.isFailed()) {
                 throw ToolException.refused(address + " is not a working member of the cluster of " + layout.self()

@@ -1,10 +1,10 @@
 package dev.vedette.tools.cluster;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,10 +24,9 @@ import java.util.stream.Stream;
 record ShrinkPlan(Map<Member, Placement.Group> kept, List<Member> dissolved) {
 
     /** @param staying addresses as the layout has them */
-    static ShrinkPlan of(Layout layout, List<ServerAddress> staying, int replicas, ServerZones zones)
-            throws ToolException {
+    static ShrinkPlan of(Layout layout, List<Endpoint> staying, int replicas, ServerZones zones) throws ToolException {
         int wanted = staying.size() / (replicas + 1);
-        Function<Member, List<ServerAddress>> stayingOf = master -> Removal.nodesOf(layout, master).reversed().stream()
+        Function<Member, List<Endpoint>> stayingOf = master -> Removal.nodesOf(layout, master).reversed().stream()
                 .filter(node -> !node.isFailed())
                 .map(Member::address)
                 .filter(staying::contains)
@@ -41,8 +40,8 @@ record ShrinkPlan(Map<Member, Placement.Group> kept, List<Member> dissolved) {
             throw ToolException.refused("the servers would form " + Table.count(wanted, "shard")
                     + ", which is more than the cluster has; raise --replicas, or list fewer servers");
         }
-        List<List<ServerAddress>> shards = new ArrayList<>();
-        List<ServerAddress> unused = new ArrayList<>(staying);
+        List<List<Endpoint>> shards = new ArrayList<>();
+        List<Endpoint> unused = new ArrayList<>(staying);
         for (Member master : ranked.subList(0, wanted)) {
             shards.add(new ArrayList<>(stayingOf.apply(master)));
             unused.removeAll(shards.getLast());
@@ -51,7 +50,7 @@ record ShrinkPlan(Map<Member, Placement.Group> kept, List<Member> dissolved) {
                 .mapToInt(shard -> Math.max(0, replicas + 1 - shard.size()))
                 .sum();
         while (unused.size() < vacancies) {
-            List<ServerAddress> largest = Collections.max(shards, Comparator.comparingInt(List::size));
+            List<Endpoint> largest = Collections.max(shards, Comparator.comparingInt(List::size));
             unused.add(Collections.max(
                     largest.subList(1, largest.size()),
                     Comparator.comparingLong(node -> zones.neighbors(node, largest))));

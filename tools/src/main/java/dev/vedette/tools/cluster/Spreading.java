@@ -1,6 +1,6 @@
 package dev.vedette.tools.cluster;
 
-import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.client.Endpoint;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,18 +11,18 @@ import java.util.Set;
 record Spreading(ServerZones zones) {
 
     /** Appends shards until there are {@code wanted}, and then appends each remaining server to the smallest shard. */
-    void fill(List<List<ServerAddress>> shards, int wanted, List<ServerAddress> servers) {
-        List<ServerAddress> unused = new ArrayList<>(servers);
+    void fill(List<List<Endpoint>> shards, int wanted, List<Endpoint> servers) {
+        List<Endpoint> unused = new ArrayList<>(servers);
         while (shards.size() < wanted && !unused.isEmpty()) {
             shards.add(new ArrayList<>(
                     List.of(takeApartFrom(shards.stream().map(List::getFirst).toList(), unused))));
         }
         while (!unused.isEmpty()) {
-            List<ServerAddress> smallest = Collections.min(shards, Comparator.comparingInt(List::size));
+            List<Endpoint> smallest = Collections.min(shards, Comparator.comparingInt(List::size));
             smallest.add(takeApartFrom(smallest, unused));
         }
         // The last shards had little choice. Each swap lowers the number of pairs that share a shard and a zone.
-        Set<ServerAddress> movable = Set.copyOf(servers);
+        Set<Endpoint> movable = Set.copyOf(servers);
         for (boolean improved = true; improved; ) {
             improved = false;
             for (int i = 0; i < shards.size(); i++) {
@@ -34,10 +34,10 @@ record Spreading(ServerZones zones) {
     }
 
     /** Removes and returns the first server whose zone, and then host, has the fewest of these nodes. */
-    private ServerAddress takeApartFrom(List<ServerAddress> nodes, List<ServerAddress> unused) {
-        ServerAddress best = Collections.min(
+    private Endpoint takeApartFrom(List<Endpoint> nodes, List<Endpoint> unused) {
+        Endpoint best = Collections.min(
                 unused,
-                Comparator.comparingLong((ServerAddress server) -> zones.neighbors(server, nodes))
+                Comparator.comparingLong((Endpoint server) -> zones.neighbors(server, nodes))
                         .thenComparingLong(server -> nodes.stream()
                                 .filter(node -> node.host().equals(server.host()))
                                 .count()));
@@ -46,7 +46,7 @@ record Spreading(ServerZones zones) {
     }
 
     /** Exchanges two servers, preferably replicas, if that spreads the shards better. */
-    private boolean swap(List<ServerAddress> first, List<ServerAddress> second, Set<ServerAddress> movable) {
+    private boolean swap(List<Endpoint> first, List<Endpoint> second, Set<Endpoint> movable) {
         long before = crowding(first) + crowding(second);
         for (int i = first.size() - 1; i >= 0 && before > 0; i--) {
             for (int j = second.size() - 1; j >= 0; j--) {
@@ -62,7 +62,7 @@ record Spreading(ServerZones zones) {
         return false;
     }
 
-    private long crowding(List<ServerAddress> shard) {
+    private long crowding(List<Endpoint> shard) {
         return shard.stream().mapToLong(node -> zones.neighbors(node, shard)).sum();
     }
 }

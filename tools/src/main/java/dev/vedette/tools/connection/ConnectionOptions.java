@@ -89,12 +89,26 @@ public final class ConnectionOptions {
         return Endpoint.of(parts.group(1).replaceAll("[\\[\\]]", ""), port);
     }
 
-    public List<Endpoint> sentinels() throws ToolException {
+    /** Parses the address of a server. */
+    public static Endpoint parse(String address) throws ToolException {
+        return parse(address, DEFAULT_PORT);
+    }
+
+    /** Parses the addresses of servers. */
+    public static List<Endpoint> parse(List<String> addresses) throws ToolException {
+        return parse(addresses, DEFAULT_PORT);
+    }
+
+    private static List<Endpoint> parse(List<String> addresses, int defaultPort) throws ToolException {
         List<Endpoint> parsed = new ArrayList<>();
-        for (String sentinel : sentinels) {
-            parsed.add(parse(sentinel, DEFAULT_SENTINEL_PORT));
+        for (String address : addresses) {
+            parsed.add(parse(address, defaultPort));
         }
         return parsed;
+    }
+
+    public List<Endpoint> sentinels() throws ToolException {
+        return parse(sentinels, DEFAULT_SENTINEL_PORT);
     }
 
     public String masterNameOr(String fallback) {

@@ -1,5 +1,6 @@
 package dev.vedette.tools.servers;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
@@ -11,10 +12,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas that were connected to some masters before a bulk write. */
-public record ConnectedReplicas(ServerConnections nodes, Map<ServerAddress, InfoFields> before) {
+public record ConnectedReplicas(ServerConnections nodes, Map<Endpoint, InfoFields> before) {
 
     public static ConnectedReplicas of(ServerConnections nodes, List<Member> masters) throws ToolException {
-        Map<ServerAddress, InfoFields> before = new LinkedHashMap<>();
+        Map<Endpoint, InfoFields> before = new LinkedHashMap<>();
         for (Member master : masters) {
             before.put(master.address(), nodes.info(master.address()));
         }
@@ -22,13 +23,12 @@ public record ConnectedReplicas(ServerConnections nodes, Map<ServerAddress, Info
     }
 
     /** Returns the acknowledged offset of each replica, or -1 during its full sync. Backups and imports have no port and are left out. */
-    public static Map<ServerAddress, Long> offsets(InfoFields info) {
-        Map<ServerAddress, Long> offsets = new LinkedHashMap<>();
+    public static Map<Endpoint, Long> offsets(InfoFields info) {
+        Map<Endpoint, Long> offsets = new LinkedHashMap<>();
         for (ListedReplica replica : ListedReplica.allIn(info)) {
             if (replica.listens()) {
                 offsets.put(
-                        new ServerAddress(replica.spelledHost(), replica.port()),
-                        replica.isOnline() ? replica.offset() : -1);
+                        Endpoint.of(replica.spelledHost(), replica.port()), replica.isOnline() ? replica.offset() : -1);
             }
         }
         return offsets;
@@ -47,12 +47,12 @@ public record ConnectedReplicas(ServerConnections nodes, Map<ServerAddress, Info
 
     /** Waits until these replicas, and any new ones, have all writes so far. Throws if a master was replaced meanwhile. */
     public void awaitWrites() throws ToolException {
-        Map<ServerAddress, Long> goals = new HashMap<>();
-        for (ServerAddress master : before.keySet()) {
+        Map<Endpoint, Long> goals = new HashMap<>();
+        for (Endpoint master : before.keySet()) {
             goals.put(master, nodes.info(master).number("master_repl_offset", 0));
         }
-        for (Map.Entry<ServerAddress, InfoFields> entry : before.entrySet()) {
-            ServerAddress master = entry.getKey();
+        for (Map.Entry<Endpoint, InfoFields> entry : before.entrySet()) {
+            Endpoint master = entry.getKey();
             nodes.await(() -> isReplaced(master, entry.getValue())
                     ? null
                     : lagging(master, offsets(entry.getValue()).keySet(), goals.getOrDefault(master, 0L)));
@@ -62,16 +62,15 @@ public record ConnectedReplicas(ServerConnections nodes, Map<ServerAddress, Info
         }
     }
 
-    private boolean isReplaced(ServerAddress master, InfoFields earlier) throws ToolException {
+    private boolean isReplaced(Endpoint master, InfoFields earlier) throws ToolException {
         InfoFields now = nodes.info(master);
         return !now.text("role").equals("master") || !now.text("run_id").equals(earlier.text("run_id"));
     }
 
-    private @Nullable String lagging(ServerAddress master, Set<ServerAddress> expected, long goal)
-            throws ToolException {
-        Map<ServerAddress, Long> offsets = offsets(nodes.info(master));
+    private @Nullable String lagging(Endpoint master, Set<Endpoint> expected, long goal) throws ToolException {
+        Map<Endpoint, Long> offsets = offsets(nodes.info(master));
         expected.forEach(replica -> offsets.putIfAbsent(replica, -1L));
-        for (Map.Entry<ServerAddress, Long> replica : offsets.entrySet()) {
+        for (Map.Entry<Endpoint, Long> replica : offsets.entrySet()) {
             if (replica.getValue() < goal) {
                 return "the replica " + replica.getKey()
                         + (replica.getValue() < 0

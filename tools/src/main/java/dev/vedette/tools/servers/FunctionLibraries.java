@@ -1,5 +1,6 @@
 package dev.vedette.tools.servers;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Probe;
@@ -26,15 +27,14 @@ public record FunctionLibraries(Map<String, String> code) {
         return header.lookingAt() ? header.group(1) : "";
     }
 
-    public static FunctionLibraries of(ServerConnections nodes, ServerAddress node) throws ToolException {
+    public static FunctionLibraries of(ServerConnections nodes, Endpoint node) throws ToolException {
         return parse(nodes.call(node, "FUNCTION", "LIST", "WITHCODE"));
     }
 
     /** Returns the libraries of servers that may not serve yet. One that refuses the query could not have loaded any. */
-    public static FunctionLibraries ofNewcomers(ServerConnections nodes, List<ServerAddress> servers)
-            throws ToolException {
+    public static FunctionLibraries ofNewcomers(ServerConnections nodes, List<Endpoint> servers) throws ToolException {
         Map<String, String> code = new TreeMap<>();
-        for (ServerAddress server : servers) {
+        for (Endpoint server : servers) {
             try (Probe probe = nodes.probe(server)) {
                 parse(probe.send(List.of("FUNCTION", "LIST", "WITHCODE"))).code.forEach(code::putIfAbsent);
             }
@@ -59,7 +59,7 @@ public record FunctionLibraries(Map<String, String> code) {
      *
      * @param replace whether to replace other versions too. A master that already serves keys keeps its own, with a warning.
      */
-    public void copyTo(ServerConnections nodes, ServerAddress master, boolean replace, PrintWriter out)
+    public void copyTo(ServerConnections nodes, Endpoint master, boolean replace, PrintWriter out)
             throws ToolException {
         Map<String, String> present = code.isEmpty() ? Map.of() : of(nodes, master).code;
         for (Map.Entry<String, String> library : code.entrySet()) {

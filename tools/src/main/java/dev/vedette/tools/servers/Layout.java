@@ -1,6 +1,8 @@
 package dev.vedette.tools.servers;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.topology.SlotSet;
 import java.util.Comparator;
@@ -19,7 +21,7 @@ public record Layout(List<Member> members) {
      *
      * @throws IllegalArgumentException if it is malformed
      */
-    public static Layout parse(String text, ServerAddress asked) {
+    public static Layout parse(String text, Endpoint asked) {
         List<Member> members = text.lines()
                 .filter(line -> !line.isBlank())
                 .map(line -> Member.parse(line, asked))
@@ -82,7 +84,7 @@ public record Layout(List<Member> members) {
                 .filter(member -> name.length() >= ID_PREFIX_MIN && member.id().startsWith(name))
                 .toList();
         if (found.isEmpty() && name.contains(":")) {
-            ServerAddress address = ServerAddress.parse(name);
+            Endpoint address = ConnectionOptions.parse(name);
             found = members.stream()
                     .filter(member -> member.address().port() == address.port()
                             && member.address().ip().equals(address.ip()))

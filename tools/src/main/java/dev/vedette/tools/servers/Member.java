@@ -1,5 +1,6 @@
 package dev.vedette.tools.servers;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.topology.SlotSet;
 import java.util.Arrays;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.StringJoiner;
  */
 public record Member(
         String id,
-        ServerAddress address,
+        Endpoint address,
         int clusterPort,
         Set<String> flags,
         String masterId,
@@ -30,7 +31,7 @@ public record Member(
      * @param asked the address of the server that sent the line. It replaces the server's own, which may be empty or unreachable.
      * @throws IllegalArgumentException if the line is malformed
      */
-    public static Member parse(String line, ServerAddress asked) {
+    public static Member parse(String line, Endpoint asked) {
         String[] fields = line.trim().split(" ", -1);
         int at = fields.length < FIRST_SLOT_FIELD ? -1 : fields[1].indexOf('@');
         int colon = at < 0 ? -1 : fields[1].lastIndexOf(':', at);
@@ -38,10 +39,9 @@ public record Member(
             throw new IllegalArgumentException("invalid line '" + line + "'");
         }
         Set<String> flags = Set.copyOf(Arrays.asList(fields[2].split(",", -1)));
-        ServerAddress address = flags.contains("myself")
+        Endpoint address = flags.contains("myself")
                 ? asked
-                : new ServerAddress(
-                        fields[1].substring(0, colon), Integer.parseInt(fields[1].substring(colon + 1, at)));
+                : Endpoint.of(fields[1].substring(0, colon), Integer.parseInt(fields[1].substring(colon + 1, at)));
         StringJoiner slots = new StringJoiner(" ");
         StringJoiner open = new StringJoiner(" ");
         for (int i = FIRST_SLOT_FIELD; i < fields.length; i++) {
@@ -63,7 +63,7 @@ public record Member(
     }
 
     /** Describes a master outside cluster mode, which holds the keys of all slots. */
-    public static Member standalone(ServerAddress address) {
+    public static Member standalone(Endpoint address) {
         return new Member("", address, 0, Set.of("master"), "", 0, SlotSet.of(0, SlotSet.SLOTS - 1), SlotSet.EMPTY);
     }
 

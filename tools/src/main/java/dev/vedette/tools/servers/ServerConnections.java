@@ -1,6 +1,7 @@
 package dev.vedette.tools.servers;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -50,7 +51,7 @@ public final class ServerConnections implements AutoCloseable {
     private final boolean ownsConnector;
     private final long replyMillisMax;
     private final PrintWriter out;
-    private final Map<ServerAddress, BlockingConnection> connections = new HashMap<>();
+    private final Map<Endpoint, BlockingConnection> connections = new HashMap<>();
 
     /** @param out receives the reasons for long waits */
     public ServerConnections(CredentialOptions access, PrintWriter out) throws ToolException {
@@ -84,39 +85,39 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Opens a connection that the caller owns. Thread-safe. */
-    public BlockingConnection open(ServerAddress node) throws ToolException {
-        return connector.open(node.endpoint(), replyMillisMax);
+    public BlockingConnection open(Endpoint node) throws ToolException {
+        return connector.open(node, replyMillisMax);
     }
 
     /** Like {@link #open}, for PSYNC and SYNC. */
-    public RawConnection openForSync(ServerAddress node) throws ToolException {
-        return connector.openForSync(node.endpoint());
+    public RawConnection openForSync(Endpoint node) throws ToolException {
+        return connector.openForSync(node);
     }
 
     /** Writes the server's snapshot to a new file, as {@link SnapshotDownload#to} does. Thread-safe. */
-    public SnapshotDownload download(ServerAddress node, Path file) throws IOException, ToolException {
+    public SnapshotDownload download(Endpoint node, Path file) throws IOException, ToolException {
         try (RawConnection server = openForSync(node)) {
             return SnapshotDownload.to(file, server, saveWatch(node));
         }
     }
 
     /** Returns a watch for a snapshot from this server. Thread-safe. */
-    public SaveWatch saveWatch(ServerAddress node) {
-        return connector.saveWatch(node.endpoint(), out);
+    public SaveWatch saveWatch(Endpoint node) {
+        return connector.saveWatch(node, out);
     }
 
     /** Returns the reply, which may be an error. */
-    public Reply send(ServerAddress node, String... command) throws ToolException {
+    public Reply send(Endpoint node, String... command) throws ToolException {
         return pipeline(node, List.<byte[][]>of(utf8(command))).getFirst();
     }
 
     /** Returns a probe for commands that the server may lack or forbid. The caller closes it. */
-    public Probe probe(ServerAddress node) {
-        return new Probe(connector, node.endpoint(), replyMillisMax);
+    public Probe probe(Endpoint node) {
+        return new Probe(connector, node, replyMillisMax);
     }
 
     /** Sends a repeatable command with one byte per char. Returns an error only if the command is not available. */
-    public Reply queryIfAllowed(ServerAddress node, String... command) throws ToolException {
+    public Reply queryIfAllowed(Endpoint node, String... command) throws ToolException {
         try (Probe probe = probe(node)) {
             return probe.query(List.of(command));
         }
@@ -129,7 +130,7 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Sends commands and returns their replies, which may be errors. */
-    public List<Reply> pipeline(ServerAddress node, List<byte[][]> commands) throws ToolException {
+    public List<Reply> pipeline(Endpoint node, List<byte[][]> commands) throws ToolException {
         BlockingConnection connection = connections.get(node);
         // A server closes a connection that is idle for longer than its timeout.
         if (connection == null || !connection.isOpen()) {
@@ -151,33 +152,33 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Returns the reply, and throws if it is an error. */
-    public Reply call(ServerAddress node, String... command) throws ToolException {
+    public Reply call(Endpoint node, String... command) throws ToolException {
         String name = command[0].equals("CLUSTER") ? "CLUSTER " + command[1] : command[0];
         return checked(node, name, send(node, command));
     }
 
-    public static Reply checked(ServerAddress node, String command, Reply reply) throws ToolException {
+    public static Reply checked(Endpoint node, String command, Reply reply) throws ToolException {
         if (reply instanceof Reply.Error(String error)) {
             throw refusal(node, command, error);
         }
         return reply;
     }
 
-    public static ToolException refusal(ServerAddress node, String command, String error) {
+    public static ToolException refusal(Endpoint node, String command, String error) {
         String advice = ErrorKind.of(error) == ErrorKind.LOGIN ? " " + ErrorKind.LOGIN_ADVICE : "";
         return ToolException.ofReply(node + " refused " + command + ": " + error + advice, error);
     }
 
-    public String text(ServerAddress node, String... command) throws ToolException {
+    public String text(Endpoint node, String... command) throws ToolException {
         return String.valueOf(call(node, command).text());
     }
 
-    public InfoFields info(ServerAddress node) throws ToolException {
+    public InfoFields info(Endpoint node) throws ToolException {
         return InfoFields.parse(text(node, "INFO"));
     }
 
     /** Counts the keys of these slots, including those that a migration hides. */
-    public long keysIn(ServerAddress node, SlotSet slots) throws ToolException {
+    public long keysIn(Endpoint node, SlotSet slots) throws ToolException {
         List<byte[][]> commands = slots.bits().stream()
                 .mapToObj(slot -> utf8("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
                 .toList();
@@ -189,35 +190,35 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Returns the replicas of this master that the map or the sentinels list, whether or not they are connected. */
-    public List<ServerAddress> knownReplicas(Member master) throws ToolException {
+    public List<Endpoint> knownReplicas(Member master) throws ToolException {
         Optional<ClusterMap> map =
                 parseMap(queryIfAllowed(master.address(), "CONTROL", "MAP")).filter(found -> !found.released());
         Shard shard = map.map(found -> found.sharded() ? found.shardOf(master.id()) : found.onlyShard())
                 .orElse(null);
         if (shard != null) {
             return map.orElseThrow().replicasOf(shard).stream()
-                    .map(node -> new ServerAddress(
+                    .<Endpoint>map(node -> Endpoint.of(
                             node.endpoint().host(),
                             node.endpoint().portFor(connector.access().usesTls())))
                     .toList();
         }
         return connector.monitoredReplicas().stream()
                 .map(Reply::fields)
-                .map(replica -> new ServerAddress(
+                .<Endpoint>map(replica -> Endpoint.of(
                         replica.getOrDefault("ip", ""), (int) InfoFields.whole(replica.getOrDefault("port", ""), 0)))
                 .toList();
     }
 
-    public boolean isInClusterMode(ServerAddress node) throws ToolException {
+    public boolean isInClusterMode(Endpoint node) throws ToolException {
         return info(node).number("cluster_enabled", 0) == 1;
     }
 
-    public boolean isClusterUp(ServerAddress node) throws ToolException {
+    public boolean isClusterUp(Endpoint node) throws ToolException {
         return text(node, "CLUSTER", "INFO").contains("cluster_state:ok");
     }
 
     /** Returns the server's map. Redis and Valkey have none. */
-    public Optional<ClusterMap> map(ServerAddress node) throws ToolException {
+    public Optional<ClusterMap> map(Endpoint node) throws ToolException {
         return parseMap(send(node, "CONTROL", "MAP"));
     }
 
@@ -229,7 +230,7 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Returns the cluster as this node sees it. */
-    public Layout layout(ServerAddress node) throws ToolException {
+    public Layout layout(Endpoint node) throws ToolException {
         Reply reply = send(node, "CLUSTER", "NODES");
         if (reply instanceof Reply.Error(String error)
                 && ErrorKind.of(error) == ErrorKind.REFUSAL
@@ -295,7 +296,7 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Sends a repeatable change of the map until the voters commit or refuse it. */
-    public void commit(ServerAddress node, String... command) throws ToolException {
+    public void commit(Endpoint node, String... command) throws ToolException {
         AtomicReference<Reply> reply = new AtomicReference<>();
         await(() -> {
             reply.set(send(node, command));
@@ -307,7 +308,7 @@ public final class ServerConnections implements AutoCloseable {
     }
 
     /** Returns the value of a directive, or an empty string if the server does not reveal it. */
-    public String setting(ServerAddress node, String directive) throws ToolException {
+    public String setting(Endpoint node, String directive) throws ToolException {
         return queryIfAllowed(node, "CONFIG", "GET", directive).fields().getOrDefault(directive, "");
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.tools.servers;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.wire.resp.Reply;
@@ -51,7 +52,7 @@ public final class StableCluster {
      * Returns the masters that a backup or a copy reads from. A snapshot has all keys of the slots that its master owned both
      * before and after it was taken, so a backup is complete if {@link #requireUnchanged} passes at the end.
      */
-    public static List<Member> mastersOf(ServerConnections nodes, ServerAddress seed) throws ToolException {
+    public static List<Member> mastersOf(ServerConnections nodes, Endpoint seed) throws ToolException {
         List<Member> masters = require(nodes, nodes.layout(seed));
         if (!BackupManifest.partition(masters.stream().map(Member::slots).toList())) {
             throw ToolException.refused(
@@ -74,8 +75,7 @@ public final class StableCluster {
     }
 
     /** Returns the fields of the server's migrations in progress. Empty for a server without CLUSTER MIGRATION. */
-    public static List<Map<String, String>> migrations(ServerConnections nodes, ServerAddress server)
-            throws ToolException {
+    public static List<Map<String, String>> migrations(ServerConnections nodes, Endpoint server) throws ToolException {
         return nodes.queryIfAllowed(server, "CLUSTER", "MIGRATION", "STATUS", "ALL").elements().stream()
                 .map(Reply::fields)
                 .filter(task -> !ENDED.contains(task.getOrDefault("state", "")))

@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.Summary;
@@ -94,9 +94,9 @@ public final class ImportCommand extends Tool {
                 access.with(fromUser, fromPasswordFile, fromTls, fromCaFile, fromCertificate, fromKey);
         try (ServerConnections nodes = new ServerConnections(connector, out);
                 ServerConnections others = new ServerConnections(otherAccess, out)) {
-            Side source = new Side(others, ServerAddress.parse(from), otherAccess);
+            Side source = new Side(others, ConnectionOptions.parse(from), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
-            ServerAddress master = seed != null ? ServerAddress.parse(seed) : pipeline.lookUp(connector);
+            Endpoint master = seed != null ? ConnectionOptions.parse(seed) : pipeline.lookUp(connector);
             pipeline.move(source, new Side(nodes, master, access), live, Summary.IMPORT);
             return 0;
         }

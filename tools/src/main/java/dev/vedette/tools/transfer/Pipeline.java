@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Connector;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.WriteMode;
 import dev.vedette.tools.transfer.offline.OfflineRestore;
@@ -42,9 +42,9 @@ public final class Pipeline {
     }
 
     /** Finds the target's address before the first step. A failure ends with a closing report too. */
-    public ServerAddress lookUp(Connector connector) throws ToolException {
+    public Endpoint lookUp(Connector connector) throws ToolException {
         try (BlockingConnection server = connector.open(connector.locate())) {
-            return ServerAddress.of(server.endpoint());
+            return server.endpoint();
         } catch (ToolException failure) {
             signals.stopInterrupting();
             throw withReport(failure, new ClosingReport(), invocation);

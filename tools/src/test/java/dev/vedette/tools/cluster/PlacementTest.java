@@ -3,8 +3,8 @@ package dev.vedette.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.servers.BackupManifest;
-import dev.vedette.tools.servers.ServerAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlacementTest {
     private static final ServerZones NO_ZONES = new ServerZones(Map.of());
 
-    private static List<ServerAddress> nodes(int... perHost) {
-        List<ServerAddress> nodes = new ArrayList<>();
+    private static List<Endpoint> nodes(int... perHost) {
+        List<Endpoint> nodes = new ArrayList<>();
         for (int host = 0; host < perHost.length; host++) {
             for (int i = 0; i < perHost[host]; i++) {
-                nodes.add(new ServerAddress("h" + host, 7000 + i));
+                nodes.add(Endpoint.of("h" + host, 7000 + i));
             }
         }
         return nodes;
@@ -34,7 +34,7 @@ class PlacementTest {
     void threeShardsGetTheRangesOfRedisCli() {
         assertEquals(
                 List.of("0-5460", "5461-10922", "10923-16383"),
-                Placement.of(nodes(6), 1, ServerAddress::host, NO_ZONES).stream()
+                Placement.of(nodes(6), 1, Endpoint::host, NO_ZONES).stream()
                         .map(group -> group.slots().toString())
                         .toList());
     }
@@ -44,7 +44,7 @@ class PlacementTest {
     void equalHostsGetEqualNumbersOfMasters(int hosts, int perHost, int replicas) {
         int[] sizes = new int[hosts];
         Arrays.fill(sizes, perHost);
-        List<Placement.Group> groups = Placement.of(nodes(sizes), replicas, ServerAddress::host, NO_ZONES);
+        List<Placement.Group> groups = Placement.of(nodes(sizes), replicas, Endpoint::host, NO_ZONES);
         Map<String, Long> masters = groups.stream()
                 .collect(Collectors.groupingBy(group -> group.master().host(), Collectors.counting()));
         assertEquals(Set.of((long) groups.size() / hosts), Set.copyOf(masters.values()));
@@ -54,14 +54,14 @@ class PlacementTest {
     void aShardSharesAHostOnlyIfThatCannotBeAvoided() {
         for (int seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
-            List<ServerAddress> nodes =
+            List<Endpoint> nodes =
                     nodes(random.ints(1 + random.nextInt(6), 1, 6).toArray());
             Collections.shuffle(nodes, random);
             int replicas = random.nextInt(Math.min(3, nodes.size()));
-            List<Placement.Group> groups = Placement.of(nodes, replicas, ServerAddress::host, NO_ZONES);
+            List<Placement.Group> groups = Placement.of(nodes, replicas, Endpoint::host, NO_ZONES);
 
             String context = "seed " + seed + ": " + groups;
-            List<ServerAddress> placed =
+            List<Endpoint> placed =
                     groups.stream().flatMap(group -> group.nodes().stream()).toList();
             assertEquals(nodes.size(), placed.size(), context);
             assertEquals(Set.copyOf(nodes), Set.copyOf(placed), context);
@@ -72,7 +72,7 @@ class PlacementTest {
                     context);
             for (Placement.Group group : groups) {
                 assertTrue(group.replicas().size() >= replicas, context);
-                for (ServerAddress node : group.nodes()) {
+                for (Endpoint node : group.nodes()) {
                     assertTrue(
                             onHost(group.nodes(), node) <= Math.ceilDiv(onHost(nodes, node), groups.size()), context);
                 }
@@ -80,7 +80,7 @@ class PlacementTest {
         }
     }
 
-    private static long onHost(List<ServerAddress> nodes, ServerAddress of) {
+    private static long onHost(List<Endpoint> nodes, Endpoint of) {
         return nodes.stream().filter(node -> node.host().equals(of.host())).count();
     }
 }

@@ -2,7 +2,7 @@ package dev.vedette.tools.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.tools.servers.ServerAddress;
+import dev.vedette.client.Endpoint;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +19,7 @@ class QuorumMarginTest {
         "5, 3, true, true"
     })
     void comparesTheShardWithItsQuorum(String setting, int nodes, boolean lacksSpareCopy, boolean unattainable) {
-        QuorumMargin margin = QuorumMargin.of(new ServerAddress("host", 1), nodes, setting);
+        QuorumMargin margin = QuorumMargin.of(Endpoint.of("host", 1), nodes, setting);
         assertEquals(lacksSpareCopy, margin.lacksSpareCopy());
         assertEquals(unattainable, margin.isUnattainable());
     }

@@ -3,10 +3,10 @@ package dev.vedette.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,12 +27,12 @@ class SpreadingTest {
         List<String> names = new ArrayList<>(
                 IntStream.range(0, count).mapToObj(i -> "z" + i % 3).toList());
         Collections.shuffle(names, random);
-        Map<ServerAddress, String> zones = new LinkedHashMap<>();
-        names.forEach(zone -> zones.put(new ServerAddress("h" + zones.size(), 1), zone));
+        Map<Endpoint, String> zones = new LinkedHashMap<>();
+        names.forEach(zone -> zones.put(Endpoint.of("h" + zones.size(), 1), zone));
         return new ServerZones(zones);
     }
 
-    private static Member member(ServerAddress node, ServerAddress master, SlotSet slots) {
+    private static Member member(Endpoint node, Endpoint master, SlotSet slots) {
         boolean leads = node.equals(master);
         return new Member(
                 node.host(),
@@ -45,9 +45,9 @@ class SpreadingTest {
                 SlotSet.EMPTY);
     }
 
-    private static void assertShape(List<ServerAddress> servers, int replicas, List<Placement.Group> shards, int seed) {
+    private static void assertShape(List<Endpoint> servers, int replicas, List<Placement.Group> shards, int seed) {
         String context = "seed " + seed + ": " + shards;
-        List<ServerAddress> placed =
+        List<Endpoint> placed =
                 shards.stream().flatMap(shard -> shard.nodes().stream()).toList();
         assertEquals(servers.size(), placed.size(), context);
         assertEquals(Set.copyOf(servers), Set.copyOf(placed), context);
@@ -61,13 +61,12 @@ class SpreadingTest {
             Random random = new Random(seed);
             int size = random.nextInt(1, 6);
             ServerZones zones = servers(size * random.nextInt(1, 8), random);
-            List<ServerAddress> servers = List.copyOf(zones.byAddress().keySet());
+            List<Endpoint> servers = List.copyOf(zones.byAddress().keySet());
             List<Member> lone = servers.stream()
                     .map(server -> member(server, server, SlotSet.EMPTY))
                     .toList();
             for (List<Placement.Group> plan : List.of(
-                    Placement.of(servers, size - 1, ServerAddress::host, zones),
-                    Completion.plan(lone, size - 1, zones))) {
+                    Placement.of(servers, size - 1, Endpoint::host, zones), Completion.plan(lone, size - 1, zones))) {
                 assertShape(servers, size - 1, plan, seed);
                 for (Placement.Group shard : plan) {
                     assertTrue(
@@ -86,19 +85,19 @@ class SpreadingTest {
             int size = random.nextInt(1, 6);
             int count = random.nextInt(1, 8);
             ServerZones zones = servers(size * count, random);
-            List<ServerAddress> servers = List.copyOf(zones.byAddress().keySet());
-            Layout layout = new Layout(Placement.of(servers, size - 1, ServerAddress::host, zones).stream()
+            List<Endpoint> servers = List.copyOf(zones.byAddress().keySet());
+            Layout layout = new Layout(Placement.of(servers, size - 1, Endpoint::host, zones).stream()
                     .flatMap(shard -> shard.nodes().stream().map(node -> member(node, shard.master(), shard.slots())))
                     .toList());
             int replicas = random.nextInt(size);
-            List<ServerAddress> staying = servers.subList(0, (replicas + 1) * random.nextInt(1, count + 1));
+            List<Endpoint> staying = servers.subList(0, (replicas + 1) * random.nextInt(1, count + 1));
 
             ShrinkPlan plan = ShrinkPlan.of(layout, staying, replicas, zones);
 
             assertShape(staying, replicas, plan.shards(), seed);
             assertEquals(plan.shards().size() == count, plan.shares().isEmpty(), "seed " + seed);
             for (Map.Entry<Member, Placement.Group> shard : plan.kept().entrySet()) {
-                ServerAddress master = shard.getKey().address();
+                Endpoint master = shard.getKey().address();
                 assertEquals(staying.contains(master), shard.getValue().master().equals(master), "seed " + seed);
             }
         }

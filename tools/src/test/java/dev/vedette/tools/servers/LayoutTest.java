@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LayoutTest {
 
-    private static final ServerAddress ASKED = new ServerAddress("127.0.0.1", 7001);
+    private static final Endpoint ASKED = Endpoint.of("127.0.0.1", 7001);
     private static final String NODES = """
             cccccccc11 ::1:7003@17003 slave aaaaaaaa11 0 0 1 connected
             aaaaaaaa22 :7001@17001 myself,master - 0 0 2 connected 8000-16382 [9->-aaaaaaaa11]

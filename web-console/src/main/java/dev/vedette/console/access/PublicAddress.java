@@ -1,6 +1,7 @@
 package dev.vedette.console.access;
 
 import dev.vedette.console.settings.ConsoleSettings;
+import dev.vedette.net.HostPort;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.util.Locale;
@@ -44,8 +45,7 @@ public record PublicAddress(String origin, String prefix, String rejectedHost) {
     /** Returns whether the host is an IP address, {@code localhost} or a configured name. DNS rebinding needs some other name. */
     public static boolean isAllowedHost(String host, ConsoleSettings options) {
         String name = host.toLowerCase(Locale.ROOT);
-        return name.matches("\\d{1,3}(\\.\\d{1,3}){3}")
-                || name.matches("\\[?[0-9a-f:.]*:[0-9a-f:.]*]?")
+        return HostPort.isIp(name)
                 || Stream.concat(Stream.of("localhost", options.host()), options.allowedHosts().stream())
                         .anyMatch(name::equalsIgnoreCase);
     }

@@ -1,7 +1,6 @@
 package dev.vedette.console.settings;
 
 import dev.vedette.net.HostPort;
-import java.net.InetAddress;
 
 /** Parses {@code host:port} addresses. */
 public final class Addresses {
@@ -36,10 +35,6 @@ public final class Addresses {
 
     /** Returns whether the host is {@code localhost} or a loopback address. Performs no DNS lookup. */
     public static boolean isLoopback(String host) {
-        try {
-            return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
-        } catch (IllegalArgumentException name) {
-            return false;
-        }
+        return host.equals("localhost") || HostPort.isLoopback(host);
     }
 }

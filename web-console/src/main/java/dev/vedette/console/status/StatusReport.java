@@ -8,7 +8,7 @@ import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.info.InfoFields;
-import io.netty.util.NetUtil;
+import dev.vedette.net.HostPort;
 import java.util.Comparator;
 import java.util.List;
 
@@ -83,7 +83,7 @@ public record StatusReport(DeploymentView view, List<Condition> conditions) {
     public List<String> hostNames() {
         return view.nodes().stream()
                 .map(node -> NodeId.host(node.id()))
-                .filter(host -> NetUtil.createInetAddressFromIpAddressString(host) == null)
+                .filter(host -> !HostPort.isIp(host))
                 .distinct()
                 .toList();
     }

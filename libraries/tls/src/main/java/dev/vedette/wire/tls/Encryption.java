@@ -1,12 +1,12 @@
 package dev.vedette.wire.tls;
 
+import dev.vedette.net.HostPort;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.tls.TlsSettings.Identity;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.NetUtil;
 import io.netty.util.concurrent.PromiseNotifier;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -247,7 +247,7 @@ public final class Encryption implements Reloadable {
     /** RFC 6066 forbids IP addresses and a trailing dot in SNI. */
     static @Nullable String serverName(String host) {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-        return name.isEmpty() || NetUtil.isValidIpV4Address(name) || NetUtil.isValidIpV6Address(name) ? null : name;
+        return name.isEmpty() || HostPort.isIp(name) ? null : name;
     }
 
     private static io.netty.util.concurrent.Future<Channel> install(ChannelPipeline pipeline, SslHandler handler) {

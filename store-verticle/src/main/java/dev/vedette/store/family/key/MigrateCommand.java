@@ -16,6 +16,7 @@ import dev.vedette.commands.KeySpec;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
@@ -213,9 +214,7 @@ public final class MigrateCommand {
         }
         opening.add(List.of(ByteText.bytes("SELECT"), ByteText.bytes(Integer.toString(database))));
         int port = args.isInteger(2) && args.integer(2) > 0 && args.integer(2) < 1 << 16 ? (int) args.integer(2) : 0;
-        transfer.begin(
-                new OtherServers.Address(args.latin(1), port, timeout <= 0 ? DEFAULT_TIMEOUT_MILLIS : timeout),
-                opening);
+        transfer.begin(new HostPort(args.latin(1), port), timeout <= 0 ? DEFAULT_TIMEOUT_MILLIS : timeout, opening);
     }
 
     /** Replies with an error and returns false if a payload, or all payloads so far, are too long. */
@@ -304,13 +303,19 @@ public final class MigrateCommand {
             this.copy = copy;
         }
 
-        void begin(OtherServers.Address address, List<List<byte[]>> opening) {
+        void begin(HostPort address, long timeoutMillis, List<List<byte[]>> opening) {
             List<StreamBytes> commands =
                     items.stream().map(item -> item.restore).toList();
             call.waitFor(this);
             call.propagation().suppress();
             migrations.begin(database.number(), keys());
-            sendKeys = () -> send(address, opening, items, commands, () -> retryForValkey(address, opening));
+            sendKeys = () -> send(
+                    address,
+                    timeoutMillis,
+                    opening,
+                    items,
+                    commands,
+                    () -> retryForValkey(address, timeoutMillis, opening));
             // With a write quorum, the values are output like a reply: they may be uncommitted, or stale.
             HeldReplies held = new HeldReplies(dataset.gate, session, this);
             held.joinRound();
@@ -350,12 +355,13 @@ public final class MigrateCommand {
 
         /** Sends one command per item, stores the replies and then runs {@code next}. */
         private void send(
-                OtherServers.Address address,
+                HostPort address,
+                long timeoutMillis,
                 List<List<byte[]>> opening,
                 List<Item> sent,
                 List<StreamBytes> commands,
                 Runnable next) {
-            otherServers.ask(address, opening, commands, replies -> {
+            otherServers.ask(address, timeoutMillis, opening, commands, replies -> {
                 for (int i = Math.min(opening.size(), replies.size()) - 1; i >= 0; i--) {
                     if (replies.get(i) instanceof Reply.Error(String text)) {
                         openingError = TARGET_ERROR + text;
@@ -372,7 +378,7 @@ public final class MigrateCommand {
             });
         }
 
-        private void retryForValkey(OtherServers.Address address, List<List<byte[]>> opening) {
+        private void retryForValkey(HostPort address, long timeoutMillis, List<List<byte[]>> opening) {
             List<Item> again = new ArrayList<>();
             List<StreamBytes> commands = new ArrayList<>();
             for (Item item : items) {
@@ -384,7 +390,7 @@ public final class MigrateCommand {
             if (again.isEmpty()) {
                 conclude();
             } else {
-                send(address, opening, again, commands, this::conclude);
+                send(address, timeoutMillis, opening, again, commands, this::conclude);
             }
         }
 

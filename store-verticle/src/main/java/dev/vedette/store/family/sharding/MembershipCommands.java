@@ -2,6 +2,7 @@ package dev.vedette.store.family.sharding;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.sharding.ClusterMode;
@@ -15,7 +16,6 @@ import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter;
 import dev.vedette.topology.local.ToVoter.FailoverMode;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -129,7 +129,7 @@ record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
             String host = args.latin(2);
             long port = args.integer(3);
             long clusterPort = args.count() == 5 ? args.integer(4) : port + CLUSTER_PORT_OFFSET;
-            boolean numeric = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+            boolean numeric = HostPort.isIp(host);
             if (!numeric || Math.min(port, clusterPort) <= 0 || Math.max(port, clusterPort) > PORT_MAX) {
                 call.fail("ERR Invalid node address specified: " + host + ":" + args.latin(3));
             } else {

@@ -4,6 +4,7 @@ import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ServerConfig;
@@ -25,30 +26,32 @@ public record TailClient(ServerConfig config, CommandTable<Command> commands, Ot
     private static final Set<String> FRAMING = Set.of("select", "multi", "exec", "ping", "replconf");
 
     /** Requests the stream after the offset. Check the reply with {@link #isStream}. */
-    public void tail(OtherServers.Address server, String replid, long offset, Consumer<Reply> done) {
-        request(server, words("REPLCONF", "tail", replid, "from", Long.toString(offset)), done);
+    public void tail(HostPort server, long timeoutMillis, String replid, long offset, Consumer<Reply> done) {
+        request(server, timeoutMillis, words("REPLCONF", "tail", replid, "from", Long.toString(offset)), done);
     }
 
     /** Requests the position at which the stream ends. */
-    public void position(OtherServers.Address server, String clusterId, Consumer<Reply> done) {
-        request(server, words("REPLCONF", "position", clusterId), done);
+    public void position(HostPort server, long timeoutMillis, String clusterId, Consumer<Reply> done) {
+        request(server, timeoutMillis, words("REPLCONF", "position", clusterId), done);
     }
 
-    private void request(OtherServers.Address server, List<byte[]> command, Consumer<Reply> done) {
+    private void request(HostPort server, long timeoutMillis, List<byte[]> command, Consumer<Reply> done) {
         // Open with REPLCONF, because a replica that serves no stale data refuses PING.
-        send(server, words("REPLCONF", "capa", "psync2"), command, reply -> {
+        send(server, timeoutMillis, words("REPLCONF", "capa", "psync2"), command, reply -> {
             List<byte[]> login = login(config);
             if (reply instanceof Reply.Error(String error) && isDenied(error) && !login.isEmpty()) {
-                send(server, login, command, done);
+                send(server, timeoutMillis, login, command, done);
             } else {
                 done.accept(reply);
             }
         });
     }
 
-    private void send(OtherServers.Address server, List<byte[]> opening, List<byte[]> command, Consumer<Reply> done) {
+    private void send(
+            HostPort server, long timeoutMillis, List<byte[]> opening, List<byte[]> command, Consumer<Reply> done) {
         connections.ask(
                 server,
+                timeoutMillis,
                 List.of(opening),
                 List.of(StreamBytes.of(RespEncoder.commandBytes(command.toArray(byte[][]::new)))),
                 replies -> done.accept(replies.isEmpty() ? new Reply.Error("no answer") : replies.getLast()));

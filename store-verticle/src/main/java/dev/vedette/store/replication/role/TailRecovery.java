@@ -46,11 +46,7 @@ public final class TailRecovery {
     public void start() {
         unanswered = request.replicas().size();
         for (HostPort replica : request.replicas()) {
-            client.tail(
-                    new OtherServers.Address(replica.host(), replica.port(), TIMEOUT_MILLIS),
-                    request.replid(),
-                    request.offset(),
-                    reply -> answered(replica, reply));
+            client.tail(replica, TIMEOUT_MILLIS, request.replid(), request.offset(), reply -> answered(replica, reply));
         }
     }
 

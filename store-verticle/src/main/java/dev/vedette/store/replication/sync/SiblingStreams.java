@@ -3,7 +3,6 @@ package dev.vedette.store.replication.sync;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.controller.agent.Siblings;
 import dev.vedette.net.HostPort;
-import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.replication.role.TailClient;
@@ -48,7 +47,7 @@ public record SiblingStreams(
 
     @Override
     public void query(HostPort node, String clusterId, Consumer<@Nullable Position> done) {
-        client.position(address(node), clusterId, reply -> done.accept(parse(reply)));
+        client.position(node, TIMEOUT_MILLIS, clusterId, reply -> done.accept(parse(reply)));
     }
 
     private static @Nullable Position parse(Reply reply) {
@@ -62,10 +61,6 @@ public record SiblingStreams(
             return new Position(epoch, ByteText.of(replid), offset, ByteText.of(previous), forkOffset);
         }
         return null;
-    }
-
-    private static OtherServers.Address address(HostPort node) {
-        return new OtherServers.Address(node.host(), node.port(), TIMEOUT_MILLIS);
     }
 
     @Override
@@ -95,7 +90,7 @@ public record SiblingStreams(
         }
 
         void start(Consumer<@Nullable Runnable> done) {
-            client.tail(address(node), replid, fromOffset, reply -> {
+            client.tail(node, TIMEOUT_MILLIS, replid, fromOffset, reply -> {
                 if (reply instanceof Reply.Bulk(byte[] tail)
                         && tail.length <= TAIL_BYTES_MAX
                         && client.isStream(tail)) {

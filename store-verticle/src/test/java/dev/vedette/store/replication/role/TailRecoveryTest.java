@@ -47,7 +47,7 @@ class TailRecoveryTest {
                 List.of(Reply.Bulk.of("")));
         assertEquals(
                 List.of(INCR + INCR),
-                taken(answers.size(), (to, opening, commands, replies) -> replies.accept(answers.get(to.port()))));
+                taken(answers.size(), (to, _, opening, commands, replies) -> replies.accept(answers.get(to.port()))));
     }
 
     @ParameterizedTest
@@ -63,12 +63,12 @@ class TailRecoveryTest {
     void whatNoMasterSendsIsNotTaken(String end) {
         assertEquals(
                 List.of(""),
-                taken(1, (to, opening, commands, replies) -> replies.accept(List.of(Reply.Bulk.of(INCR + end)))));
+                taken(1, (to, _, opening, commands, replies) -> replies.accept(List.of(Reply.Bulk.of(INCR + end)))));
     }
 
     @Test
     void itLogsInWithWhatItsReplicasKnow() {
-        OtherServers guarded = (to, opening, commands, replies) -> replies.accept(List.of(
+        OtherServers guarded = (to, _, opening, commands, replies) -> replies.accept(List.of(
                 ByteText.of(opening.getFirst().getLast()).equals("secret")
                         ? Reply.Bulk.of(INCR)
                         : new Reply.Error("NOAUTH Authentication required.")));

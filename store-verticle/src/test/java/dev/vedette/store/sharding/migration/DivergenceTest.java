@@ -196,7 +196,7 @@ public class DivergenceTest {
 
         void run() {
             // The target of MIGRATE refuses some keys.
-            master.otherServers = (address, opening, requests, replies) -> master.store.instance.clock.after(
+            master.otherServers = (address, _, opening, requests, replies) -> master.store.instance.clock.after(
                     1,
                     () -> replies.accept(Stream.<Reply>generate(
                                     () -> random.nextInt(6) == 0 ? new Reply.Error("BUSYKEY") : new Reply.Simple("OK"))

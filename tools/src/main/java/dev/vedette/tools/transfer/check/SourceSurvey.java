@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.command.ToolException;
@@ -9,7 +10,6 @@ import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -75,7 +75,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
                     part -> findings.attempt(() -> Conversion.rewrite(part.file(), part.file(), target.version())));
         }
         Demands demands = Demands.of(parts);
-        List<ServerAddress> masters = shards.stream().map(Member::address).toList();
+        List<Endpoint> masters = shards.stream().map(Member::address).toList();
         demands.libraries()
                 .addAll(FunctionLibraries.ofNewcomers(source.nodes(), masters)
                         .code()
@@ -117,7 +117,7 @@ public record SourceSurvey(Side source, List<Member> shards, boolean scans, Tran
                 || CommandProbe.refusal(nodes, master.address(), "FUNCTION", "LOAD", "") != null;
     }
 
-    private void download(ServerAddress master, Path file) throws ToolException {
+    private void download(Endpoint master, Path file) throws ToolException {
         try {
             if (scans) {
                 try (BlockingConnection server = source.nodes().open(master)) {

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Probe;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.IOException;
 import java.util.List;
@@ -24,8 +24,7 @@ final class KeyspaceEvents implements AutoCloseable {
     private volatile boolean lost;
 
     /** The receiver gets each key, with true if a client has changed it. If the server refuses the subscription, it gets none. */
-    KeyspaceEvents(ServerConnections nodes, ServerAddress server, BiConsumer<Key, Boolean> receiver)
-            throws ToolException {
+    KeyspaceEvents(ServerConnections nodes, Endpoint server, BiConsumer<Key, Boolean> receiver) throws ToolException {
         List<String> subscribe = List.of("PSUBSCRIBE", "__key*@*__:*");
         boolean allowed;
         try (Probe probe = nodes.probe(server)) {

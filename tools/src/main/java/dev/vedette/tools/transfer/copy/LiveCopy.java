@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ProgressBar;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
@@ -7,7 +8,6 @@ import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.Background;
 import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.Patience;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -144,8 +144,8 @@ public final class LiveCopy implements AutoCloseable {
     }
 
     /** Returns the servers that take the source's writes. */
-    public List<ServerAddress> writableMasters() throws ToolException {
-        List<ServerAddress> masters = new ArrayList<>();
+    public List<Endpoint> writableMasters() throws ToolException {
+        List<Endpoint> masters = new ArrayList<>();
         for (MasterWatch.Master master : watch.view().masters()) {
             masters.add(upstream.of(master).address());
         }

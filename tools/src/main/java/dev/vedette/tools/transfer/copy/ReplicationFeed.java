@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Background;
 import dev.vedette.tools.servers.Patience;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.wire.resp.RespFormatException;
@@ -26,7 +26,7 @@ public final class ReplicationFeed extends SourceFeed {
     private static final long IDLE_MILLIS = 50;
     private static final long HELD_MILLIS = 2;
 
-    private record Download(ServerAddress master, RawConnection connection) {}
+    private record Download(Endpoint master, RawConnection connection) {}
 
     private record FullSync(SourceLink.Session session, Buffer firstBytes, int database) {}
 
@@ -65,7 +65,7 @@ public final class ReplicationFeed extends SourceFeed {
         }
     }
 
-    private FullSync downloadFrom(ServerAddress master) throws ToolException, IOException {
+    private FullSync downloadFrom(Endpoint master) throws ToolException, IOException {
         Files.deleteIfExists(file);
         RawConnection connection = context.source().nodes().openForSync(master);
         download = new Download(master, connection);

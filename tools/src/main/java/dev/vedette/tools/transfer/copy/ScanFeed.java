@@ -1,13 +1,13 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.tools.datafile.RdbKeys;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -43,7 +43,7 @@ public final class ScanFeed extends SourceFeed {
     /** Notifications count as off if none has arrived this many rounds after a write. */
     private static final int SILENT_ROUNDS = 20;
 
-    private record Link(ServerAddress master, BlockingConnection server, KeyspaceEvents events) {}
+    private record Link(Endpoint master, BlockingConnection server, KeyspaceEvents events) {}
 
     private final Set<Key> written = ConcurrentHashMap.newKeySet();
     private final RepairPacing pacing = new RepairPacing(System::nanoTime);
@@ -121,7 +121,7 @@ public final class ScanFeed extends SourceFeed {
         }
     }
 
-    private List<String> scan(ServerAddress master) throws ToolException, IOException {
+    private List<String> scan(Endpoint master) throws ToolException, IOException {
         disconnect();
         ScanBackup scan = reader(master);
         scan.writeAllExcept(context.target().exclusions()::matches);
@@ -254,12 +254,12 @@ public final class ScanFeed extends SourceFeed {
         }
     }
 
-    private ScanBackup reader(ServerAddress master) throws ToolException {
+    private ScanBackup reader(Endpoint master) throws ToolException {
         return new ScanBackup(context.source().nodes().connector(), connect(master), file);
     }
 
     /** Returns a connection to a server that provably has all copied writes. */
-    private BlockingConnection connect(ServerAddress master) throws ToolException {
+    private BlockingConnection connect(Endpoint master) throws ToolException {
         ServerConnections nodes = context.source().nodes();
         if (link == null) {
             BlockingConnection server = nodes.open(master);

@@ -47,8 +47,7 @@ record SourceChecks(ServerConnections nodes, MasterWatch.Master master, Transfer
             ServerConnections nodes, MasterWatch.Master master, String database, Exclusions exclusions)
             throws ToolException {
         AtomicBoolean found = new AtomicBoolean();
-        try (ServerKeys keys =
-                new ServerKeys(nodes.connector(), Map.of(master.address().endpoint(), master.slots()))) {
+        try (ServerKeys keys = new ServerKeys(nodes.connector(), Map.of(master.address(), master.slots()))) {
             keys.scan(number -> database.equals("db" + number), batch -> {
                 if (!batch.keys().stream().allMatch(exclusions::matches)) {
                     found.set(true);

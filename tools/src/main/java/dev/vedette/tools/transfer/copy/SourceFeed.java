@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.ReplicatedIndexes;
 import dev.vedette.info.InfoFields;
@@ -8,7 +9,6 @@ import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.datafile.StoredValue;
 import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.servers.Patience;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
@@ -50,11 +50,11 @@ abstract class SourceFeed {
     record Applied(String replicationId, long offset, int targetGeneration) {}
 
     /** The position of the last write that the copy may contain, and its master. At first, the position at the start. */
-    record Copied(ServerAddress master, History history) {}
+    record Copied(Endpoint master, History history) {}
 
     @FunctionalInterface
     interface Reading<T> {
-        T from(ServerAddress master) throws ToolException, IOException;
+        T from(Endpoint master) throws ToolException, IOException;
     }
 
     final CopyContext context;
@@ -162,7 +162,7 @@ abstract class SourceFeed {
     <T> T fromMaster(Reading<T> reading) throws ToolException, IOException {
         Retries retries = new Retries(context.source(), context.out());
         while (true) {
-            ServerAddress master = awaitMaster();
+            Endpoint master = awaitMaster();
             try {
                 return reading.from(master);
             } catch (ToolException failure) {
@@ -176,7 +176,7 @@ abstract class SourceFeed {
     }
 
     /** Returns a master that has all copied writes, or a promoted replica that lacks some once the copy is backed up. */
-    private ServerAddress awaitMaster() throws ToolException {
+    private Endpoint awaitMaster() throws ToolException {
         Patience grace = null;
         for (MasterWatch.View view = context.sourceMasters().refresh();
                 ;
@@ -212,7 +212,7 @@ abstract class SourceFeed {
     }
 
     /** Reduces the file to the keys that are copied, converts it for the target, and returns its number of keys. */
-    long verify(ServerAddress master) throws ToolException {
+    long verify(Endpoint master) throws ToolException {
         context.target().exclusions().removeFrom(file);
         context.target().convert(file);
         Demands demands = Demands.of(List.of(new BackupManifest.Part(file, slots, -1)));
@@ -232,7 +232,7 @@ abstract class SourceFeed {
     }
 
     /** Verifies the snapshot in the file, and only then replaces any earlier copy with it. */
-    void replaceCopy(ServerAddress master, History start) throws ToolException, IOException {
+    void replaceCopy(Endpoint master, History start) throws ToolException, IOException {
         keysCopied.set(0);
         indexes.clear();
         keysTotal = verify(master);

@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Patience;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -27,7 +27,7 @@ final class SourceLink {
     private static final Duration AWAITED_ACK_INTERVAL = Duration.ofMillis(20);
 
     /** A connection to a master, and the position at which its stream started. */
-    record Session(ServerAddress master, RawConnection connection, History start, long openedNanos) {}
+    record Session(Endpoint master, RawConnection connection, History start, long openedNanos) {}
 
     private final CopyContext context;
     private final SlotSet slots;
@@ -135,7 +135,7 @@ final class SourceLink {
     }
 
     /** Returns false if the master demands a full sync. */
-    private boolean resume(ServerAddress master) throws IOException, ToolException {
+    private boolean resume(Endpoint master) throws IOException, ToolException {
         RawConnection connection = context.source().nodes().openForSync(master);
         boolean continues = false;
         try {

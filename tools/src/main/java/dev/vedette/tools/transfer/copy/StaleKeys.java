@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CompactionRules;
 import dev.vedette.tools.connection.ReadBudget;
 import dev.vedette.tools.datafile.RdbExcerpt;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -68,7 +68,7 @@ final class StaleKeys implements AutoCloseable {
     private final Map<Key, Long> ahead = new HashMap<>();
 
     private @Nullable Boolean sourceIsReadable;
-    private ServerAddress master;
+    private Endpoint master;
     private String replicationId = "";
     private long dueNanos = System.nanoTime();
 
@@ -83,7 +83,7 @@ final class StaleKeys implements AutoCloseable {
     }
 
     /** Sets the origin of the next commands. Offsets from an earlier history are not valid in a new one. */
-    void follow(ServerAddress newMaster, String newReplicationId) {
+    void follow(Endpoint newMaster, String newReplicationId) {
         if (!newReplicationId.equals(replicationId)) {
             discardReads();
         }
@@ -200,7 +200,7 @@ final class StaleKeys implements AutoCloseable {
         try {
             return nodes
                     .connector()
-                    .budget(master.endpoint())
+                    .budget(master)
                     .planTransactions(inDatabase, keys.stream().map(Key::name).toList())
                     .stream()
                     .map(names ->

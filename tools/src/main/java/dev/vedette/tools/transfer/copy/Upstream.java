@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -27,10 +27,10 @@ final class Upstream {
 
     /** Returns the master at the top of the server's replication chain, which may be the server itself. */
     MasterWatch.Master of(MasterWatch.Master server) throws ToolException {
-        Set<ServerAddress> visited = new HashSet<>();
+        Set<Endpoint> visited = new HashSet<>();
         MasterWatch.Master current = server;
         while (!MasterWatch.isMaster(current.info())) {
-            ServerAddress next = ServerAddress.ofMaster(current.info());
+            Endpoint next = Endpoint.masterOf(current.info());
             current = new MasterWatch.Master(Member.standalone(next), nodes.info(next));
             // Behind NAT or a tunnel, the address can lead to an unrelated server.
             if (!visited.add(next) || !current.replicationId().equals(server.replicationId())) {

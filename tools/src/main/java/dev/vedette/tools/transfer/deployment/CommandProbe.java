@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Probe;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
@@ -25,7 +25,7 @@ public final class CommandProbe {
     private CommandProbe() {}
 
     /** Returns the error with which the server would refuse the command, or null. */
-    public static @Nullable String refusal(ServerConnections nodes, ServerAddress node, String... command)
+    public static @Nullable String refusal(ServerConnections nodes, Endpoint node, String... command)
             throws ToolException {
         return refusals(nodes, node, List.<byte[][]>of(ServerConnections.utf8(command)))
                 .get(0);
@@ -35,7 +35,7 @@ public final class CommandProbe {
      * Queues the commands in a transaction that is never executed. That applies the ACL, {@code rename-command} and the
      * conditions that block writes. Returns the errors by the command's index; none if the user may not run MULTI.
      */
-    public static Map<Integer, String> refusals(ServerConnections nodes, ServerAddress node, List<byte[][]> commands)
+    public static Map<Integer, String> refusals(ServerConnections nodes, Endpoint node, List<byte[][]> commands)
             throws ToolException {
         Map<Integer, String> errors = new TreeMap<>();
         if (commands.isEmpty()) {
@@ -61,7 +61,7 @@ public final class CommandProbe {
     }
 
     /** Queues the commands in one round trip. Returns the replies before any temporary error or the end of the connection. */
-    private static List<Reply> queueAll(ServerConnections nodes, ServerAddress node, List<byte[][]> commands)
+    private static List<Reply> queueAll(ServerConnections nodes, Endpoint node, List<byte[][]> commands)
             throws ToolException {
         List<Reply> replies = new ArrayList<>();
         // This connection never reconnects, so no command can run outside the transaction.
@@ -83,7 +83,7 @@ public final class CommandProbe {
     }
 
     /** Returns only the {@link #refusals} of commands that the ACL forbids or the server lacks. */
-    public static List<String> unavailable(ServerConnections nodes, ServerAddress node, List<byte[][]> commands)
+    public static List<String> unavailable(ServerConnections nodes, Endpoint node, List<byte[][]> commands)
             throws ToolException {
         return refusals(nodes, node, commands).values().stream()
                 .filter(CommandProbe::isUnavailable)
@@ -91,7 +91,7 @@ public final class CommandProbe {
     }
 
     /** Returns the error for selecting the database, or null. */
-    public static @Nullable String selectRefusal(ServerConnections nodes, ServerAddress node, int database)
+    public static @Nullable String selectRefusal(ServerConnections nodes, Endpoint node, int database)
             throws ToolException {
         return nodes.queryIfAllowed(node, "SELECT", Integer.toString(database)) instanceof Reply.Error(String error)
                 ? error
@@ -109,14 +109,14 @@ public final class CommandProbe {
     }
 
     /** See {@link Probe#permitsPsync}. */
-    public static boolean permitsPsync(ServerConnections nodes, ServerAddress node) throws ToolException {
+    public static boolean permitsPsync(ServerConnections nodes, Endpoint node) throws ToolException {
         try (Probe probe = nodes.probe(node)) {
             return probe.permitsPsync();
         }
     }
 
     /** See {@link Probe#permitsReplication}. */
-    public static boolean permitsReplication(ServerConnections nodes, ServerAddress node) throws ToolException {
+    public static boolean permitsReplication(ServerConnections nodes, Endpoint node) throws ToolException {
         // A disconnected replica refuses PSYNC for as long as its master is down. The Check step reports that at once.
         if (nodes.info(node).text("master_link_status").equals("down")) {
             return true;

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.deployment;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.BackupManifest;
@@ -7,7 +8,6 @@ import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.Patience;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
 import dev.vedette.topology.SlotSet;
@@ -32,7 +32,7 @@ public final class MasterWatch {
 
     /** A master as it reports itself. */
     public record Master(Member member, InfoFields info) {
-        public ServerAddress address() {
+        public Endpoint address() {
             return member.address();
         }
 
@@ -81,13 +81,13 @@ public final class MasterWatch {
     private final ServerConnections probes;
 
     /** Every server that has been seen in the deployment. */
-    private final Set<ServerAddress> known = new LinkedHashSet<>();
+    private final Set<Endpoint> known = new LinkedHashSet<>();
 
     /** Outside cluster mode, the replication IDs that the master has had. They identify the members of its group. */
     private final Set<String> lineage = new HashSet<>();
 
     /** Unreachable servers, which are queried only now and then while the master replies. */
-    private final Map<ServerAddress, Patience> unreachableNodes = new HashMap<>();
+    private final Map<Endpoint, Patience> unreachableNodes = new HashMap<>();
 
     private volatile View view = new View(List.of(), 0, 0, null, false);
     private volatile long refreshedNanos = System.nanoTime();
@@ -116,7 +116,7 @@ public final class MasterWatch {
             members = StableCluster.mastersOf(side.nodes(), side.seed());
         } else if (!isMaster(seed) && !(acceptsReplica && role.equals("slave"))) {
             throw ToolException.refused(side.seed() + " is not a master; it is "
-                    + (role.isEmpty() ? "a sentinel" : "a replica of " + ServerAddress.ofMaster(seed)));
+                    + (role.isEmpty() ? "a sentinel" : "a replica of " + Endpoint.masterOf(seed)));
         }
         List<Master> masters = new ArrayList<>();
         for (Member member : members) {
@@ -195,15 +195,15 @@ public final class MasterWatch {
 
     /** Queries the last masters, then other servers until each slot has exactly one owner. */
     private void queryCluster(long now) throws ToolException {
-        Deque<ServerAddress> candidates = new ArrayDeque<>();
+        Deque<Endpoint> candidates = new ArrayDeque<>();
         view.masters().forEach(master -> candidates.add(master.address()));
         candidates.addAll(known);
-        Set<ServerAddress> queried = new HashSet<>();
+        Set<Endpoint> queried = new HashSet<>();
         Map<String, Master> owners = new HashMap<>();
         List<String> failures = new ArrayList<>();
         while (!BackupManifest.partition(
                 owners.values().stream().map(Master::slots).toList())) {
-            ServerAddress server = candidates.poll();
+            Endpoint server = candidates.poll();
             if (server == null) {
                 throw ToolException.failed(
                         failures.isEmpty() ? "its nodes disagree about the owners of slots" : failures.getFirst());
@@ -237,7 +237,7 @@ public final class MasterWatch {
     private void queryGroup(long now) throws ToolException {
         Master last = view.masters().getFirst();
         List<Master> claimants = new ArrayList<>();
-        Set<ServerAddress> attached = Set.of();
+        Set<Endpoint> attached = Set.of();
         String failure = last.address() + (isMaster(last.info()) ? " has become a replica" : " has lost its master");
         lineage.add(last.replicationId());
         known.add(last.address());
@@ -248,7 +248,7 @@ public final class MasterWatch {
             if (isMaster(info)) {
                 claimants.add(new Master(last.member(), info));
             } else if (info.number("master_port", 0) > 0) {
-                known.add(ServerAddress.ofMaster(info));
+                known.add(Endpoint.masterOf(info));
                 if (!isMaster(last.info()) && isServing(info)) {
                     publish(List.of(new Master(last.member(), info)), now, null);
                     return;
@@ -259,7 +259,7 @@ public final class MasterWatch {
         }
         unreachableNodes.keySet().removeAll(attached);
         unreachableNodes.values().removeIf(pause -> claimants.isEmpty() || pause.isExhausted());
-        for (ServerAddress server : known) {
+        for (Endpoint server : known) {
             if (!server.equals(last.address()) && !attached.contains(server) && !unreachableNodes.containsKey(server)) {
                 addIfPromoted(server, claimants);
             }
@@ -279,7 +279,7 @@ public final class MasterWatch {
                                 + " are both masters; demote or stop one of them");
     }
 
-    private void addIfPromoted(ServerAddress server, List<Master> claimants) {
+    private void addIfPromoted(Endpoint server, List<Master> claimants) {
         InfoFields info;
         try {
             info = probes.info(server);
@@ -298,8 +298,8 @@ public final class MasterWatch {
         List<Master> masters = found.stream()
                 .sorted(Comparator.comparingInt(master -> master.slots().first()))
                 .toList();
-        masters.forEach(master ->
-                side.nodes().connector().budget(master.address().endpoint()).observe(master.info(), observedNanos));
+        masters.forEach(
+                master -> side.nodes().connector().budget(master.address()).observe(master.info(), observedNanos));
         boolean same = identities(masters).equals(identities(view.masters()));
         view = new View(masters, observedNanos, view.generation() + (same ? 0 : 1), unsettled, false);
     }

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.deployment;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ShellWords;
@@ -7,7 +8,6 @@ import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.Reply;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A deployment, given by a master or by any node of a cluster. */
-public record Side(ServerConnections nodes, ServerAddress seed, CredentialOptions access) {
+public record Side(ServerConnections nodes, Endpoint seed, CredentialOptions access) {
 
     /** Adds the search indexes of these servers. Waits for a server that is temporarily unavailable. */
     public SearchIndexes addIndexes(List<Member> masters, SearchIndexes indexes) throws ToolException {
@@ -27,7 +27,7 @@ public record Side(ServerConnections nodes, ServerAddress seed, CredentialOption
     }
 
     /** Sends a command with one byte per char. Throws for a transient error, and returns any other. */
-    public Reply query(ServerAddress server, List<String> command) throws ToolException {
+    public Reply query(Endpoint server, List<String> command) throws ToolException {
         Reply reply = nodes.pipeline(server, List.<byte[][]>of(ByteText.bytes(command)))
                 .getFirst();
         if (reply instanceof Reply.Error(String error) && (Retries.isTransient(error) || ErrorKind.mayPass(error))) {
@@ -37,7 +37,7 @@ public record Side(ServerConnections nodes, ServerAddress seed, CredentialOption
     }
 
     /** Returns a shell command that sends this command to one of the servers. */
-    public String cli(ServerAddress server, String... command) {
+    public String cli(Endpoint server, String... command) {
         return shellCommand("cli", addressOptions(server), List.of(command));
     }
 
@@ -51,9 +51,9 @@ public record Side(ServerConnections nodes, ServerAddress seed, CredentialOption
     }
 
     /** Returns the options that select the server. */
-    public static String addressOptions(ServerAddress server) {
-        return server.port() == ServerAddress.UNIX_SOCKET
-                ? "-s " + ShellWords.quote(Path.of(server.host()))
+    public static String addressOptions(Endpoint server) {
+        return server instanceof Endpoint.Unix(Path socket)
+                ? "-s " + ShellWords.quote(socket)
                 : "-h " + ShellWords.quote(server.host()) + " -p " + server.port();
     }
 }

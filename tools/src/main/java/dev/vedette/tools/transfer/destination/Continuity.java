@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ public final class Continuity {
     /** The eviction counters before the first write, by run ID. */
     private final Map<String, Long> evictedBefore = new HashMap<>();
 
-    private Map<ServerAddress, String> runIds = Map.of();
+    private Map<Endpoint, String> runIds = Map.of();
     private boolean replaced;
     private boolean restarted;
 
@@ -34,7 +34,7 @@ public final class Continuity {
 
     /** Remembers the current masters. Returns true if they differ from those of an earlier call. */
     public boolean record() throws ToolException {
-        Map<ServerAddress, String> current = new HashMap<>();
+        Map<Endpoint, String> current = new HashMap<>();
         for (Member master : target.masters()) {
             InfoFields info = target.side().nodes().info(master.address());
             current.put(master.address(), info.text("run_id"));
@@ -48,7 +48,7 @@ public final class Continuity {
 
     /** Throws if a master has evicted a key, or was replaced since the last {@link #record}. */
     public void require() throws ToolException {
-        for (Map.Entry<ServerAddress, String> master : runIds.entrySet()) {
+        for (Map.Entry<Endpoint, String> master : runIds.entrySet()) {
             InfoFields info = target.side().nodes().info(master.getKey());
             if (!info.text("role").equals("master") || !info.text("run_id").equals(master.getValue())) {
                 throw ToolException.failed(master.getKey() + " has restarted or failed over");
@@ -79,7 +79,7 @@ public final class Continuity {
         }
     }
 
-    private void requireNoEviction(ServerAddress master, InfoFields info) throws ToolException {
+    private void requireNoEviction(Endpoint master, InfoFields info) throws ToolException {
         long evicted = info.number("evicted_keys", 0) - evictedBefore.getOrDefault(info.text("run_id"), 0L);
         if (evicted > 0) {
             throw ToolException.failed(

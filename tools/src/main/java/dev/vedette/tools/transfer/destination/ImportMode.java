@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.report.ClosingReport;
@@ -25,13 +25,13 @@ public final class ImportMode {
     private static final String TURN_OFF = "turn import mode off";
 
     private final TransferTarget target;
-    private final Set<ServerAddress> enabled = ConcurrentHashMap.newKeySet();
+    private final Set<Endpoint> enabled = ConcurrentHashMap.newKeySet();
 
     /** The statistics of CONFIG REWRITE before the mode was turned on. A later call, as in a failover, saves the mode. */
-    private final Map<ServerAddress, String> rewritesBefore = new ConcurrentHashMap<>();
+    private final Map<Endpoint, String> rewritesBefore = new ConcurrentHashMap<>();
 
     /** The servers whose configuration files may still have the mode on. */
-    private final Set<ServerAddress> saved = ConcurrentHashMap.newKeySet();
+    private final Set<Endpoint> saved = ConcurrentHashMap.newKeySet();
 
     private volatile boolean wanted;
 
@@ -84,7 +84,7 @@ public final class ImportMode {
     /** Prints the way out in advance, because SIGKILL allows no cleanup. */
     public void announce(PrintWriter out) {
         if (wanted) {
-            List<ServerAddress> masters =
+            List<Endpoint> masters =
                     target.masters().stream().map(Member::address).toList();
             out.println("The target is in import mode until this command ends, or for longer if it is killed.");
             out.println(ClosingReport.line(TURN_OFF, command(masters)));
@@ -92,7 +92,7 @@ public final class ImportMode {
     }
 
     /** Prepares a new connection for writing. Its server may have restarted or been promoted. Thread-safe. */
-    void enter(ServerAddress node, BlockingConnection connection) throws IOException, ToolException {
+    void enter(Endpoint node, BlockingConnection connection) throws IOException, ToolException {
         if (wanted) {
             enabled.add(node);
             rewritesBefore.putIfAbsent(node, rewrites(connection));
@@ -114,7 +114,7 @@ public final class ImportMode {
     /** Turns import mode off everywhere, including former masters, and reports the command for those that failed. */
     public void finish(ClosingReport report) {
         wanted = false;
-        for (ServerAddress node : List.copyOf(enabled)) {
+        for (Endpoint node : List.copyOf(enabled)) {
             if (!turnOff(node)) {
                 report.command(TURN_OFF, command(List.of(node)));
             }
@@ -123,7 +123,7 @@ public final class ImportMode {
                 "keep import mode off after a restart", target.side().cli(node, "CONFIG", "REWRITE")));
     }
 
-    private boolean turnOff(ServerAddress node) {
+    private boolean turnOff(Endpoint node) {
         try (BlockingConnection server = target.side().nodes().open(node)) {
             ServerConnections.checked(node, "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
             String rewrites = rewrites(server);
@@ -144,7 +144,7 @@ public final class ImportMode {
         return InfoFields.parse(String.valueOf(statistics.text())).text("cmdstat_config|rewrite");
     }
 
-    private String command(List<ServerAddress> nodes) {
+    private String command(List<Endpoint> nodes) {
         return nodes.stream()
                 .map(node -> target.side().cli(node, "CONFIG", "SET", "import-mode", "no"))
                 .collect(Collectors.joining("; "));

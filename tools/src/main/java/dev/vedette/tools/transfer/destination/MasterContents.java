@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
 public record MasterContents(Member master, InfoFields info, int libraries, boolean hasSearchIndexes) {
 
     public static MasterContents of(ServerConnections nodes, Member master) throws ToolException {
-        ServerAddress server = master.address();
+        Endpoint server = master.address();
         InfoFields info = nodes.info(server);
         int listed = nodes.queryIfAllowed(server, "FUNCTION", "LIST").elements().size();
         return new MasterContents(
@@ -35,7 +35,7 @@ public record MasterContents(Member master, InfoFields info, int libraries, bool
         return contents;
     }
 
-    public ServerAddress address() {
+    public Endpoint address() {
         return master.address();
     }
 

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.IOException;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ public record RequestLimits(Map<String, String> settings, InfoFields info) {
                 InfoFields.parse(String.valueOf(server.call("INFO", "memory").text())));
     }
 
-    public static RequestLimits of(ServerConnections nodes, ServerAddress node) throws ToolException {
+    public static RequestLimits of(ServerConnections nodes, Endpoint node) throws ToolException {
         try (BlockingConnection server = nodes.open(node)) {
             return of(server);
         } catch (IOException failure) {

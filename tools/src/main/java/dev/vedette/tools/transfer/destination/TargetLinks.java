@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.History;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -132,7 +132,7 @@ final class TargetLinks implements AutoCloseable {
         return payloadBytesMax;
     }
 
-    ServerAddress ownerOf(int slot) {
+    Endpoint ownerOf(int slot) {
         return bySlot[slot].address;
     }
 
@@ -175,7 +175,7 @@ final class TargetLinks implements AutoCloseable {
     }
 
     private final class Link {
-        private final ServerAddress address;
+        private final Endpoint address;
         private final BlockingConnection connection;
         private final List<byte[][]> commands = new ArrayList<>();
         private final Deque<Reply> replies = new ArrayDeque<>();
@@ -186,7 +186,7 @@ final class TargetLinks implements AutoCloseable {
         /** True if the connection ended with commands in flight. */
         private boolean abandoned;
 
-        Link(ServerAddress address) throws IOException {
+        Link(Endpoint address) throws IOException {
             this.address = address;
             try {
                 connection = target.side().nodes().open(address);

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.fence;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class FailoverCandidates {
     private final ServerConnections probes;
 
     /** The servers that earlier searches have identified. They stay candidates while they are disconnected. */
-    private final Set<ServerAddress> known = new LinkedHashSet<>();
+    private final Set<Endpoint> known = new LinkedHashSet<>();
 
     /** The replication IDs and cluster node IDs that belong to the deployment. */
     private final Set<String> ids = new HashSet<>();
@@ -36,20 +36,20 @@ final class FailoverCandidates {
     }
 
     /** Returns the candidates that reply. Skips the servers in {@code gaps}, and adds others with their errors. Throws if a master fails. */
-    List<ServerAddress> find(List<ServerAddress> masters, Map<ServerAddress, String> gaps) throws ToolException {
-        Deque<ServerAddress> queue = new ArrayDeque<>(known);
+    List<Endpoint> find(List<Endpoint> masters, Map<Endpoint, String> gaps) throws ToolException {
+        Deque<Endpoint> queue = new ArrayDeque<>(known);
         Set<String> runIds = new HashSet<>();
-        for (ServerAddress master : masters) {
+        for (Endpoint master : masters) {
             InfoFields info = nodes.info(master);
             runIds.add(info.text("run_id"));
             ids.add(info.text("master_replid"));
             queue.addAll(peersOf(master, info));
         }
         known.addAll(masters);
-        List<ServerAddress> found = new ArrayList<>();
-        Set<ServerAddress> visited = new HashSet<>(masters);
+        List<Endpoint> found = new ArrayList<>();
+        Set<Endpoint> visited = new HashSet<>(masters);
         visited.addAll(gaps.keySet());
-        for (ServerAddress server = queue.poll(); server != null; server = queue.poll()) {
+        for (Endpoint server = queue.poll(); server != null; server = queue.poll()) {
             if (!visited.add(server)) {
                 continue;
             }
@@ -68,7 +68,7 @@ final class FailoverCandidates {
         return found;
     }
 
-    private List<ServerAddress> peersOf(ServerAddress master, InfoFields info) throws ToolException {
+    private List<Endpoint> peersOf(Endpoint master, InfoFields info) throws ToolException {
         if (isClustered(info)) {
             List<Member> members = nodes.layout(master).members();
             members.forEach(member -> ids.add(member.id()));
@@ -77,20 +77,20 @@ final class FailoverCandidates {
                     .filter(address -> address.port() > 0)
                     .toList();
         }
-        List<ServerAddress> replicas =
+        List<Endpoint> replicas =
                 new ArrayList<>(ConnectedReplicas.offsets(info).keySet());
         replicas.addAll(nodes.knownReplicas(Member.standalone(master)));
         return replicas;
     }
 
     /** Returns the server's INFO. Behind NAT or a tunnel, an announced address can lead to an unrelated server. */
-    private InfoFields identify(ServerAddress server) throws ToolException {
+    private InfoFields identify(Endpoint server) throws ToolException {
         InfoFields info = probes.info(server);
         boolean belongs = isClustered(info)
                 ? ids.contains(probes.layout(server).self().id())
                 : known.contains(server)
                         || ids.contains(info.text("master_replid"))
-                        || known.contains(ServerAddress.ofMaster(info));
+                        || known.contains(Endpoint.masterOf(info));
         if (!belongs) {
             throw ToolException.failed("the server at this address does not replicate from the same master");
         }

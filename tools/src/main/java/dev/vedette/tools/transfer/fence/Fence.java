@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.fence;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.ClosingReport;
@@ -34,10 +34,10 @@ public final class Fence {
     private final FailoverCandidates candidates;
 
     /** The servers that may be fenced. A server is added before the command is sent, because the reply can be lost. */
-    private final Map<ServerAddress, ServerFence> engaged = new LinkedHashMap<>();
+    private final Map<Endpoint, ServerFence> engaged = new LinkedHashMap<>();
 
     /** The replicas that are not fenced, with the reasons. */
-    private final Map<ServerAddress, String> gaps = new LinkedHashMap<>();
+    private final Map<Endpoint, String> gaps = new LinkedHashMap<>();
 
     private boolean lifted;
 
@@ -50,11 +50,10 @@ public final class Fence {
 
     /** Refuses a target whose masters an earlier transfer has fenced, with the command that reopens all its servers. */
     public static void requireUnfenced(Side target, List<Member> masters) throws ToolException {
-        List<ServerAddress> addresses = masters.stream().map(Member::address).toList();
+        List<Endpoint> addresses = masters.stream().map(Member::address).toList();
         List<ServerFence> fences = existingFences(target, addresses);
         if (!fences.isEmpty()) {
-            List<ServerAddress> replicas =
-                    new FailoverCandidates(target.nodes()).find(addresses, new LinkedHashMap<>());
+            List<Endpoint> replicas = new FailoverCandidates(target.nodes()).find(addresses, new LinkedHashMap<>());
             fences.addAll(existingFences(target, replicas));
             throw ToolException.refused("an earlier transfer has fenced the target with " + WriteMinimum.REPLICAS
                     + ", so it refuses writes. Make sure that no client still writes to it.\n"
@@ -62,9 +61,9 @@ public final class Fence {
         }
     }
 
-    private static List<ServerFence> existingFences(Side side, List<ServerAddress> nodes) throws ToolException {
+    private static List<ServerFence> existingFences(Side side, List<Endpoint> nodes) throws ToolException {
         List<ServerFence> fences = new ArrayList<>();
-        for (ServerAddress node : nodes) {
+        for (Endpoint node : nodes) {
             WriteMinimum minimum = WriteMinimum.of(side.nodes(), node);
             if (minimum != null && minimum.isFence()) {
                 fences.add(ServerFence.plan(side, node));
@@ -75,7 +74,7 @@ public final class Fence {
 
     public void check(Findings findings) throws ToolException {
         List<ServerFence> planned = planReplicas();
-        for (ServerAddress master : copy.writableMasters()) {
+        for (Endpoint master : copy.writableMasters()) {
             ServerFence fence = ServerFence.plan(source, master);
             planned.add(fence);
             if (fence.isPause() && findings.attempt(() -> requirePausable(master))) {
@@ -93,7 +92,7 @@ public final class Fence {
         gaps.clear();
     }
 
-    private void requirePausable(ServerAddress master) throws ToolException {
+    private void requirePausable(Endpoint master) throws ToolException {
         // A server checks the permission before the timeout.
         String error = String.valueOf(source.nodes()
                 .send(master, "CLIENT", "PAUSE", "invalid", "WRITE")
@@ -111,7 +110,7 @@ public final class Fence {
                         + ". Grant the permissions +config|get +config|set +config|rewrite, or stop the clients and copy without a fence");
     }
 
-    private boolean maybeMonitored(ServerAddress master) throws ToolException {
+    private boolean maybeMonitored(Endpoint master) throws ToolException {
         InfoFields info = source.nodes().info(master);
         if (info.number("cluster_enabled", 0) == 1 || info.number("pubsub_channels", 0) == 0) {
             return false;
@@ -126,7 +125,7 @@ public final class Fence {
     public void engage() throws ToolException {
         List<ServerFence> replicas = planReplicas();
         List<ServerFence> masters = new ArrayList<>();
-        for (ServerAddress master : copy.writableMasters()) {
+        for (Endpoint master : copy.writableMasters()) {
             masters.add(ServerFence.plan(source, master));
             if (masters.getLast().isPause()) {
                 requirePausable(master);
@@ -149,7 +148,7 @@ public final class Fence {
             late.forEach(this::engageReplica);
         }
         copy.catchUp();
-        for (ServerAddress master : copy.writableMasters()) {
+        for (Endpoint master : copy.writableMasters()) {
             ServerFence fence = engaged.get(master);
             if (fence == null || !fence.holds()) {
                 throw ToolException.failed(master
@@ -161,7 +160,7 @@ public final class Fence {
     /** Adds to {@link #gaps}. Those servers are not tried again, because their timeouts would prolong the outage. */
     private List<ServerFence> planReplicas() throws ToolException {
         List<ServerFence> planned = new ArrayList<>();
-        for (ServerAddress replica : candidates.find(copy.writableMasters(), gaps)) {
+        for (Endpoint replica : candidates.find(copy.writableMasters(), gaps)) {
             try {
                 ServerFence fence = ServerFence.plan(source, replica);
                 if (fence.isPause()) {
@@ -211,7 +210,7 @@ public final class Fence {
         report.command(UNDO, undoCommand(engaged.values()));
         if (lifted) {
             report.source("has its data, but is still fenced on "
-                    + engaged.keySet().stream().map(ServerAddress::toString).collect(Collectors.joining(", ")) + ".");
+                    + engaged.keySet().stream().map(Endpoint::toString).collect(Collectors.joining(", ")) + ".");
             return;
         }
         String state = engaged.values().stream().anyMatch(ServerFence::isPause)

@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.fence;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.wire.resp.Reply;
@@ -18,7 +18,7 @@ final class ServerFence {
     /** A pause must not expire, because the server would then run and acknowledge the writes that it has held. */
     private static final String PAUSE_MILLIS = Long.toString(TimeUnit.DAYS.toMillis(3650));
 
-    final ServerAddress node;
+    final Endpoint node;
     private final Side side;
     private final InfoFields info;
 
@@ -28,7 +28,7 @@ final class ServerFence {
     /** Why the configuration file does not get the fence, or null. */
     private @Nullable String unsaved;
 
-    private ServerFence(Side side, ServerAddress node, InfoFields info, @Nullable WriteMinimum before) {
+    private ServerFence(Side side, Endpoint node, InfoFields info, @Nullable WriteMinimum before) {
         this.side = side;
         this.node = node;
         this.info = info;
@@ -41,7 +41,7 @@ final class ServerFence {
     }
 
     /** Finds out how the server can be fenced. Changes nothing. */
-    static ServerFence plan(Side side, ServerAddress node) throws ToolException {
+    static ServerFence plan(Side side, Endpoint node) throws ToolException {
         WriteMinimum now = WriteMinimum.of(side.nodes(), node);
         boolean settable = now != null
                 && (now.isFence()

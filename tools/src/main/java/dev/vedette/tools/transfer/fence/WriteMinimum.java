@@ -1,8 +1,8 @@
 package dev.vedette.tools.transfer.fence;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ record WriteMinimum(long replicas, long maxLagSeconds) {
     private static final long DEFAULT_LAG_SECONDS = 10;
 
     /** Returns null if the server does not reveal its settings. */
-    static @Nullable WriteMinimum of(ServerConnections nodes, ServerAddress server) throws ToolException {
+    static @Nullable WriteMinimum of(ServerConnections nodes, Endpoint server) throws ToolException {
         long replicas = InfoFields.whole(nodes.setting(server, REPLICAS), -1);
         long lag = InfoFields.whole(nodes.setting(server, MAX_LAG), -1);
         return replicas < 0 || lag < 0 ? null : new WriteMinimum(replicas, lag);

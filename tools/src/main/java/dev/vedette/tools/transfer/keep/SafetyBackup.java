@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.keep;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.backup.ScanBackup;
@@ -10,7 +11,6 @@ import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.disk.DurableFiles;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.BackupManifest;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
@@ -217,12 +217,12 @@ public final class SafetyBackup {
     }
 
     /** Returns false if the master does not allow replication. */
-    private boolean download(ServerAddress master, Path file) throws IOException, ToolException {
+    private boolean download(Endpoint master, Path file) throws IOException, ToolException {
         try {
             nodes.download(master, file);
             return true;
         } catch (ToolException failure) {
-            if (!SnapshotDownload.isForbidden(failure, nodes.connector(), master.endpoint())) {
+            if (!SnapshotDownload.isForbidden(failure, nodes.connector(), master)) {
                 throw failure;
             }
             out.println(master + " sends no snapshot, so its keys are backed up with SCAN and DUMP.");

@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.keep;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Continuity;
@@ -99,8 +99,7 @@ public final class StagedDatabases {
 
     private boolean isAccepted(MasterContents master) {
         try {
-            for (ServerAddress replica :
-                    ConnectedReplicas.offsets(master.info()).keySet()) {
+            for (Endpoint replica : ConnectedReplicas.offsets(master.info()).keySet()) {
                 if (CommandProbe.selectRefusal(nodes, replica, HIGHEST_DEFAULT_DATABASE) != null) {
                     return false;
                 }
@@ -114,7 +113,7 @@ public final class StagedDatabases {
         }
     }
 
-    private boolean allowsTransactions(ServerAddress node) throws ToolException, IOException {
+    private boolean allowsTransactions(Endpoint node) throws ToolException, IOException {
         try (BlockingConnection server = nodes.open(node)) {
             return !(server.call("MULTI") instanceof Reply.Error) && !(server.call("EXEC") instanceof Reply.Error);
         }
@@ -194,7 +193,7 @@ public final class StagedDatabases {
     }
 
     /** Sends one command at a time: after a refused SELECT, a pipelined FLUSHDB would empty the wrong database. */
-    private static void run(ServerAddress node, BlockingConnection server, List<byte[][]> commands)
+    private static void run(Endpoint node, BlockingConnection server, List<byte[][]> commands)
             throws ToolException, IOException {
         for (byte[][] command : commands) {
             ServerConnections.checked(node, ByteText.of(command[0]), server.call(command));

@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.Patience;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.TransferTarget;
@@ -51,13 +51,13 @@ public final class Durability {
     private final List<String> unsaved = new ArrayList<>();
 
     /** The masters that refuse to save, with the command that would save each. */
-    private final Map<ServerAddress, String> refused = new LinkedHashMap<>();
+    private final Map<Endpoint, String> refused = new LinkedHashMap<>();
 
     /** The servers whose {@code appendfsync no} is temporarily {@code always}. */
-    private final Set<ServerAddress> forced = new HashSet<>();
+    private final Set<Endpoint> forced = new HashSet<>();
 
-    private final Map<ServerAddress, FsyncRequest> requests = new HashMap<>();
-    private final Set<ServerAddress> fsynced = new HashSet<>();
+    private final Map<Endpoint, FsyncRequest> requests = new HashMap<>();
+    private final Set<Endpoint> fsynced = new HashSet<>();
     private long writtenNanos;
 
     public Durability(TransferTarget target, PrintWriter out) {
@@ -69,7 +69,7 @@ public final class Durability {
     /** {@code deletes} is true if the transfer flushes the target first, which can also empty its RDB file. */
     public void check(boolean deletes, Findings findings) throws ToolException {
         for (Member master : target.masters()) {
-            ServerAddress server = master.address();
+            Endpoint server = master.address();
             Persistence persistence = persistence(server);
             if (persistence == Persistence.NONE) {
                 findings.warning(
@@ -78,7 +78,7 @@ public final class Durability {
                 checkSaves(server, deletes && persistence == Persistence.SAVE_POINTS, findings);
             }
             checkPermission(server, server, findings);
-            for (ServerAddress replica :
+            for (Endpoint replica :
                     ConnectedReplicas.offsets(nodes.info(server)).keySet()) {
                 try {
                     checkPermission(replica, server, findings);
@@ -93,7 +93,7 @@ public final class Durability {
         }
     }
 
-    private void checkSaves(ServerAddress server, boolean required, Findings findings) throws ToolException {
+    private void checkSaves(Endpoint server, boolean required, Findings findings) throws ToolException {
         if (nodes.info(server).text("rdb_last_bgsave_status").equals("err")) {
             findings.problem("the last save of " + server + " failed; fix the cause in its log, and run BGSAVE");
         }
@@ -106,7 +106,7 @@ public final class Durability {
     }
 
     /** SAVE cannot be probed without running it. A server that refuses both CONFIG and BGSAVE is taken to refuse it too. */
-    private void checkPermission(ServerAddress server, ServerAddress master, Findings findings) throws ToolException {
+    private void checkPermission(Endpoint server, Endpoint master, Findings findings) throws ToolException {
         Persistence persistence = persistence(server);
         if (persistence == Persistence.UNKNOWN && refuses(server, "BGSAVE")) {
             findings.omission("cannot save the data on " + server + ", so a crash could lose it; allow BGSAVE.");
@@ -119,7 +119,7 @@ public final class Durability {
         }
     }
 
-    private boolean refuses(ServerAddress server, String... command) throws ToolException {
+    private boolean refuses(Endpoint server, String... command) throws ToolException {
         return !CommandProbe.unavailable(nodes, server, List.<byte[][]>of(ServerConnections.utf8(command)))
                 .isEmpty();
     }
@@ -137,7 +137,7 @@ public final class Durability {
         awaitReplicas.run();
         writtenNanos = System.nanoTime();
         for (Member master : target.masters()) {
-            ServerAddress server = master.address();
+            Endpoint server = master.address();
             if (!persist(server, master.toString())) {
                 refused.put(server, persistence(server) == Persistence.AOF ? "BGREWRITEAOF" : "BGSAVE");
             }
@@ -156,7 +156,7 @@ public final class Durability {
     }
 
     /** Saves the server's data and records the outcome under this name. Returns false if the server refuses the commands. */
-    private boolean persist(ServerAddress server, String name) throws ToolException {
+    private boolean persist(Endpoint server, String name) throws ToolException {
         Persistence persistence = persistence(server);
         if (persistence == Persistence.NONE) {
             inMemory.add(name);
@@ -190,7 +190,7 @@ public final class Durability {
     }
 
     /** The tool may have no route to a replica or no account on it. The other servers are still saved then. */
-    private void persistReplica(ServerAddress replica) {
+    private void persistReplica(Endpoint replica) {
         String name = "the replica " + replica;
         try {
             if (!fsynced.contains(replica)) {
@@ -202,7 +202,7 @@ public final class Durability {
         }
     }
 
-    private Persistence persistence(ServerAddress server) throws ToolException {
+    private Persistence persistence(Endpoint server) throws ToolException {
         if (nodes.info(server).number("aof_enabled", 0) == 1) {
             return Persistence.AOF;
         }
@@ -214,10 +214,10 @@ public final class Durability {
     }
 
     /** A rewrite is the last resort, because it discards the history that a restore to a point in time needs. */
-    private boolean fsyncAof(ServerAddress server) throws ToolException {
+    private boolean fsyncAof(Endpoint server) throws ToolException {
         String policy = nodes.setting(server, "appendfsync");
         FsyncRequest request = policy.equals("no") ? null : requests.get(server);
-        Set<ServerAddress> confirmed = request == null ? null : request.confirmed();
+        Set<Endpoint> confirmed = request == null ? null : request.confirmed();
         Patience patience = nodes.patience();
         // With a hidden policy, no fsync may ever come.
         while (confirmed != null && confirmed.isEmpty() && !policy.isEmpty() && !patience.isExhausted()) {
@@ -242,12 +242,12 @@ public final class Durability {
     }
 
     private void requestFsync(Member master) throws ToolException {
-        ServerAddress server = master.address();
+        Endpoint server = master.address();
         if (CommandProbe.refusal(nodes, server, "SET", CommandProbe.unusedKey(master), "") != null
                 || !enableFsync(server)) {
             return;
         }
-        Set<ServerAddress> replicas =
+        Set<Endpoint> replicas =
                 new HashSet<>(ConnectedReplicas.offsets(nodes.info(server)).keySet());
         replicas.removeIf(replica -> !enableFsync(replica));
         FsyncRequest request = new FsyncRequest(nodes, master, replicas);
@@ -259,7 +259,7 @@ public final class Durability {
     }
 
     /** Returns whether the server may have an AOF that it fsyncs. For one that cannot be queried, WAITAOF decides. */
-    private boolean enableFsync(ServerAddress server) {
+    private boolean enableFsync(Endpoint server) {
         try {
             boolean hasAof = persistence(server) == Persistence.AOF;
             if (!hasAof || !nodes.setting(server, "appendfsync").equals("no")) {
@@ -277,7 +277,7 @@ public final class Durability {
         return setPolicy(server, "always");
     }
 
-    private boolean setPolicy(ServerAddress server, String policy) {
+    private boolean setPolicy(Endpoint server, String policy) {
         try {
             return !nodes.send(server, "CONFIG", "SET", "appendfsync", policy).isError();
         } catch (ToolException unreachable) {
@@ -286,7 +286,7 @@ public final class Durability {
     }
 
     /** Starts a new snapshot and waits for it. Returns false if the command is disabled or not permitted. */
-    private boolean snapshot(ServerAddress server, String command, String statusField) throws ToolException {
+    private boolean snapshot(Endpoint server, String command, String statusField) throws ToolException {
         Reply reply;
         do {
             nodes.await(() -> saving(server, nodes.info(server)));
@@ -305,7 +305,7 @@ public final class Durability {
         return true;
     }
 
-    private static @Nullable String saving(ServerAddress server, InfoFields info) {
+    private static @Nullable String saving(Endpoint server, InfoFields info) {
         return Stream.of(
                                 "rdb_bgsave_in_progress",
                                 "aof_rewrite_in_progress",
@@ -316,7 +316,7 @@ public final class Durability {
                 : server + " is saving (" + info.number("current_save_keys_processed", 0) + " keys)";
     }
 
-    private void requireOk(ServerAddress server, String statusField) throws ToolException {
+    private void requireOk(Endpoint server, String statusField) throws ToolException {
         if (!nodes.info(server).text(statusField).equals("ok")) {
             throw ToolException.failed(server + " could not save the data; its log has the cause");
         }

@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.wire.resp.Reply;
@@ -20,11 +20,11 @@ final class FsyncRequest implements AutoCloseable {
 
     private final BlockingConnection connection;
     private final Member master;
-    private final Set<ServerAddress> replicas;
+    private final Set<Endpoint> replicas;
     private final boolean written;
 
     /** Writes and deletes an unused key, because WAITAOF covers the AOF only up to its own connection's last write. */
-    FsyncRequest(ServerConnections nodes, Member master, Set<ServerAddress> replicas) throws ToolException {
+    FsyncRequest(ServerConnections nodes, Member master, Set<Endpoint> replicas) throws ToolException {
         this.master = master;
         this.replicas = replicas;
         connection = nodes.open(master.address());
@@ -41,7 +41,7 @@ final class FsyncRequest implements AutoCloseable {
 
     /** Returns the servers that have confirmed the fsync, or null if WAITAOF is unavailable. If none has, it may be called again. */
     @Nullable
-    Set<ServerAddress> confirmed() throws ToolException {
+    Set<Endpoint> confirmed() throws ToolException {
         List<Reply> counts = reply().elements();
         if (!written || counts.isEmpty()) {
             return null;
@@ -50,7 +50,7 @@ final class FsyncRequest implements AutoCloseable {
             send();
             return Set.of();
         }
-        Set<ServerAddress> nodes =
+        Set<Endpoint> nodes =
                 new HashSet<>(counts.getLast().equals(new Reply.Int(replicas.size())) ? replicas : Set.of());
         nodes.add(master.address());
         return nodes;

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
@@ -13,7 +14,6 @@ import dev.vedette.tools.compare.Traffic;
 import dev.vedette.tools.connection.Probe;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Side;
@@ -60,8 +60,7 @@ final class ReadAccess {
      *
      * @param allKeys false to accept a user who is limited to some key patterns
      */
-    static @Nullable String refusal(ServerConnections nodes, ServerAddress server, boolean allKeys)
-            throws ToolException {
+    static @Nullable String refusal(ServerConnections nodes, Endpoint server, boolean allKeys) throws ToolException {
         for (String command : READS) {
             String[] arguments = command.split(" ", -1);
             // The comparison works with a server that lacks the newer commands, unless that hides data.
@@ -116,7 +115,7 @@ final class ReadAccess {
     }
 
     /** The ACL is checked before the invalid expiry time, which keeps this SET from writing. */
-    private static boolean mayWriteAnyKey(ServerConnections nodes, ServerAddress server) throws ToolException {
+    private static boolean mayWriteAnyKey(ServerConnections nodes, Endpoint server) throws ToolException {
         Reply reply = nodes.send(server, "SET", KEY, "", "PX", "0");
         return !ErrorKind.isStandardRefusal(String.valueOf(reply.text()));
     }
@@ -155,8 +154,7 @@ final class ReadAccess {
     static ServerKeys keysOf(Side side, List<Member> shards) throws ToolException {
         return new ServerKeys(
                 side.nodes().connector(),
-                shards.stream()
-                        .collect(Collectors.toMap(shard -> shard.address().endpoint(), Member::slots)));
+                shards.stream().collect(Collectors.toMap(shard -> shard.address(), Member::slots)));
     }
 
     /** Returns false if keys can only be counted. */

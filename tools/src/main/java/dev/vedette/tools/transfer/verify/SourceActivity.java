@@ -1,7 +1,7 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
@@ -33,7 +33,7 @@ final class SourceActivity {
 
     private final ServerConnections nodes;
     private final LiveCopy copy;
-    private final Map<ServerAddress, Start> starts = new HashMap<>();
+    private final Map<Endpoint, Start> starts = new HashMap<>();
 
     SourceActivity(ServerConnections nodes, LiveCopy copy) throws ToolException {
         this.nodes = nodes;
@@ -77,7 +77,7 @@ final class SourceActivity {
         return most == Writes.CERTAIN && !changes.exceeds(start.changes()) ? Writes.POSSIBLE : most;
     }
 
-    private Writes classify(ServerAddress server, String command) throws ToolException {
+    private Writes classify(Endpoint server, String command) throws ToolException {
         List<Reply> fields = nodes.send(server, "COMMAND", "INFO", command).elements().stream()
                 .flatMap(description -> description.elements().stream())
                 .toList();
@@ -87,7 +87,7 @@ final class SourceActivity {
         return FileVerification.hasFlag(fields, "write") ? Writes.CERTAIN : Writes.NONE;
     }
 
-    private CommandCounts commandCounts(ServerAddress server) throws ToolException {
+    private CommandCounts commandCounts(Endpoint server) throws ToolException {
         return CommandCounts.parse(
                 String.valueOf(nodes.send(server, "INFO", "commandstats").text()));
     }

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Member;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
@@ -29,7 +29,7 @@ public final class TargetReplicas {
 
     public void check(Findings findings) throws ToolException {
         for (Member master : target.masters()) {
-            for (ServerAddress replica : unlisted(master)) {
+            for (Endpoint replica : unlisted(master)) {
                 if (failureOf(replica) != null || notFollowing(replica, master) != null) {
                     findings.warning(
                             "the replica " + replica + " is disconnected, and gets the data only after reconnecting.");
@@ -63,7 +63,7 @@ public final class TargetReplicas {
     }
 
     private void awaitDisconnected(Member master) throws ToolException {
-        for (ServerAddress replica : unlisted(master)) {
+        for (Endpoint replica : unlisted(master)) {
             String failure = failureOf(replica);
             if (failure == null) {
                 nodes.await(() -> notFollowing(replica, master));
@@ -74,15 +74,15 @@ public final class TargetReplicas {
     }
 
     /** Returns the known replicas that the master's INFO does not list. Such a replica may be connected under another address. */
-    private List<ServerAddress> unlisted(Member master) throws ToolException {
-        List<ServerAddress> unlisted = new ArrayList<>(nodes.knownReplicas(master));
+    private List<Endpoint> unlisted(Member master) throws ToolException {
+        List<Endpoint> unlisted = new ArrayList<>(nodes.knownReplicas(master));
         unlisted.removeAll(
                 ConnectedReplicas.offsets(nodes.info(master.address())).keySet());
         return unlisted;
     }
 
     /** Returns why the server cannot be queried, or null. */
-    private @Nullable String failureOf(ServerAddress server) {
+    private @Nullable String failureOf(Endpoint server) {
         try {
             nodes.info(server);
             return null;
@@ -92,7 +92,7 @@ public final class TargetReplicas {
     }
 
     /** Returns a reason to wait, or null once the replica is linked and has this master's replication ID. */
-    private @Nullable String notFollowing(ServerAddress replica, Member master) throws ToolException {
+    private @Nullable String notFollowing(Endpoint replica, Member master) throws ToolException {
         InfoFields info = nodes.info(replica);
         boolean follows = info.text("master_link_status").equals("up")
                 && info.text("master_replid")

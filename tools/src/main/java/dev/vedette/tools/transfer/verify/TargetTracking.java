@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Background;
-import dev.vedette.tools.servers.ServerAddress;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.copy.ChangedKeys;
 import dev.vedette.wire.resp.Reply;
@@ -29,7 +29,7 @@ final class TargetTracking implements AutoCloseable {
     private final CommandCounts atStart;
     private final Background<Boolean> receiver;
 
-    TargetTracking(ServerConnections nodes, ServerAddress master, ChangedKeys changes) throws ToolException {
+    TargetTracking(ServerConnections nodes, Endpoint master, ChangedKeys changes) throws ToolException {
         this.changes = changes;
         connection = nodes.open(master);
         try {
