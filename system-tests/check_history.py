@@ -4,7 +4,8 @@
 Kinds of deployment:
   redis       redis-server with Sentinel (PEER in the environment names another program). The checker must find a lost write.
   quorum      Vedette with write-quorum majority
-  hazelcast   the same, with --cluster-config on the sentinels
+  unconfirmed quorum with write-quorum-reads committed, in partition-readers only. The checker must find a stale read, and nothing else.
+  hazelcast   quorum with --cluster-config on the sentinels
   five        quorum with five servers
   mixed       quorum with one server and one sentinel of an earlier version; RELEASED_HOME names its built checkout
   shards      Vedette in cluster mode with write-quorum majority: three shards of three servers
@@ -40,11 +41,18 @@ RELEASED = vedette(Path(os.environ.get("RELEASED_HOME", "")).resolve())
 QUORUM = Layout(vedette(), quorum=True)
 KINDS = {"redis": Layout(Program("Redis", PEER)),
          "quorum": QUORUM,
+         "unconfirmed": replace(QUORUM, directives=[*QUORUM.directives, "write-quorum-reads committed"]),
          "hazelcast": replace(QUORUM, hazelcast=True),
          "five": replace(QUORUM, servers=5),
          "mixed": replace(QUORUM, other_programs={"n2": RELEASED, "s2": RELEASED}),
          "shards": replace(QUORUM, shards=3),
          "nodes": replace(QUORUM, nodes=True, hazelcast=True, directives=(), password="history")}
+# Controls show that the checker finds the anomalies that these kinds are known to have.
+CONTROLS = {"redis", "unconfirmed"}
+
+
+def applies(case: str, kind: str) -> bool:
+    return case == "partition-readers" if kind == "unconfirmed" else CASES[case].applies(KINDS[kind])
 
 
 def deploy(layout: Layout, network: Namespaces) -> Replicated:
@@ -58,7 +66,7 @@ def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
     layout = replace(KINDS[kind], down_after_ms=options.down_after)
     if options.fsync_delay:
         layout = replace(layout, directives=[*layout.directives, "appendonly yes", "appendfsync always"])
-    results = {name: Totals() for name in options.cases if CASES[name].applies(layout)}
+    results = {name: Totals() for name in options.cases if applies(name, kind)}
     pending = [(name, number) for name in results for number in range(options.first_round, options.first_round + options.rounds)]
     while pending:
         try:
@@ -83,10 +91,10 @@ def run_rounds(kind: str, deployment: Replicated, pending: list[tuple[str, int]]
             results[name].incomplete += 1
             return False
         print(f"{title}: {len(history)} operations in {time.monotonic() - began:.0f} s, {len(anomalies)} anomalies", flush=True)
-        if anomalies and not (kind == "redis" and results[name].anomalies):
+        if anomalies and not (kind in CONTROLS and results[name].anomalies):
             print(f"  Shortest contradiction, {anomalies[0]}", flush=True)
         results[name].add(history, anomalies)
-        expected &= kind == "redis" or not anomalies
+        expected &= kind in CONTROLS or not anomalies
     return expected
 
 
@@ -101,7 +109,12 @@ def print_table(results: dict[str, dict[str, Totals]]) -> None:
 
 def problems(kind: str, cases: dict[str, Totals]) -> list[str]:
     found = [f"{kind} {name}: incomplete rounds" for name, totals in cases.items() if totals.incomplete]
-    if kind != "redis":
+    if kind == "unconfirmed":
+        for totals in cases.values():
+            lost, stale, other = totals.counts
+            if lost or other or not stale:
+                found.append(f"the checker must find only stale reads without read confirmation, but found {dict(totals.anomalies)}")
+    elif kind != "redis":
         found += [f"{kind} {name}: anomalies" for name, totals in cases.items() if totals.anomalies]
     elif "partition" in cases and cases["partition"].counts[0] == 0:
         found.append("the checker found no lost write in Redis's partition")
@@ -135,7 +148,7 @@ def parse_options() -> argparse.Namespace:
         parser.error(f"the kind redis needs {PEER}")
     if min(options.rounds, options.rate, options.pause, options.down_after) <= 0:
         parser.error("--rounds, --rate, --pause and --down-after must be positive")
-    if not any(CASES[case].applies(KINDS[kind]) for case in options.cases for kind in options.kinds):
+    if not any(applies(case, kind) for case in options.cases for kind in options.kinds):
         parser.error("none of these cases applies to these kinds")
     return options
 

@@ -68,7 +68,8 @@ class Round:
 
     def fail_over_by_partition(self, links: list[Link], meanwhile: Callable[[], None] = lambda: None) -> None:
         with self.idle_connections() as idle:
-            self.network.drop("partition", links)
+            with contextlib.nullcontext() if self.workload.local_writes else self.workload.without_roaming_writes():
+                self.network.drop("partition", links)
             meanwhile()
             self.await_failover()
             idle.send()
@@ -308,7 +309,8 @@ def crash_all(this: Round) -> None:
 class Case:
     inject: Callable[[Round], None]
     applies: Callable[[Layout], bool] = lambda layout: True
-    local_writes: bool = True  # Uncommitted writes on the old master hold back its reads, which could hide a stale one.
+    # An uncommitted write on the old master holds back its reads, which hides stale ones. Without local writes, it has none.
+    local_writes: bool = True
 
 
 CASES = {

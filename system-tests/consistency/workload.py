@@ -1,15 +1,16 @@
 """Rate-limited clients that record every operation."""
+import contextlib
 import itertools
 import random
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from fixture.network import CLIENT_HOST
 from fixture.replicated import Replicated
 from fixture.resp import Command, Connection, ErrorReply
-from fixture.waiting import Unmet, eventually, require
+from fixture.waiting import Unmet, eventually, require, until
 
 from .history import Append, Operation, Outcome, Read, Step, token, tokens
 
@@ -39,6 +40,8 @@ class Workload:
         self.history: list[Operation] = []
         self.origin = time.monotonic()
         self.stopping = threading.Event()
+        self.local_writes = local_writes
+        self.reading_only = False
         self.numbers = itertools.count(1)
         self.newest_number = 0
         self.threads: list[threading.Thread] = []
@@ -101,6 +104,7 @@ class Workload:
         form = rng.choice(["", "", "", "MULTI", "EVAL"])
         key_set = self.newest_number // APPENDS_PER_KEY_SET
         keys = [f"{{{tag}}}{self.prefix}:{key_set}:{rng.randrange(KEYS_IN_USE)}" for _ in range(rng.randint(2, 4) if form else 1)]
+        writes = writes and not self.reading_only
         return [self.new_append(key) if writes and rng.random() < 0.6 else Read(key) for key in keys], form
 
     def new_append(self, key: str) -> Append:
@@ -126,6 +130,22 @@ class Workload:
             outcome, error = Outcome.UNKNOWN, str(failure)
         self.history.append(Operation(client, node, start, self.now(), outcome, tuple(steps), form, error))
         return outcome
+
+    @contextlib.contextmanager
+    def without_roaming_writes(self) -> Iterator[None]:
+        """During the block, the roaming clients only read, and none of their writes is in progress."""
+        self.reading_only = True
+        first = len(self.history)
+
+        def has_read(client: str) -> bool:
+            """The first new operation may have been chosen earlier."""
+            return sum(each.client == client and each.outcome is Outcome.OK for each in self.history[first:]) >= 2
+
+        try:
+            until("the writes to end", lambda: all(has_read(each.name) for each in self.threads if each.name.startswith("roaming")))
+            yield
+        finally:
+            self.reading_only = False
 
     def writes_since(self, since: float, tag: str) -> list[Operation]:
         """Returns the acknowledged writes of roaming clients that began after `since`."""
@@ -160,9 +180,11 @@ class IdleConnections:
         self.pending: list[tuple[Connection, list[Step], str, float]] = []
 
     def send(self) -> None:
-        """Sends two reads and a write for the key that was written last."""
+        """Sends two reads for the key that was written last, and a write if the round has local writes."""
         key = [each for each in self.workload.writes_since(0, self.tag) if each.node != self.master][-1].appends[0].key
-        requests: list[tuple[list[Step], str]] = [([Read(key)], ""), ([Read(key)], "EVAL"), ([self.workload.new_append(key)], "")]
+        requests: list[tuple[list[Step], str]] = [([Read(key)], ""), ([Read(key)], "EVAL")]
+        if self.workload.local_writes:
+            requests.append(([self.workload.new_append(key)], ""))
         self.pending = [(connection, steps, form, self.workload.invoke(connection, steps, form))
                         for connection, (steps, form) in zip(self.connections, requests)]
 
