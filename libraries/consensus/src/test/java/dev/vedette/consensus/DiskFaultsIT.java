@@ -8,7 +8,6 @@ import dev.vedette.file.Directories;
 import dev.vedette.file.Disk;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Program;
-import dev.vedette.testkit.Round;
 import dev.vedette.testkit.filesystem.FaultyDisk;
 import dev.vedette.testkit.filesystem.FaultyDisk.Fault;
 import dev.vedette.testkit.filesystem.FaultyFileSystem;
@@ -22,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,13 +30,6 @@ class DiskFaultsIT {
     @Test
     void aVoterSurvivesAFaultAtEveryOperation(@TempDir Path home) throws IOException {
         Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1")
-                .env(
-                        "FAULTS",
-                        String.join(
-                                ",",
-                                Round.sample(Stream.of(Fault.values())
-                                        .map(Fault::name)
-                                        .toList())))
                 .in(home)
                 .run();
         assertEquals(0, result.status(), result.output());
@@ -87,7 +78,6 @@ class DiskFaultsIT {
 
         private Sweep() {}
 
-        /** {@code FAULTS} lists the faults for the first operation. Each further operation gets their successors. */
         static void main() throws IOException, InterruptedException {
             int operations = round(Path.of("sound"), Integer.MAX_VALUE / 2, Fault.EIO);
             assertTrue(operations > 50, "Ratis bypasses the faulty disk");
@@ -95,8 +85,7 @@ class DiskFaultsIT {
             ExecutorService threads = Executors.newFixedThreadPool(THREADS);
             for (int i = 0; i < operations; i++) {
                 int operation = i;
-                for (String first : System.getenv("FAULTS").split(",", -1)) {
-                    Fault fault = Fault.values()[(Fault.valueOf(first).ordinal() + i) % Fault.values().length];
+                for (Fault fault : Fault.values()) {
                     rounds.add(threads.submit(() -> round(Path.of(fault + "-" + operation), operation, fault)));
                 }
             }

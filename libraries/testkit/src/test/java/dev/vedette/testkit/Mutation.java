@@ -12,9 +12,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +24,6 @@ import javax.tools.ToolProvider;
 public record Mutation(
         String invariant, long firstSeed, String name, String className, String original, String replacement) {
 
-    private static final int SAMPLE_SIZE = Round.choose(6, Integer.MAX_VALUE);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     /** Reads the module's {@code mutations.txt}. */
@@ -40,13 +37,6 @@ public record Mutation(
                     return new Mutation(head[0], Long.parseLong(head[1]), head[2], lines[1], lines[2], lines[3]);
                 })
                 .toList();
-    }
-
-    /** Like {@link #all}, but a short run gets a sample. */
-    public static Stream<Mutation> sample() throws IOException {
-        List<Mutation> all = new ArrayList<>(all());
-        Collections.shuffle(all, new Random(Long.getLong(Round.SEED_PROPERTY, 0)));
-        return all.stream().limit(SAMPLE_SIZE);
     }
 
     /** Returns the changed source of the class, which is below one of the roots. Fails if the safeguard's text is gone. */

@@ -7,7 +7,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.multimap.MultiMap;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.testkit.Sampled;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.spi.cluster.hazelcast.impl.HazelcastRegistrationInfo;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ class BusRepairIT {
     /** A late clean-up, or the loss of a partition with its backup, removes the entries of a live member. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Sampled(oneIn = 2)
     void lostEntriesAreRegisteredAgain(boolean subscriptions, @TempDir Path directory) throws Exception {
         Path file = Checkout.clusterConfig(directory, "joining");
         bus.join(file);
@@ -49,7 +47,6 @@ class BusRepairIT {
     /** A failed clean-up or a merge leaves entries that would take a share of the messages. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Sampled(oneIn = 2)
     void obsoleteEntriesAreRemoved(boolean own, @TempDir Path directory) throws Exception {
         bus.join(Checkout.clusterConfig(directory, "joining"));
         bus.subscribe(0, "news");

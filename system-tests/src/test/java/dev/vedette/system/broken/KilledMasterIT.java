@@ -7,7 +7,6 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Round;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -52,7 +51,6 @@ class KilledMasterIT {
 
     @ParameterizedTest(name = "io-threads {0}")
     @MethodSource("ioThreads")
-    @Sampled(oneIn = 2)
     void takesNoAcknowledgedWriteWithIt(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node replica = killUnderLoad(servers, ioThreads, List.of(this::write));
@@ -65,7 +63,6 @@ class KilledMasterIT {
     /** An element that a blocked client has received is no longer on the replica. */
     @ParameterizedTest(name = "io-threads {0}")
     @MethodSource("ioThreads")
-    @Sampled(oneIn = 2)
     void leavesNoElementThatItHasGivenAway(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
             Node replica = killUnderLoad(servers, ioThreads, List.of(KilledMasterIT::push, this::pop));

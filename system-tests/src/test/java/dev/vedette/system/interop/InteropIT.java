@@ -8,7 +8,6 @@ import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.StreamInfoText;
 import dev.vedette.testkit.TestClient;
@@ -89,7 +88,6 @@ class InteropIT {
 
     @ParameterizedTest(name = "{0} <- {1}, diskless {2}")
     @MethodSource("pairsAndTransfers")
-    @Sampled(oneIn = 2)
     void aReplicaGetsWhatWasThereAndWhatIsWrittenMeanwhile(Maker leading, Maker following, String diskless)
             throws Exception {
         Node master = servers.start(leading, "repl-diskless-sync " + diskless);
@@ -166,7 +164,6 @@ class InteropIT {
 
     @ParameterizedTest(name = "{0} <- {1} <- {2}")
     @MethodSource("chains")
-    @Sampled(oneIn = 2)
     void aChainPassesOnWhatItGets(Maker head, Maker middle, Maker end) throws Exception {
         Node first = servers.start(head, LONG_BACKLOG);
         Node second = servers.start(middle, LONG_BACKLOG);
@@ -207,7 +204,6 @@ class InteropIT {
     /** Restarts and a promotion need only partial resyncs, also for the replicas further down the chain. */
     @ParameterizedTest(name = "{0} <- {1} <- {2}, restarts and a promotion")
     @MethodSource("chains")
-    @Sampled(oneIn = 2)
     void aChainOutlivesRestartsAndAPromotion(Maker head, Maker middle, Maker end) throws Exception {
         // A PING in flight during the promotion would exist only in the old master's history.
         String noPing = "repl-ping-replica-period 3600";
@@ -259,7 +255,6 @@ class InteropIT {
     /** Streams and their consumer groups replicate exactly, both in a snapshot and as commands. */
     @ParameterizedTest(name = "{0} <- {1} <- {2}, streams")
     @MethodSource("chains")
-    @Sampled(oneIn = 2)
     void streamsPassThroughWhole(Maker head, Maker middle, Maker end) throws Exception {
         Node first = servers.start(head);
         Node second = servers.start(middle);

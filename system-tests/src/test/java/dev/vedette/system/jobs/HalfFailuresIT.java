@@ -9,7 +9,6 @@ import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HalfFailuresIT {
     @ParameterizedTest
     @EnumSource
-    @Sampled(oneIn = 2)
     void writesContinueWithoutTheAffectedServer(Deployment.Mode mode, @TempDir Path home) throws IOException {
         try (Deployment deployment = InProcess.deployment(home)) {
             deployment.start(mode, "appendonly yes");

@@ -12,7 +12,6 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +53,6 @@ class JobQueuesIT {
 
     @ParameterizedTest
     @MethodSource("modes")
-    @Sampled(oneIn = 3)
     void noJobIsLostAndNoClientStaysBehind(Deployment.Mode mode, @TempDir Path directory) throws Exception {
         try (Deployment deployment = InProcess.deployment(directory);
                 AutoCloseable _ = () -> queues.forEach(JobQueue::close)) {

@@ -7,7 +7,6 @@ import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
 import dev.vedette.testkit.Program;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
@@ -49,7 +48,6 @@ class MigrationLive {
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS8", "VALKEY9"})
-    @Sampled(oneIn = 2)
     void filesAndMigrateCarryTheDataThereAndBack(Peer peer) throws IOException {
         Node source = servers.start(peer, "appendonly yes", "appendfsync always");
         WriteWorkload workload = new WriteWorkload(peer, 2);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
@@ -37,7 +36,6 @@ class ReplicationLive {
     /** Follows the migration guide to Vedette and back, and adds the remaining kinds of sync in each direction. */
     @ParameterizedTest
     @EnumSource
-    @Sampled(oneIn = 3)
     void dataStaysEqualThroughSyncsAndFailovers(Peer peer) throws IOException {
         try (Servers servers = new Servers(directory)) {
             String[] config = {"repl-backlog-size 64mb", "repl-ping-replica-period 1"};
@@ -51,7 +49,6 @@ class ReplicationLive {
 
     @ParameterizedTest
     @EnumSource
-    @Sampled(oneIn = 3)
     void aReplicaReadsOddNumbersAsVedetteDoes(Peer peer) throws IOException {
         try (Servers servers = new Servers(directory)) {
             Node vedette = servers.start(Maker.VEDETTE);

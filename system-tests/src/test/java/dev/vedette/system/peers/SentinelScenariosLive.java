@@ -11,7 +11,6 @@ import dev.vedette.testkit.Environment;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Peer;
 import dev.vedette.testkit.Round;
-import dev.vedette.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +50,6 @@ class SentinelScenariosLive {
     @ParameterizedTest
     @MethodSource("seeds")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    @Sampled(oneIn = 3)
     void neverWorseThanRedis(long seed, @TempDir Path directory) throws Exception {
         List<Environment> environments = List.of(Environment.values());
         environments

@@ -6,7 +6,6 @@ import dev.vedette.testkit.Round;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
@@ -15,19 +14,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs {@link Failovers} in each mode and environment. A short round gives each mode another one. {@code vedette.rough} selects cases by a pattern. */
+/** Runs {@link Failovers} in each mode and environment. A short round runs every environment once, and the modes take turns. {@code vedette.rough} selects cases by a pattern. */
 @CpuHeavy
 class RoughFailoverIT {
 
+    private static final List<String> MODES = List.of("NODES", "QUORUM", "CLASSIC", "CLUSTER");
+
     static List<Arguments> cases() {
         List<Arguments> cases = new ArrayList<>();
-        List<Environment> environments = new ArrayList<>(Environment.rough());
-        for (String mode : List.of("CLASSIC", "QUORUM", "CLUSTER", "NODES")) {
-            Round.sample(environments).stream()
-                    .filter(environment ->
+        for (Environment environment : Environment.rough()) {
+            String inTurn = MODES.get(Environment.rough().indexOf(environment) % MODES.size());
+            Round.choose(List.of(inTurn), MODES).stream()
+                    .filter(mode ->
                             (mode + " " + environment).matches(".*(" + System.getProperty("vedette.rough", "") + ").*"))
-                    .forEach(environment -> cases.add(Arguments.of(mode, environment)));
-            Collections.rotate(environments, 2);
+                    .forEach(mode -> cases.add(Arguments.of(mode, environment)));
         }
         return cases;
     }

@@ -7,7 +7,6 @@ import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Peer;
-import dev.vedette.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +33,6 @@ class CutOverLive {
     Path directory;
 
     @Test
-    @Sampled(oneIn = 2)
     void fromRedisWithSentinelAndBack() throws Exception {
         try (Deployment origin = new Deployment(directory.resolve("origin"));
                 Deployment back = new Deployment(directory.resolve("back"))) {
@@ -47,7 +45,6 @@ class CutOverLive {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void fromAValkeyClusterAndBack() throws Exception {
         try (Deployment servers = new Deployment(directory)) {
             moveInAndBack(valkeyCluster(servers), valkeyCluster(servers));

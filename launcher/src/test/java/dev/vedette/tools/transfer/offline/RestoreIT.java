@@ -8,7 +8,6 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
-import dev.vedette.testkit.Sampled;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.disk.DurableFiles;
@@ -160,7 +159,6 @@ class RestoreIT {
 
     @ParameterizedTest
     @CsvSource({"VEDETTE,yes", "REDIS,yes", "REDIS,no"})
-    @Sampled(oneIn = 3)
     void anAofIsRestoredToAPointInTime(Maker maker, String preamble) throws Exception {
         Node source =
                 servers.start(maker, "appendonly yes", "aof-timestamp-enabled yes", "aof-use-rdb-preamble " + preamble);

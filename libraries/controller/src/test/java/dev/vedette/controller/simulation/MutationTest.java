@@ -22,7 +22,7 @@ class MutationTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.vedette.testkit.Mutation#sample")
+    @MethodSource("dev.vedette.testkit.Mutation#all")
     void theSimulationFailsWithout(Mutation mutation, @TempDir Path classes)
             throws IOException, ReflectiveOperationException {
         mutation.compile(classes, SOURCES);
