@@ -1,25 +1,28 @@
-# `make help` lists the targets. Maven runs on the JDK that scripts/jdk25.sh finds, because the formatter must parse Java 25.
+# `make help` lists the targets.
 TOOLS = . scripts/tools-env.sh &&
 NEED = scripts/needs.sh require
 # The programs in bin/ do not rebuild the checkout during such a command: its children skip that, and others wait for the lock.
 KEEP_BUILD := $(if $(shell command -v flock 2> /dev/null),flock -s -o .) env VEDETTE_NO_BUILD=1
-# Only a whole build with Error Prone runs long enough to gain from the optimizing compiler.
-MAVEN_JIT = -XX:TieredStopAtLevel=1
-build check test-first-round: MAVEN_JIT =
-MAVEN_ENV = $(TOOLS) $(KEEP_BUILD) JAVA_HOME="$$(scripts/jdk25.sh)" \
+# With STRICT=yes, a build also runs Error Prone, NullAway, the dependency check, the formatter's check and Javadoc.
+UNCHECKED = -P '!strict,!format,!publish'
+# Only Error Prone runs long enough to gain from the optimizing compiler.
+MAVEN_JIT = $(if $(STRICT),,-XX:TieredStopAtLevel=1)
+MAVEN_ENV = $(TOOLS) $(KEEP_BUILD) \
 	MAVEN_OPTS="$(MAVEN_JIT) -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
-# The short rounds run the simulations with their first seeds, omit the tests with @LongRound, and sample the cases of slow ones.
+PACKAGE = $(MVN) -T 2 $(UNCHECKED) -Dmaven.test.skip -am package
+# Maven lints only the sources that it compiles, so this deletes the classes that it has compiled since the last lint.
+FORGET_UNCHECKED = find . -path ./target -prune -o -path '*/target/*classes/*.class' \
+	$(if $(wildcard target/linted),-newer target/linted) -exec rm {} +
+REACTOR = $(if $(STRICT),$(FORGET_UNCHECKED) && $(MVN) -T 2 $(1) && mkdir -p target && touch target/linted,$(MVN) -T 2 $(UNCHECKED) $(1))
+# The short rounds run the simulations with their first seeds, omit the tests with @LongRound, and run a fixed sample of @Sampled cases.
 FIRST_SEEDS = -Dvedette.sim.seeds=1000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
-# The sample follows the day on which the commit was written, so amending a failed commit selects the same cases again.
-SAMPLE = $(or $(SEED),$(shell git log -1 --format=%as 2> /dev/null | cksum | cut -d ' ' -f 1))
-ROUND = -DexcludedGroups=long-round -Dvedette.short=true -Dvedette.sample=$(SAMPLE)
-VERIFY = -T 2 verify -Dvedette.caches.options=--quick $(FIRST_SEEDS) $(ROUND) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
-WITH_PEERS = $(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp $(if $(SEED),-Dvedette.peers.seed=$(SEED)) \
-	-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+ROUND = -DexcludedGroups=long-round -Dvedette.short=true $(if $(SEED),-Dvedette.sample=$(SEED) -Dvedette.peers.seed=$(SEED))
+TEST_OPTIONS = $(FIRST_SEEDS) $(ROUND) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+WITH_PEERS = $(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dfailsafe.failIfNoSpecifiedTests=false
 # With hybrid cgroups, buildah cannot start containers.
 BUILDAH_ENV = BUILDAH_ISOLATION=$(or $(BUILDAH_ISOLATION),chroot)
-PHASE = scripts/phase.sh $(1) $(MAKE) --no-print-directory $(2) $(1)
+PHASE = scripts/phase.sh $(1) $(MAKE) --no-print-directory $(1)
 LONG = $(MAVEN_ENV) $(BUILDAH_ENV) scripts/long/runner.py
 UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
 	transfers search large-quorum jobs embedded-soak gradle hosts history redis-suite upgrade packages image kubernetes)
@@ -29,45 +32,68 @@ UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts mode
 ##@ Start here
 
 build: ## Build launcher/target/dist, the archive and the AOT caches.
-	$(MVN) -T 2 -DskipTests package
+	$(PACKAGE) -pl launcher
 
 demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
 	bin/vedette demo
 
-check: ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
+check: STRICT = yes
+check: ## Check the format, lint all code and run the unit tests. Needs neither root nor network after `make tools`.
 	@rm -f target/not-run
 	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) -T 2 test $(ROUND) \
-		-Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000
+	$(call REACTOR,test $(ROUND) -Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000)
 	@scripts/needs.sh report
 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
-test: tools ## Run the linters, the unit tests, the tutorial and a failover in each mode. Lists the checks that cannot run here.
+test: tools ## Run the unit tests, the tutorial and a failover in each mode, and list the checks that cannot run. STRICT=yes also lints.
 	@rm -f target/not-run target/phases
-	@$(call PHASE,lint)
+	@$(if $(STRICT),$(call PHASE,lint))
 	@$(call PHASE,test-checker)
 	@$(call PHASE,test-first-round)
 	@scripts/phase.sh
 	@scripts/needs.sh report
 
 test-first-round:
-	$(MVN) $(VERIFY) -Dit.groups=quick-round $$($(NEED) linux 'the integration tests' || echo -DskipITs)
+	$(call REACTOR,verify -Dvedette.caches.options=--quick $(TEST_OPTIONS) -Dit.groups=quick-round \
+		$$($(NEED) linux 'the integration tests' || echo -DskipITs))
 
 ##@ Further test rounds
 
-test-system: tools ## Run the rest of .ci/run: the other integration tests, the comparisons with Redis, the chart and the history checker.
+test-system: test ## Then run the rest of .ci/run on the same build. `make -o test test-system` repeats only that rest.
 	@rm -f target/not-run
-	@$(call PHASE,test-second-round)
-	@$(call PHASE,test-chart)
-	@$(call PHASE,test-history-round,-j 2)
-	@$(MAKE) --no-print-directory test-times
-	@scripts/phase.sh
-	@scripts/needs.sh report
+	@$(MAKE) --no-print-directory -k timed-test-two-at-a-time timed-test-programs; status=$$?; \
+		$(MAKE) --no-print-directory test-times; scripts/phase.sh; scripts/needs.sh report && exit $$status
 
-test-second-round:
-	$(WITH_PEERS) $(VERIFY) -Dit.test='*IT,*Live' -Dit.groups='!quick-round'
+timed-%:
+	+@$(call PHASE,$*)
+
+# These mostly wait. The histories and the upgrade have their own network namespaces.
+test-two-at-a-time:
+	@$(MAKE) --no-print-directory -k -j 2 \
+		$(addprefix timed-test-,modules history-round-servers history-round-nodes upgrade-round chart)
+
+# These test the first round's jars. Only Failsafe's second goal fails, so the tests of every module run.
+PROGRAM_TESTS = vedette/system/**/*IT vedette/system/**/*Live vedette/junit5/**/*IT
+test-modules: CLASSES = *IT *Live $(addprefix !,$(PROGRAM_TESTS))
+test-programs: CLASSES = $(PROGRAM_TESTS)
+test-modules test-programs:
+	$(WITH_PEERS) -T 2 -P built validate failsafe:integration-test $(TEST_OPTIONS) \
+		-Dit.groups='!quick-round' -Dit.test="$$(echo '$(CLASSES)' | tr ' ' ,)"
+	$(MVN) -q failsafe:verify
+
+test-history-round-servers: HISTORY = --kinds quorum,unconfirmed,shards --cases partition,partition-readers,kill-master,pause --pause 8
+test-history-round-nodes: HISTORY = --kinds nodes \
+	--cases partition-readers,planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host
+test-history-round-servers test-history-round-nodes:
+	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
+		$(KEEP_BUILD) system-tests/check_history.py --rounds 1 $(HISTORY); fi
+
+test-upgrade-round:
+	@$(TOOLS) if $(NEED) namespaces 'the rolling upgrade' && $(NEED) python 'the rolling upgrade'; then \
+		old=$$($(MAVEN_ENV) scripts/build-commit.sh $$(cat scripts/last-release.txt)) && \
+		$(KEEP_BUILD) unshare --net sh -c 'ip link set lo up && exec scripts/rolling_upgrade.py "$$0" nodes-once' "$$old"; fi
 
 test-long: tools ## Run the long units that have not passed on this source tree. UNITS="sim drill", SKIP=kubernetes, SHARD=2/8.
 	@export BASE=$(or $(BASE),mmdebstrap); $(LONG) $(UNITS) --skip $(SKIP) --shard $(or $(SHARD),1/1)
@@ -81,7 +107,7 @@ $(UNIT_GROUPS):
 test-cluster:
 	@$(LONG) --direct full/system.sharding
 
-test-full: test test-system
+test-full: test-system
 	@$(LONG) --direct full
 
 ##@ Development
@@ -113,16 +139,8 @@ test-chart: ## Test the rendered Helm chart and the image's scripts, after a bui
 
 test-peers: ## Run only the comparisons with Redis 8.8 and Valkey 9.1, which micromamba installs. SEED=42 varies the writes.
 	@rm -f target/not-run
-	$(WITH_PEERS) -Dquick -pl system-tests -am verify -Dit.test='*Live' $(ROUND)
+	$(WITH_PEERS) -Dquick -pl system-tests -am verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test='*Live' $(ROUND)
 	@scripts/needs.sh report
-
-# The rounds mostly wait, and each deployment has its own network namespaces, so two can run at a time.
-test-history-round: test-history-round-servers test-history-round-nodes
-test-history-round-servers: HISTORY = --kinds quorum,shards --cases partition,kill-master,pause --pause 8
-test-history-round-nodes: HISTORY = --kinds nodes --cases planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host
-test-history-round-servers test-history-round-nodes:
-	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
-		$(KEEP_BUILD) system-tests/check_history.py --rounds 1 $(HISTORY); fi
 
 coverage: ## Run the Java tests, or only T=Class,Class, and write a JaCoCo report to target/coverage.
 	@$(MAVEN_ENV) scripts/coverage.sh '$(T)' $(FIRST_SEEDS) $(ARGS)
@@ -145,7 +163,7 @@ clean: ## Delete the build output.
 
 # The packages contain no AOT caches of the build machine.
 jars:
-	$(MVN) -T 2 -DskipTests -P '!distribution' -pl launcher -am package
+	$(PACKAGE) -pl launcher -P '!distribution'
 
 packages: jars ## Build the archive and a Debian package. JDK=/path selects another architecture's runtime.
 	packaging/deb.sh $(JDK)
@@ -171,5 +189,5 @@ bench-%: ## Run one benchmark, such as bench-quick, with ARGS. `bench/run --help
 	bench/run $* $(ARGS) $(if $(ONLY),--only '$(ONLY)')
 
 bench/target/bench.jar: $(shell find libraries store-verticle extensions replication-verticle bench -path '*/src/main/*' -name '*.java')
-	$(MVN) -DskipTests -pl bench -am package
+	$(PACKAGE) -pl bench
 	touch $@

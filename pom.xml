@@ -337,6 +337,21 @@
         </plugins>
       </build>
     </profile>
+    <!-- The validate phase attaches the jars of the previous build, so that a goal such as Failsafe's runs without building again. -->
+    <profile>
+      <id>built</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution><id>default-jar</id><phase>validate</phase></execution>
+              <execution><id>default</id><phase>validate</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Sources, Javadoc and a self-contained POM, for the modules that list these plugins. -->
     <profile>
       <id>publish</id>

@@ -87,19 +87,6 @@ vedette_outdated() {
   vedette_changed_since "$vedette_built"
 }
 
-# True if the directory $1 occurs in the command line or the open files of a process, or if the processes cannot be listed.
-vedette_in_use() {
-  if [ -r /proc/1/cmdline ]; then
-    vedette_uses=$({ cat /proc/[0-9]*/cmdline || true; ls -ln /proc/[0-9]*/fd; } 2> /dev/null | tr '\0' ' ')
-  else
-    vedette_uses=$(ps -p 1 && ps -A -ww -o args=) || return 0
-  fi
-  case $vedette_uses in
-    *"$1"/*) return 0 ;;
-    *) return 1 ;;
-  esac
-}
-
 # Builds a checkout: what newcomers need of it, without checks, tests, AOT caches and archive. Progress goes to standard error, all
 # that Maven says to target/first-build.log. The current build stays intact: see scripts/switch-build.sh. $1 is the subcommand.
 vedette_build() {
@@ -125,18 +112,12 @@ vedette_build() {
       echo "The build failed at an earlier start; see $vedette_log" >&2
       return 1
     fi
-    # Earlier releases built into this directory itself, so its processes would load the new jars.
-    if [ ! -h "$vedette_lib" ] && vedette_in_use "$(cd "$vedette_lib" > /dev/null && pwd -P)"; then
-      echo "Cannot rebuild while programs run from $vedette_lib. Stop them first." >&2
-      return 1
-    fi
     echo "The sources have changed; rebuilding Vedette. Set VEDETTE_NO_BUILD=1 to prevent rebuilds." >&2
     # Maven would keep deleted resources.
     rm -rf "$vedette_home"/*/target/classes "$vedette_home"/*/*/target/classes
   else
     echo "Vedette is not built yet; building it (once, in about half a minute, plus Maven's downloads)." >&2
   fi
-  # Maven compiles in its own JVM if that is a JDK 25, which is much faster than one javac per module.
   [ ! -x "${vedette_java}c" ] || export JAVA_HOME="${vedette_java%/bin/java}"
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms384m ${MAVEN_OPTS:-}"
   vedette_live=0
@@ -211,12 +192,10 @@ vedette_pin_build() {
 }
 
 vedette_find_java || exit 1
-if [ -z "${vedette_only_java:-}" ]; then
-  vedette_update "${1:-}" || exit 1
-  # Child processes, such as the demo's servers, run the same build.
-  export VEDETTE_NO_BUILD=1
-  vedette_pin_build
-fi
+vedette_update "${1:-}" || exit 1
+# Child processes, such as the demo's servers, run the same build.
+export VEDETTE_NO_BUILD=1
+vedette_pin_build
 
 # The JVM names files by the locale. Where that knows ASCII only (services, cron, containers) it is given characters, and
 # keeps its collation and the rest.

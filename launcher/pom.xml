@@ -159,12 +159,8 @@
               <execution>
                 <id>start-up-caches</id><phase>package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <!-- Use the JDK that bin/ will select, which may differ from Maven's. -->
-                  <executable>sh</executable>
-                  <arguments>
-                    <argument>-c</argument>
-                    <argument>exec "$(../scripts/jdk25.sh)/bin/java" -cp target/dist/lib/launcher.jar dev.vedette.launcher.VedetteMain caches --wait --together 3 ${vedette.caches.options}</argument>
-                  </arguments>
+                  <executable>${java.home}/bin/java</executable>
+                  <commandlineArgs>-cp target/dist/lib/launcher.jar dev.vedette.launcher.VedetteMain caches --wait --together 3 ${vedette.caches.options}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

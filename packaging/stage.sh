@@ -12,7 +12,7 @@ modules+=,jdk.localedata,jdk.charsets,jdk.net,jdk.nio.mapmode,jdk.zipfs,jdk.secu
 modules+=,jdk.incubator.vector
 jlink_options=(--add-modules "$modules" --include-locales en --no-header-files --no-man-pages --compress zip-6)
 
-here=$(scripts/jdk25.sh)
+here=${JAVA_HOME:-$(readlink -f "$(command -v java)" | sed 's,/bin/java$,,')}
 jdk=${2:-$here}
 machine() { sed -n 's/^OS_ARCH="\(.*\)"/\1/p' "$1/release"; }
 case $(machine "$jdk") in

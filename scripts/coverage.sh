@@ -28,7 +28,7 @@ for classes in */target/classes/dev */*/target/classes/dev; do
     set -- "$@" --classfiles "$classes" --sourcefiles "${classes%/target/*}/src/main/java"
   fi
 done
-"$JAVA_HOME/bin/java" -jar "$work/org.jacoco.cli-nodeps.jar" report "$work/jacoco.exec" --name Vedette \
+"${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$work/org.jacoco.cli-nodeps.jar" report "$work/jacoco.exec" --name Vedette \
   --html "$work" --xml "$work/jacoco.xml" "$@"
 echo "Coverage report: $work/index.html"
 exit $status

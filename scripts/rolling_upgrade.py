@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """Upgrades a running deployment from an older build to this one, and checks that data and failover are unaffected.
 
-Usage: scripts/rolling_upgrade.py OLD_INSTALLATION [nodes|sentinel|quorum|cluster]...
+Usage: scripts/rolling_upgrade.py OLD_INSTALLATION [nodes|nodes-once|sentinel|quorum|cluster]...
 
-The default is every mode. The scenarios are in system-tests/upgrade. They run on loopback, need redis-cli and
-take a few minutes.
+The default is every mode. nodes-once omits the rollback and the second upgrade. The scenarios are in system-tests/upgrade.
+They run on loopback, need redis-cli and take a few minutes.
 """
+import os
 import sys
 from pathlib import Path
 
@@ -15,17 +16,19 @@ from fixture.waiting import Unmet  # noqa: E402
 from upgrade import nodes, sentinels, voters  # noqa: E402
 
 MODES = {"nodes": nodes.upgrade, "sentinel": sentinels.upgrade, "quorum": voters.upgrade_quorum, "cluster": voters.upgrade_cluster}
+SCENARIOS = {**MODES, "nodes-once": nodes.upgrade_once}
 
 
 def main() -> None:
-    if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(MODES):
+    if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(SCENARIOS):
         sys.exit(__doc__)
     interrupt_on_signals()
+    os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1")  # The load is light.
     old = Path(sys.argv[1]).resolve()
     for mode in sys.argv[2:] or MODES:
         print(f"Mode: {mode}", flush=True)
         try:
-            MODES[mode](old)
+            SCENARIOS[mode](old)
         except Unmet as problem:
             sys.exit(f"FAILED: {problem}")
 

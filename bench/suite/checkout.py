@@ -1,6 +1,7 @@
 """The state of this checkout and its build."""
 import functools
 import os
+import shutil
 import subprocess
 from collections.abc import Iterable
 from pathlib import Path
@@ -41,7 +42,7 @@ def is_built() -> bool:
 
 @functools.cache
 def java_home() -> Path:
-    return Path(subprocess.check_output([HOME / "scripts/jdk25.sh"], text=True).strip())
+    return Path(os.environ.get("JAVA_HOME") or Path(shutil.which("java") or "/usr/bin/java").resolve().parents[1])
 
 
 def java_command(name: str, *options: str) -> list[str]:
@@ -51,7 +52,7 @@ def java_command(name: str, *options: str) -> list[str]:
 
 
 def build(*command: str) -> None:
-    if subprocess.run(command, cwd=HOME, env={**os.environ, "JAVA_HOME": str(java_home())}).returncode != 0:
+    if subprocess.run(command, cwd=HOME).returncode != 0:
         raise SystemExit(f"`{' '.join(command)}` failed.")
 
 

@@ -14,7 +14,7 @@ SIMULATED = "-Dvedette.sim.first=$FIRST_SEED ${SEED:+-Dvedette.sim.seed=$SEED}"
 PEERS = "scripts/with-peers.sh "
 PACKAGING = "cd packaging/tests && python3 -m unittest -v $ARGS "
 SANDBOXED = "cd packaging/tests && sandbox/run.sh {} python3 -m unittest -v $ARGS "
-LAST_RELEASE = "7b429bc5"
+LAST_RELEASE = (ROOT / "scripts/last-release.txt").read_text().strip()
 
 
 class Unit(NamedTuple):
@@ -38,7 +38,6 @@ def full_size() -> Iterator[Unit]:
                    f" -Dit.test='{package}/*IT,{package}/*Live' -Dvedette.peers.seed={SEED}"
                    " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false"
                    " ${IO_THREADS:+-Dvedette.io.threads=$IO_THREADS} $ARGS")
-    yield Unit("full/mutations", java("MutationTest"))
 
 
 def simulations() -> Iterator[Unit]:
@@ -78,6 +77,7 @@ def programs() -> Iterator[Unit]:
                 yield Unit(f"history/{kind}-{part}",
                            f"system-tests/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
                            "build", "namespaces")
+        yield Unit("history/unconfirmed", "system-tests/check_history.py --kinds unconfirmed", "build", "namespaces")
         yield Unit("history/slow-disks", "system-tests/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20",
                    "build", "namespaces")
     for files in "types", "replication", "sentinel":

@@ -81,22 +81,27 @@ class Scenario(NodeGroup):
         leaks = [path for node in self.servers for path in node.directory.rglob("*.conf") if PASSWORD.encode() in path.read_bytes()]
         require(not leaks, f"the password remains in {leaks}")
 
-    def play(self) -> None:
+    def play(self, with_rollback: bool) -> None:
         self.change_group("set-user", USER, "on", f">{USER_PASSWORD}", "~*", "+@read")
         self.change_group("set", *SETTING)
         targets = itertools.cycle(list(self.forwarders.values()))
         with Writer(lambda: next(targets), pause_s=0.01) as writer:
             self.upgrade(1, writer)
-            self.roll(self.servers, self.old, writer)
-            # From now on, the nodes log in to each other with the cluster secret.
-            self.change_group("add-password", self.write_password("new-password", "second-password"))
-            self.upgrade(2, writer)
+            if with_rollback:
+                self.roll(self.servers, self.old, writer)
+                # From now on, the nodes log in to each other with the cluster secret.
+                self.change_group("add-password", self.write_password("new-password", "second-password"))
+                self.upgrade(2, writer)
         wait_until("all servers have the same digest", lambda: len({node.call("DEBUG", "DIGEST") for node in self.servers}) == 1)
         lost = writer.lost(self.forwarders[CLIENT_HOST])  # this forwarder still runs the old version
         print(f"{len(lost)} of {len(writer.acknowledged)} acknowledged writes were lost")
         require(not lost, f"lost {lost[:10]}")
 
 
-def upgrade(old: Path) -> None:
+def upgrade(old: Path, with_rollback: bool = True) -> None:
     with Scenario(old) as scenario:
-        scenario.play()
+        scenario.play(with_rollback)
+
+
+def upgrade_once(old: Path) -> None:
+    upgrade(old, with_rollback=False)

@@ -137,19 +137,6 @@ class RebuildIT {
     }
 
     @Test
-    void theBuildOfAnEarlierReleaseIsReplacedOnceItIsUnused() throws IOException {
-        String errors = assertPrints("old new", """
-                rm $dist/lib
-                mv $dist/builds/first/lib $dist/lib
-                rm -r $dist/builds
-                touch pom.xml
-                bin/vedette demo 5< $dist/lib/launcher.jar
-                bin/vedette demo
-                """);
-        assertTrue(errors.contains("Stop them first"), errors);
-    }
-
-    @Test
     void theRealMavenBuildHasItsOwnDirectoryAndArchivesItsJars() throws IOException {
         Path dist = Checkout.file("launcher/target/dist").toRealPath();
         assertTrue(dist.resolve("lib").toRealPath().startsWith(dist.resolve("builds")));
