@@ -31,11 +31,11 @@ jobs:
     steps:
       - name: Install the build tools
         run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git make procps
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The upgrade tests build released commits.
       - run: git config --global --add safe.directory "$PWD"
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -43,10 +43,10 @@ jobs:
       - uses: stCarolas/setup-maven@v5
         with:
           maven-version: 3.10.3
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Delegate the container's cgroup to the tests' Kubernetes and Docker
@@ -64,7 +64,7 @@ jobs:
         if: matrix.shard != 'ci'
       - name: Keep the reports
         if: failure() || matrix.shard != 'ci'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.shard }}
           path: |
@@ -84,9 +84,9 @@ jobs:
         shell: bash
     steps:
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # The last version becomes the default.
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: |
