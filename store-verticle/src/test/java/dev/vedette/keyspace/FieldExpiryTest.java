@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.vedette.store.type.hash.HashValue;
+import dev.vedette.testkit.Round;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,7 @@ class FieldExpiryTest {
 
     @Test
     void anyOrderOfChangesLeavesWhatAModelHas() {
-        long seed = new Random().nextLong();
+        long seed = Round.seed();
         Random random = new Random(seed);
         long[] times = new long[40];
         put("h", hash(0, 0));

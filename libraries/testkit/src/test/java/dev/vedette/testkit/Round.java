@@ -21,6 +21,11 @@ public final class Round {
         return SHORT ? inShortRound : inLongRound;
     }
 
+    /** Returns the seed of a random test: {@code vedette.sim.seed}, or else a fixed one in a short round and a new one in a long round. */
+    public static long seed() {
+        return Long.getLong("vedette.sim.seed", choose(1L, System.nanoTime()));
+    }
+
     /** Returns all cases, or in a short round the one that the property {@code vedette.sample} selects. */
     public static <T> List<T> sample(List<T> cases) {
         return choose(List.of(cases.get(Math.floorMod(Long.getLong(SEED_PROPERTY, 0), cases.size()))), cases);

@@ -43,7 +43,7 @@ class SyntaxRedisIT {
 
     @Test
     void patternsMatchTheSameKeys() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Round.seed();
         Random random = new Random(seed);
         try (RealRedis redis = RealRedis.start(folder)) {
             Set<String> keys = new HashSet<>(Set.of(""));
@@ -68,7 +68,7 @@ class SyntaxRedisIT {
 
     @Test
     void linesSplitIntoTheSameWords() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Round.seed();
         Random random = new Random(seed);
         try (RealRedis redis = RealRedis.start(folder)) {
             Socket socket = redis.connect();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.testkit.RealRedis;
+import dev.vedette.testkit.Round;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class ConfigRedisIT {
 
     @Test
     void theSameFileMeansTheSame() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Round.seed();
         Random random = new Random(seed);
         for (int round = 0; round < 3; round++) {
             String file = TEXTS.stream()

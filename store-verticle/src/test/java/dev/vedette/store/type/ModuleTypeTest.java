@@ -14,6 +14,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.ModuleCommand;
 import dev.vedette.store.extension.ModuleType;
 import dev.vedette.store.type.spi.DataType;
+import dev.vedette.testkit.Round;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import dev.vedette.wire.rdb.RdbFormat;
@@ -118,7 +119,7 @@ class ModuleTypeTest {
 
     @Test
     void damageCausesOnlyFormatErrors() throws IOException {
-        long seed = Long.getLong("vedette.sim.seed", System.nanoTime());
+        long seed = Round.seed();
         Random random = new Random(seed);
         byte[] payload = written(TYPE, "compressible ".repeat(10));
         int refused = 0;

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Hundreds of connections do everything at once, some over TLS, while their sockets move to the I/O threads and back, the
- * append-only file is written and a replica synchronizes. {@code -Dvedette.seed=N} replays the requests of a failure, and {@code
+ * append-only file is written and a replica synchronizes. {@code -Dvedette.sim.seed=N} replays the requests of a failure, and {@code
  * -Dvedette.rounds=N} runs longer.
  */
 @Order(1)
@@ -50,7 +50,7 @@ class ManyConnectionsIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+    private final long seed = Round.seed();
     private final RandomClient.Ledger ledger = new RandomClient.Ledger();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Future<?>> writers = new ArrayList<>();

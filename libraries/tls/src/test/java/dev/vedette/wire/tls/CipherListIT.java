@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.OpenSslTool;
+import dev.vedette.testkit.Round;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class CipherListIT {
 
     @Test
     void randomAndCommonLists(@TempDir Path directory) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Round.seed();
         Random random = new Random(seed);
         List<String> lists = new ArrayList<>(List.of(
                 "DEFAULT",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.OpenSslTool;
+import dev.vedette.testkit.Round;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +166,7 @@ class OpenSslFilesIT {
                 + " openssl pkey -in server.key -traditional -out traditional.key;"
                 + " openssl pkey -in server.key -traditional -des3 -passout pass:a -out legacy.key;"
                 + " openssl pkcs8 -topk8 -iter 1 -in server.key -passout pass:a -out locked.key");
-        long seed = System.nanoTime();
+        long seed = Round.seed();
         Random random = new Random(seed);
         for (String name :
                 List.of("server.crt", "trusted.crt", "server.key", "traditional.key", "legacy.key", "locked.key")) {

@@ -10,6 +10,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.platform.thread.Mailbox;
+import dev.vedette.testkit.Round;
 import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -23,7 +24,7 @@ class ParsedReadTest {
 
     private static final List<String> NAMES = List.of("GET", "set", "Ping", "CLIENT");
 
-    private final long seed = System.nanoTime();
+    private final long seed = Round.seed();
     private final String replay = "seed " + seed;
     private final Random random = new Random(seed);
     private final CommandTable<Command> table = new MemoryServer().store.commands;

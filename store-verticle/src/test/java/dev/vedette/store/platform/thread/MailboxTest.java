@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Round;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import java.util.Arrays;
@@ -42,7 +43,7 @@ class MailboxTest {
 
     @Test
     void recordsReachAnotherThreadWholeAndInOrder() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Round.seed();
         Random written = new Random(seed);
         Random expected = new Random(seed);
         CompletableFuture<Integer> done = new CompletableFuture<>();
