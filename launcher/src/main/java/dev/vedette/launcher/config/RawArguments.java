@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Recovers the exact bytes of the program's arguments from /proc. The JVM decodes them using the locale, which can lose
- * bytes.
+ * bytes: with a Latin-1 {@code --requirepass}, no client could log in, and a Latin-1 {@code --dir} would not be found.
  */
 public final class RawArguments {
 

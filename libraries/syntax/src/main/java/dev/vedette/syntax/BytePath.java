@@ -14,6 +14,9 @@ import java.util.Locale;
  * rejects non-ASCII names, and in a UTF-8 locale it cannot open a file with a Latin-1 name. File URIs can express any
  * byte, so this class converts through them. {@code java.io.File} and {@code Path.toString()} lose such bytes.
  *
+ * <p>The gain is that a server opens the files that Redis stored under such a name. With {@code Path.of}, it would use
+ * another name, find no dump and start empty.
+ *
  * <p>On Windows, names are Unicode, and their bytes are UTF-8.
  */
 public final class BytePath {

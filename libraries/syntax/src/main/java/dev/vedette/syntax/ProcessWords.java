@@ -6,6 +6,7 @@ import java.util.Locale;
 /**
  * Passes arbitrary bytes as process arguments. {@code ProcessBuilder} encodes arguments with the process locale, so a
  * command with non-ASCII bytes is wrapped in a shell script that decodes octal escapes and then calls {@code exec}.
+ * Without it, {@code daemonize yes} would change a Latin-1 password or path on the command line.
  */
 public final class ProcessWords {
 

@@ -10,6 +10,7 @@ import java.util.Map;
 /**
  * Converts a path to a string for libraries that accept only strings. If the process locale cannot encode the path,
  * creates a symbolic link to it under {@code java.io.tmpdir}, which is deleted when the process exits.
+ * Without it, a server whose {@code dir} has a Latin-1 name could not transfer the file of a full sync.
  */
 public final class SpelledPath {
 
