@@ -1,6 +1,6 @@
 # Generated from packaging/helm/vedette by generate.sh. Create the Secrets first; see docs/operating/kubernetes.md.
 ---
-# Hazelcast has no authentication, so only the members may reach its ports.
+# Hazelcast's traffic is not encrypted, so only the members may reach its ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $name := include "vedette.name" . }}
-# Hazelcast has no authentication, so only the members may reach its ports.
+# Hazelcast's traffic is not encrypted, so only the members may reach its ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{- include "vedette.metadata" (list . "" "network") | nindent 2 }}

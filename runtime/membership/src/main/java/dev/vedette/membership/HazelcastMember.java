@@ -89,7 +89,7 @@ public final class HazelcastMember {
         }
         config.getMemberAttributeConfig()
                 .setAttribute(BUS_NODE, UUID.randomUUID().toString());
-        MemberSearch.Context context = new MemberSearch.Context();
+        MemberSearch.Context context = new MemberSearch.Context(keys, log);
         HazelcastInstance hazelcast = context.start(config);
         try {
             if (!file.switchedOff().isEmpty()) {

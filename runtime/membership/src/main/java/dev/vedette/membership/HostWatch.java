@@ -144,7 +144,7 @@ final class HostWatch {
                 return ""; // This host.
             }
             Map<Integer, Answer> answers = ports.getOrDefault(address, Map.of());
-            for (Answer wanted : List.of(Answer.REFUSED, Answer.OPEN, Answer.MEMBER)) {
+            for (Answer wanted : List.of(Answer.REFUSED, Answer.OPEN, Answer.FOREIGN, Answer.MEMBER)) {
                 Set<Integer> which = new TreeSet<>();
                 answers.forEach((port, answer) -> {
                     if (answer == wanted) {
@@ -156,6 +156,8 @@ final class HostWatch {
                         case MEMBER ->
                             "the member at port " + first(which)
                                     + " has not joined this Hazelcast cluster; if that persists, check that cluster-name matches";
+                        case FOREIGN ->
+                            "the member at port " + first(which) + " does not prove the same cluster secret";
                         case OPEN -> "port " + first(which) + " belongs to another program, or to a paused member";
                         case REFUSED, NO_RESPONSE -> "the host is up, but no member is running on it";
                     };

@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The credentials that protect a member's event bus traffic: the cluster secret, which encrypts and authenticates
- * records, and a TLS certificate. Both are optional.
+ * A member's credentials: the cluster secret, which admits it to the Hazelcast cluster and encrypts and authenticates its
+ * records, and a TLS certificate for the event bus. Both are optional.
  */
 public final class MemberKeys {
 

@@ -4,12 +4,17 @@ import com.hazelcast.client.impl.ClientSelectors;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
+import com.hazelcast.config.SocketInterceptorConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
+import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
+import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
+import com.hazelcast.nio.MemberSocketInterceptor;
 import dev.vedette.membership.PortProbe.Answer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * would cost five seconds per search, and a port of another program would stall it forever.
  *
  * <p>This needs Hazelcast's internals. Its discovery SPI would replace {@code <tcp-ip>} with its address ranges, and no public
- * API closes a member's port to clients. {@code MemberSearchIT} fails if an upgrade breaks either use.
+ * API closes a member's port to clients or strangers. {@code MemberSearchIT} fails if an upgrade breaks one of these uses.
  *
  * <p>Called by Hazelcast's threads and by {@link HostWatch}.
  */
@@ -45,29 +50,51 @@ final class MemberSearch extends TcpIpJoiner {
     private static final Comparator<Address> MERGE_ORDER =
             Comparator.comparing(address -> "[" + address.getHost() + "]:" + address.getPort());
 
-    private MemberSearch(Node node) {
+    private final MemberAdmission admission;
+
+    private MemberSearch(Node node, MemberAdmission admission) {
         super(node);
+        this.admission = admission;
     }
 
-    /** Installs this joiner if the configuration uses {@code <tcp-ip>}. Other discovery mechanisms are unaffected. */
+    /** Installs {@link MemberAdmission} if there is a secret, and this joiner if the configuration uses {@code <tcp-ip>}. */
     static final class Context extends DefaultNodeContext {
         private volatile @Nullable MemberSearch search;
         private volatile @Nullable Node member;
+        private final boolean hasSecret;
+        private final MemberAdmission admission;
+
+        Context(MemberKeys keys, System.Logger log) {
+            hasSecret = keys.haveSecret();
+            admission = new MemberAdmission(
+                    keys, () -> Objects.requireNonNull(member).getThisAddress(), log);
+        }
+
+        @Override
+        public NodeExtension createNodeExtension(Node node) {
+            member = node;
+            return new DefaultNodeExtension(node) {
+                @Override
+                public MemberSocketInterceptor getSocketInterceptor(EndpointQualifier endpoint) {
+                    return admission;
+                }
+            };
+        }
 
         @Override
         public Joiner createJoiner(Node node) {
-            member = node;
             Joiner usual = super.createJoiner(node);
             if (usual == null || usual.getClass() != TcpIpJoiner.class) {
                 return usual;
             }
-            MemberSearch made = new MemberSearch(node);
+            MemberSearch made = new MemberSearch(node, admission);
             search = made;
             return made;
         }
 
         /** Starts an instance that rejects Hazelcast clients, which use the same port as members. */
         HazelcastInstance start(Config config) {
+            config.getNetworkConfig().setSocketInterceptorConfig(new SocketInterceptorConfig().setEnabled(hasSecret));
             HazelcastInstance started =
                     HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), this);
             Objects.requireNonNull(member).getClientEngine().applySelector(ClientSelectors.none());
@@ -109,7 +136,7 @@ final class MemberSearch extends TcpIpJoiner {
         }
         Map<Address, Answer> answers = new HashMap<>();
         try {
-            PortProbe.probe(byPlace.keySet(), TIMEOUT)
+            PortProbe.probe(byPlace.keySet(), admission, TIMEOUT)
                     .forEach((place, answer) -> answers.put(byPlace.getOrDefault(place, new Address(place)), answer));
         } catch (IOException e) {
             logger.warning("Cannot probe the configured hosts: " + e.getMessage());

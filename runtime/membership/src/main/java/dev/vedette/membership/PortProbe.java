@@ -8,13 +8,17 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Probes many ports concurrently for Hazelcast members. Hazelcast itself probes sequentially and waits five seconds for
@@ -24,8 +28,10 @@ final class PortProbe {
 
     /** The result of probing a port. */
     enum Answer {
-        /** The peer sent Hazelcast's protocol header. */
+        /** The peer is a Hazelcast member, and it shares this process's cluster secret, or neither has one. */
         MEMBER,
+        /** The peer is a Hazelcast member, but {@link MemberAdmission} has failed. */
+        FOREIGN,
         /** The peer accepted the connection but did not send Hazelcast's header. */
         OPEN,
         /** The host is up, but nothing listens on the port. */
@@ -34,22 +40,21 @@ final class PortProbe {
         NO_RESPONSE
     }
 
-    /** The protocol header that both sides of a Hazelcast member connection send first. */
-    private static final byte[] GREETING = "HZC".getBytes(StandardCharsets.US_ASCII);
-
     /** Maximum number of concurrent connections. */
     private static final int AT_ONCE_MAX = 256;
 
     private final Selector selector;
     private final Deque<InetSocketAddress> waiting;
     private final Map<InetSocketAddress, Answer> answers = new HashMap<>();
-    private final boolean greeting;
+    private final @Nullable MemberAdmission admission;
+    private final List<SelectionKey> greeted = new ArrayList<>();
     private final long timeoutNanos;
 
     private static final class Attempt {
         final InetSocketAddress address;
         final long deadlineNanos;
-        final ByteBuffer received = ByteBuffer.allocate(GREETING.length);
+        final byte[] header = new byte[MemberAdmission.GREETING.length];
+        final ByteBuffer received = ByteBuffer.wrap(header);
         Answer soFar = Answer.NO_RESPONSE;
 
         Attempt(InetSocketAddress address, long deadlineNanos) {
@@ -58,21 +63,25 @@ final class PortProbe {
         }
     }
 
-    private PortProbe(Selector selector, Collection<InetSocketAddress> addresses, boolean greeting, Duration timeout) {
+    private PortProbe(
+            Selector selector,
+            Collection<InetSocketAddress> addresses,
+            @Nullable MemberAdmission admission,
+            Duration timeout) {
         this.selector = selector;
-        this.greeting = greeting;
+        this.admission = admission;
         this.waiting = new ArrayDeque<>(addresses);
         this.timeoutNanos = timeout.toNanos();
     }
 
     /**
-     * Probes all addresses. Blocks for at most {@code timeout}, unless more than 256 are unresponsive.
+     * Probes all addresses. Blocks for {@code timeout} and the members' handshakes, unless more than 256 are unresponsive.
      *
      * @param timeout the time allowed per address for connecting and exchanging headers
      */
-    static Map<InetSocketAddress, Answer> probe(Collection<InetSocketAddress> addresses, Duration timeout)
-            throws IOException {
-        return probe(addresses, true, timeout);
+    static Map<InetSocketAddress, Answer> probe(
+            Collection<InetSocketAddress> addresses, MemberAdmission admission, Duration timeout) throws IOException {
+        return run(addresses, admission, timeout);
     }
 
     /**
@@ -80,16 +89,17 @@ final class PortProbe {
      */
     static Map<InetSocketAddress, Answer> connect(Collection<InetSocketAddress> addresses, Duration timeout)
             throws IOException {
-        return probe(addresses, false, timeout);
+        return run(addresses, null, timeout);
     }
 
-    private static Map<InetSocketAddress, Answer> probe(
-            Collection<InetSocketAddress> addresses, boolean greeting, Duration timeout) throws IOException {
+    private static Map<InetSocketAddress, Answer> run(
+            Collection<InetSocketAddress> addresses, @Nullable MemberAdmission admission, Duration timeout)
+            throws IOException {
         if (addresses.isEmpty()) {
             return Map.of();
         }
         try (Selector selector = Selector.open()) {
-            return new PortProbe(selector, addresses, greeting, timeout).run();
+            return new PortProbe(selector, addresses, admission, timeout).run();
         }
     }
 
@@ -107,6 +117,8 @@ final class PortProbe {
                 }
             }
             selector.selectNow(); // deregisters the cancelled keys
+            greeted.forEach(key -> finish(key, admit(key)));
+            greeted.clear();
         }
         return answers;
     }
@@ -143,22 +155,42 @@ final class PortProbe {
     }
 
     private void greet(SelectionKey key) throws IOException {
-        if (!greeting) {
+        if (admission == null) {
             finish(key, Answer.OPEN);
             return;
         }
         ((Attempt) key.attachment()).soFar = Answer.OPEN;
-        ((SocketChannel) key.channel()).write(ByteBuffer.wrap(GREETING));
+        ((SocketChannel) key.channel()).write(ByteBuffer.wrap(MemberAdmission.GREETING));
         key.interestOps(SelectionKey.OP_READ);
     }
 
     private void listen(SelectionKey key) throws IOException {
-        ByteBuffer received = ((Attempt) key.attachment()).received;
-        int read = ((SocketChannel) key.channel()).read(received);
+        Attempt attempt = (Attempt) key.attachment();
+        int read = ((SocketChannel) key.channel()).read(attempt.received);
         if (read < 0) {
             finish(key, Answer.OPEN);
-        } else if (!received.hasRemaining()) {
-            finish(key, received.flip().equals(ByteBuffer.wrap(GREETING)) ? Answer.MEMBER : Answer.OPEN);
+        } else if (!attempt.received.hasRemaining()) {
+            if (Arrays.equals(attempt.header, MemberAdmission.GREETING)
+                    || Arrays.equals(attempt.header, MemberAdmission.CHALLENGE)) {
+                key.cancel();
+                greeted.add(key);
+            } else {
+                finish(key, Answer.OPEN);
+            }
+        }
+    }
+
+    /** Blocks for one round trip to a member that has just responded. */
+    private Answer admit(SelectionKey deregistered) {
+        SocketChannel channel = (SocketChannel) deregistered.channel();
+        try {
+            channel.configureBlocking(true);
+            Objects.requireNonNull(admission).answer(channel.socket(), ((Attempt) deregistered.attachment()).header);
+            return Answer.MEMBER;
+        } catch (MemberAdmission.RefusedException refused) {
+            return Answer.FOREIGN;
+        } catch (IOException interrupted) {
+            return Answer.OPEN;
         }
     }
 

@@ -2,7 +2,9 @@ package dev.vedette.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.hazelcast.cluster.Address;
 import dev.vedette.membership.PortProbe.Answer;
+import dev.vedette.testkit.RecordingLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class PortProbeIT {
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
+    private static final MemberAdmission NO_SECRET =
+            new MemberAdmission(MemberKeys.NONE, Address::new, new RecordingLog());
 
     private static ServerSocket listen() throws IOException {
         return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -53,7 +57,7 @@ class PortProbeIT {
             InetSocketAddress third = (InetSocketAddress) mute.getLocalSocketAddress();
             assertEquals(
                     Map.of(first, Answer.MEMBER, second, Answer.OPEN, third, Answer.OPEN, closed, Answer.REFUSED),
-                    PortProbe.probe(List.of(first, second, third, closed), TIMEOUT));
+                    PortProbe.probe(List.of(first, second, third, closed), NO_SECRET, TIMEOUT));
         }
     }
 
@@ -64,6 +68,6 @@ class PortProbeIT {
         for (int i = 1; i <= 600; i++) {
             many.add(new InetSocketAddress("127.0." + i / 250 + "." + (i % 250 + 1), port));
         }
-        assertEquals(600, PortProbe.probe(many, TIMEOUT).size());
+        assertEquals(600, PortProbe.probe(many, NO_SECRET, TIMEOUT).size());
     }
 }

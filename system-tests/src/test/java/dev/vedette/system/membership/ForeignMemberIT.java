@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.hazelcast.map.IMap;
 import dev.vedette.membership.HazelcastFile;
 import dev.vedette.membership.HazelcastMember;
+import dev.vedette.membership.MemberKeyFile;
+import dev.vedette.membership.MemberKeys;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.log.ServerLog;
 import dev.vedette.testkit.Checkout;
@@ -16,6 +18,7 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.bus.BallotCast;
+import dev.vedette.wire.bus.JsonCodec;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
@@ -24,11 +27,11 @@ import dev.vedette.wire.bus.SentinelEvent;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A peer without the secret joins the Hazelcast cluster. It records, replays, alters and forges the members' messages while
- * their master is killed.
+ * A peer that has taken over a member's connections records, replays, alters and forges the members' messages while their master is
+ * killed. It uses the secret only to join.
  */
 class ForeignMemberIT {
 
@@ -108,6 +111,7 @@ class ForeignMemberIT {
 
     private void disturb(HazelcastMember foreign) {
         EventBus bus = foreign.vertx().eventBus();
+        JsonCodec.registerAll(bus);
         for (String address : List.of(
                 NodeStatus.ADDRESS,
                 SentinelEvent.ADDRESS,
@@ -156,9 +160,19 @@ class ForeignMemberIT {
         Path cluster = Checkout.clusterConfig(directory, name);
         Files.writeString(directory.resolve("secret"), "a secret of more than thirty-two characters\n");
         startFamily(cluster);
+        Node outsider = new Node(Maker.VEDETTE, Node.Kind.SERVER, directory.resolve("outsider"), Ports.reserve());
+        try (outsider) {
+            outsider.configure(List.of("save \"\""));
+            outsider.start("--cluster-config", cluster.toString());
+            outsider.awaitLog("this process was started without --cluster-secret-file");
+            outsider.awaitLog("members: 1");
+        }
+        MemberKeys keys = MemberKeys.read(
+                Map.of(MemberKeyFile.SECRET, directory.resolve("secret").toString()), Map.of());
         ServerLog log = new ServerLog("foreign");
         log.writeTo(directory.resolve("foreign.log"));
-        HazelcastMember foreign = HazelcastMember.join(HazelcastFile.read(cluster), ProcessVertx.options(1), "", log)
+        HazelcastMember foreign = HazelcastMember.join(
+                        HazelcastFile.read(cluster).with(keys), ProcessVertx.options(1), "", log)
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES);
@@ -180,10 +194,6 @@ class ForeignMemberIT {
                         List.of("127.0.0.1", Integer.toString(servers.get(1).port())),
                         () -> TestClient.list(sentinel.port(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", MASTER));
             }
-            Eventually.holds(
-                    "the foreign member logs the cause",
-                    () -> assertTrue(Files.readString(directory.resolve("foreign.log"), StandardCharsets.UTF_8)
-                            .contains("this process was started without --cluster-secret-file")));
         } finally {
             foreign.leave().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
         }
