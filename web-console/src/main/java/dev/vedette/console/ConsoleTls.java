@@ -55,7 +55,7 @@ public record ConsoleTls(@Nullable Identity page, @Nullable Nodes nodes) {
         if (nodes == null) {
             return client;
         }
-        client.setSsl(true).setHostnameVerificationAlgorithm("");
+        client.setSsl(true).setHostnameVerificationAlgorithm(nodes.authority == null ? "HTTPS" : "");
         if (nodes.authority != null) {
             client.setTrustOptions(new PemTrustOptions().addCertPath(nodes.authority.toString()));
         }

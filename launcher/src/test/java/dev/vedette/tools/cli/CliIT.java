@@ -143,12 +143,30 @@ class CliIT {
         int port = Ports.reserve();
         Path socket = scratch.resolve("s");
         List<String> config = new ArrayList<>(certificates.directives("node"));
-        config.addAll(List.of("tls-port " + port, "unixsocket " + socket, "user ann on >pw +ping"));
+        config.addAll(List.of(
+                "bind 127.0.0.1 127.0.0.2", "tls-port " + port, "unixsocket " + socket, "user ann on >pw +ping"));
         servers.start(Maker.REDIS, config.toArray(String[]::new));
         String identity = "--cert=" + certificates.certificate("node");
         String key = "--key=" + certificates.key("node");
         expect(0, "PONG", cli("-p", port, "--tls", "--cacert", certificates.authority(), identity, key, "ping"));
         expect(1, "cannot connect", cli("-p", port, "--tls", "--cacert", others.authority(), identity, key, "ping"));
+        certificates.issue("client");
+        String client = "--cert=" + certificates.certificate("client");
+        String clientKey = "--key=" + certificates.key("client");
+        expect(
+                1,
+                "not for 127.0.0.2",
+                cli(
+                        "-h",
+                        "127.0.0.2",
+                        "-p",
+                        port,
+                        "--tls",
+                        "--cacert",
+                        certificates.authority(),
+                        client,
+                        clientKey,
+                        "ping"));
         expect(1, "NOPERM", cli("-s", socket, "--user", "ann", "-a", "pw", "get", "k"));
     }
 

@@ -23,6 +23,7 @@ final class ServerDefaults {
     static void apply(ServerConfig config, Peers peers, List<String> memberPasswords) throws IOException {
         DEFAULTS.forEach(config::changeDefault);
         config.enforceRequirepass();
+        config.checkHostNames(peers.self());
         // No failover is possible until a replica has synced, and an emptied master does not start.
         config.changeDefault("repl-diskless-sync-delay", "0");
         if (config.getInt("port") == 0 && config.getInt("tls-port") != 0) {

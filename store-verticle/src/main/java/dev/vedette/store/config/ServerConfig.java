@@ -65,6 +65,7 @@ public final class ServerConfig {
     private boolean savePointsRead;
     private boolean forTool;
     private boolean enforcesRequirepass;
+    private @Nullable String nodeHost;
 
     private ServerConfig(Path workingDirectory) {
         this.workingDirectory = workingDirectory;
@@ -222,7 +223,13 @@ public final class ServerConfig {
     /** Returns the {@code tls-*} directives. */
     @ApiStatus.Internal
     public TlsSettings tls() {
-        return TlsSettings.of(name -> show(directive(name)), this::resolve);
+        return TlsSettings.of(name -> show(directive(name)), this::resolve, nodeHost);
+    }
+
+    /** Makes outgoing TLS connections check the server's host name, as a node on this host does. */
+    @ApiStatus.Internal
+    public void checkHostNames(String ownHost) {
+        nodeHost = ownHost;
     }
 
     /** Returns the AUTH command for the other nodes of a cluster, or an empty list if this server has no password. */

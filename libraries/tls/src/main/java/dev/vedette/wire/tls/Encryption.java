@@ -23,12 +23,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds TLS to incoming and outgoing connections. {@link #reload} and {@link #reconfigure} apply to new
- * connections and leave established ones alone. As in Redis, a peer's certificate must be signed by a configured CA, and its
- * host name is not checked. Thread-safe.
+ * connections and leave established ones alone. A peer's certificate must be signed by a configured CA. Clients and nodes
+ * also apply {@link HostNameCheck}; as in Redis, a plain server or sentinel does not. Thread-safe.
  */
 public final class Encryption implements Reloadable {
 
@@ -84,7 +85,7 @@ public final class Encryption implements Reloadable {
     /**
      * Creates encryption for outgoing connections only.
      *
-     * @param caFile the CAs for verifying servers; null for the {@linkplain TrustedCas system's CAs} and a check of the host name
+     * @param caFile the CAs for verifying servers; null for the {@linkplain TrustedCas system's CAs}
      * @param identity the client certificate, or null
      */
     public static Encryption ofClient(@Nullable Path caFile, @Nullable Identity identity) throws TlsException {
@@ -226,6 +227,30 @@ public final class Encryption implements Reloadable {
 
     io.netty.util.concurrent.Future<Channel> connect(Channel opened, String host, boolean retries) {
         Engines current = engines.current();
+        HostNameCheck names = current.names();
+        io.netty.util.concurrent.Future<Channel> handshake = startHandshake(current, opened, host, retries);
+        if (names == null) {
+            return handshake;
+        }
+        SSLEngine engine = opened.pipeline().get(SslHandler.class).engine();
+        io.netty.util.concurrent.Promise<Channel> checked = opened.eventLoop().newPromise();
+        handshake.addListener(_ -> {
+            if (!handshake.isSuccess()) {
+                checked.setFailure(handshake.cause());
+                return;
+            }
+            try {
+                names.verify(engine.getSession(), host);
+                checked.setSuccess(opened);
+            } catch (TlsException refused) {
+                checked.setFailure(refused);
+            }
+        });
+        return checked;
+    }
+
+    private io.netty.util.concurrent.Future<Channel> startHandshake(
+            Engines current, Channel opened, String host, boolean retries) {
         String name = serverName(host);
         SocketAddress peer = opened.remoteAddress();
         TlsEngine faster = retries && peer != null ? current.upgrade().towards(peer, name) : null;
@@ -238,6 +263,11 @@ public final class Encryption implements Reloadable {
                         current.upgrade().failedPeers().add(peer);
                     }
                 });
+    }
+
+    @Nullable
+    HostNameCheck names() {
+        return engines.current().names();
     }
 
     TlsEngine outgoing() {

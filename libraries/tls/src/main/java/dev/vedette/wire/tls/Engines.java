@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param library describes the engine for incoming connections
  * @param server null in a process that only connects
  * @param client a separate certificate for outgoing connections, or null
+ * @param names checks the servers of outgoing connections, or is null if the engine does or nothing does
+ * @param notices the warnings about the settings
  */
 record Engines(
         TlsEngine incoming,
@@ -33,7 +35,9 @@ record Engines(
         String library,
         @Nullable KeyMaterial server,
         @Nullable KeyMaterial client,
-        TrustStore trust) {
+        TrustStore trust,
+        @Nullable HostNameCheck names,
+        List<String> notices) {
 
     static Engines ofServer(TlsSettings settings, @Nullable Engines previous, Executor handshakes) throws TlsException {
         JdkPolicy.beforeTlsUse();
@@ -69,7 +73,17 @@ record Engines(
         }
         String library = needsJdk == null ? "BoringSSL" : "the JDK, because " + needsJdk;
         BoringSslUpgrade upgrade = BoringSslUpgrade.of(server, presented, verifier, policy, settings, handshakes);
-        return new Engines(incoming, outgoing, upgrade, library, server, client, trust);
+        HostNameCheck names = null;
+        List<String> notices = List.of();
+        if (settings.nodeHost() != null && settings.outgoing()) {
+            names = new HostNameCheck(trust, List.of(server.leaf()), HostNameCheck.otherNames(System.getenv()), false);
+            // A group whose certificates do not name its hosts would fall apart.
+            if (!names.isFor(server.leaf(), settings.nodeHost())) {
+                names = null;
+                notices = List.of(HostNameCheck.offWarning(server.leaf(), settings.nodeHost()));
+            }
+        }
+        return new Engines(incoming, outgoing, upgrade, library, server, client, trust, names, notices);
     }
 
     static Engines ofClient(
@@ -90,7 +104,14 @@ record Engines(
                 HandshakePolicy.defaults(),
                 AcceptPolicy.UNUSED,
                 handshakes);
-        return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust);
+        HostNameCheck names = caFile == null
+                ? null
+                : new HostNameCheck(
+                        trust,
+                        client == null ? List.of() : List.of(client.leaf()),
+                        HostNameCheck.otherNames(environment),
+                        true);
+        return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust, names, List.of());
     }
 
     private static TrustManager systemCas(Map<String, String> environment) throws TlsException {
@@ -151,6 +172,8 @@ record Engines(
         Stream<String> invalid = Stream.of(server, client)
                 .filter(Objects::nonNull)
                 .flatMap(material -> Stream.ofNullable(material.validityProblem()));
-        return Stream.concat(invalid, trust.warnings().stream()).toList();
+        return Stream.of(invalid, trust.warnings().stream(), notices.stream())
+                .flatMap(lines -> lines)
+                .toList();
     }
 }

@@ -111,7 +111,7 @@ final class JdkEngine implements TlsEngine {
         return socket;
     }
 
-    /** Anyone can get a certificate from the system's CAs, so only its name identifies the server. */
+    /** With the system's CAs, the JDK checks the name. With configured ones, {@link HostNameCheck} has more rules. */
     private boolean checksHostName() {
         return !(trust[0] instanceof PeerVerifier);
     }

@@ -42,7 +42,7 @@ public final class PeerNames {
         }
     }
 
-    private static List<String> commonName(X509Certificate certificate) throws NamingException {
+    static List<String> commonName(X509Certificate certificate) throws NamingException {
         for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
             Attribute attribute = part.toAttributes().get("CN");
             if (attribute != null) {

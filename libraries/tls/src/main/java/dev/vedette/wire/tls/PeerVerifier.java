@@ -16,7 +16,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Verifies a peer's certificate chain. As in Redis, host names are not checked. Thread-safe.
+ * Verifies a peer's certificate chain. {@link HostNameCheck} checks its names. Thread-safe.
  *
  * <p>The JDK's own trust manager exempts a trusted certificate from every check, so it accepts an expired CA and an expired
  * self-signed peer. This one includes the root in the path that PKIX validates, which also enforces the root's name and

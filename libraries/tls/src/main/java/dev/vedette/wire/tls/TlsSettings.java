@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param protocols such as TLSv1.3, in any case; empty for TLS 1.2 and 1.3
  * @param ciphers an OpenSSL cipher list, for TLS 1.2 and earlier
  * @param suites the TLS 1.3 cipher suites; empty for all
+ * @param nodeHost the host of a node, which checks the names in its peers' certificates; null for a plain server or sentinel
  */
 public record TlsSettings(
         Identity own,
@@ -33,7 +34,8 @@ public record TlsSettings(
         boolean cachesSessions,
         int cachedSessionsMax,
         int cachedSeconds,
-        Library library) {
+        Library library,
+        @Nullable String nodeHost) {
 
     /** The directives that {@link #of} reads. */
     public static final List<String> DIRECTIVES = List.of(
@@ -92,6 +94,12 @@ public record TlsSettings(
      * @param file resolves a configured path
      */
     public static TlsSettings of(UnaryOperator<String> directive, Function<String, Path> file) {
+        return of(directive, file, null);
+    }
+
+    /** Like {@link #of(UnaryOperator, Function)}, for a node on this host. */
+    public static TlsSettings of(
+            UnaryOperator<String> directive, Function<String, Path> file, @Nullable String nodeHost) {
         Reader reader = new Reader(directive, file);
         Identity client = reader.identity("tls-client-");
         return new TlsSettings(
@@ -109,7 +117,8 @@ public record TlsSettings(
                 reader.isOn("tls-session-caching"),
                 Integer.parseInt(directive.apply("tls-session-cache-size")),
                 Integer.parseInt(directive.apply("tls-session-cache-timeout")),
-                Library.valueOf(directive.apply("tls-library").toUpperCase(Locale.ROOT)));
+                Library.valueOf(directive.apply("tls-library").toUpperCase(Locale.ROOT)),
+                nodeHost);
     }
 
     private record Reader(UnaryOperator<String> directive, Function<String, Path> files) {

@@ -30,6 +30,13 @@ record Endpoints(Path directory, String library) {
         return create(new HashMap<>(own), namesAndValues);
     }
 
+    Encryption node(String host) throws TlsException {
+        Map<String, String> directives = new HashMap<>(DEFAULTS);
+        directives.put("tls-library", library);
+        return Encryption.of(
+                TlsSettings.of(name -> directives.getOrDefault(name, ""), directory::resolve, host), Runnable::run);
+    }
+
     /** Presents NAME.crt. */
     Encryption clientAs(String name) throws TlsException {
         return client("tls-cert-file", name + ".crt", "tls-key-file", name + ".key");
