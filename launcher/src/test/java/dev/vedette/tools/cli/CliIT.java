@@ -16,6 +16,7 @@ import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.tools.connection.CliConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

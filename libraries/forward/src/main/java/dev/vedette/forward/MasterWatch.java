@@ -3,20 +3,24 @@ package dev.vedette.forward;
 import dev.vedette.client.Client;
 import dev.vedette.client.ConnectFailures;
 import dev.vedette.client.Endpoint;
-import dev.vedette.info.InfoFields;
+import dev.vedette.client.topology.MasterClaim;
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.net.HostNames;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Polls all sentinels of a master, and follows the one with the highest configuration epoch. Their events show when polls are needed. */
+/** Polls all sentinels of a master, and follows the one that {@link MasterClaim#choose} selects. Their events show when polls are needed. */
 final class MasterWatch {
 
     private static final int POLLS_PER_DISCOVERY = 20;
@@ -28,8 +32,6 @@ final class MasterWatch {
     /** The leader of a failover may fail before the other sentinels have its result, so its last reply applies for this long. */
     private static final long VIEW_NANOS = 5_000_000_000L;
 
-    private record View(Endpoint master, long epoch) {}
-
     private static final class Sentinel {
         final QueryLink link;
         final EventLink events;
@@ -37,7 +39,7 @@ final class MasterWatch {
         long polls;
 
         @Nullable
-        View view;
+        MasterClaim<Endpoint> view;
 
         long repliedNanos;
         long failures;
@@ -55,7 +57,7 @@ final class MasterWatch {
     private final Runnable onEvent;
     private final Map<Endpoint, Sentinel> sentinels = new LinkedHashMap<>();
     private List<Endpoint> configured = List.of();
-    private @Nullable View current;
+    private @Nullable MasterClaim<Endpoint> current;
     private volatile String problem = "";
 
     MasterWatch(
@@ -105,11 +107,9 @@ final class MasterWatch {
     }
 
     private void poll(Sentinel sentinel) {
-        // During a failover, Redis's SENTINEL MASTER shows the new epoch with the old address.
-        List<List<String>> commands = Stream.of("MASTER", "GET-MASTER-ADDR-BY-NAME", "SENTINELS", "REPLICAS")
-                .limit(sentinel.failures > 0 || sentinel.polls % POLLS_PER_DISCOVERY == 0 ? 4 : 2)
-                .map(subcommand -> List.of("SENTINEL", subcommand, options.masterName()))
-                .toList();
+        List<List<String>> commands = sentinel.failures > 0 || sentinel.polls % POLLS_PER_DISCOVERY == 0
+                ? MasterClaim.queries(options.masterName(), "SENTINELS", "REPLICAS")
+                : MasterClaim.queries(options.masterName());
         sentinel.polling = true;
         sentinel.link.query(commands).compose(this::read).onComplete(result -> {
             sentinel.polling = false;
@@ -135,34 +135,29 @@ final class MasterWatch {
         });
     }
 
-    private Future<View> read(List<Reply> replies) {
-        for (Reply reply : replies.subList(0, 2)) {
-            if (reply.elements().size() < 2) {
-                return Future.failedFuture(reply instanceof Reply.Error(String error) ? error : "unexpected reply");
+    private Future<MasterClaim<Endpoint>> read(List<Reply> replies) {
+        // Without the epoch, an outdated sentinel could not be recognized.
+        if (replies.getFirst() instanceof Reply.Error(String error)) {
+            return Future.failedFuture(error);
+        }
+        try {
+            MasterClaim<Endpoint> claim = MasterClaim.parse(replies);
+            if (replies.size() > 2) {
+                discover(SentinelEntry.allIn(replies.get(2)).stream()
+                        .<Endpoint>map(SentinelEntry::address)
+                        .toList());
+                SentinelEntry.allIn(replies.get(3))
+                        .forEach(replica ->
+                                HostNames.SHARED.prefetch(replica.address().host()));
             }
+            return Future.succeededFuture(claim);
+        } catch (IOException invalid) {
+            return Future.failedFuture(invalid.getMessage());
         }
-        if (replies.size() > 2) {
-            discover(replies.get(2));
-            replies.get(3).elements().stream()
-                    .flatMap(replica -> Stream.ofNullable(replica.fields().get("ip")))
-                    .forEach(HostNames.SHARED::prefetch);
-        }
-        List<Reply> address = replies.get(1).elements();
-        long epoch = InfoFields.whole(replies.getFirst().fields().getOrDefault("config-epoch", ""), 0);
-        return Future.succeededFuture(
-                new View(endpoint(address.get(0).text(), address.get(1).text()), epoch));
-    }
-
-    private static Endpoint endpoint(@Nullable String host, @Nullable String port) {
-        return Endpoint.of(String.valueOf(host), Integer.parseInt(String.valueOf(port)));
     }
 
     /** Adds the listed sentinels, and drops the failing ones that are neither listed nor configured. */
-    private void discover(Reply others) {
-        List<Endpoint> listed = others.elements().stream()
-                .map(Reply::fields)
-                .map(fields -> endpoint(fields.get("ip"), fields.get("port")))
-                .toList();
+    private void discover(List<Endpoint> listed) {
         Map.copyOf(sentinels).forEach((address, sentinel) -> {
             if (sentinel.failures > 0 && !listed.contains(address) && !configured.contains(address)) {
                 sentinels.remove(address);
@@ -175,10 +170,10 @@ final class MasterWatch {
 
     /** A minority may be outdated. Only a majority can lower the epoch, as after the group was set up again. */
     private void choose() {
-        List<View> views = sentinels.values().stream()
+        List<MasterClaim<Endpoint>> views = sentinels.values().stream()
                 .filter(sentinel -> sentinel.failures == 0 || System.nanoTime() - sentinel.repliedNanos < VIEW_NANOS)
                 .flatMap(sentinel -> Stream.ofNullable(sentinel.view))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         long replying = sentinels.values().stream()
                 .filter(sentinel -> sentinel.polls > 0 && sentinel.failures == 0)
                 .count();
@@ -186,13 +181,12 @@ final class MasterWatch {
         if (!majority && sentinels.values().stream().anyMatch(sentinel -> sentinel.polls == 0)) {
             return;
         }
-        View former = current;
-        View best = majority && !views.contains(former) ? null : former;
-        for (View view : views) {
-            if (best == null || view.epoch() > best.epoch()) {
-                best = view;
-            }
+        MasterClaim<Endpoint> former = current;
+        if (former != null && !majority) {
+            views.add(former);
         }
+        MasterClaim<Endpoint> best = MasterClaim.choose(views, former == null ? null : former.master())
+                .orElse(null);
         current = best;
         if (best != null && (former == null || !best.master().equals(former.master()))) {
             onSwitch.accept(best.master());

@@ -1,11 +1,15 @@
 package dev.vedette.demo;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
+import dev.vedette.client.Login;
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.demo.DemoPlan.Node;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.connection.SentinelLookup;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
 import io.vertx.core.json.JsonObject;
@@ -116,24 +120,29 @@ final class Readiness {
         return ask(node, "INFO " + section).map(Frame::text).map(InfoFields::parse);
     }
 
-    /** Returns the master according to the first sentinel that replies. */
+    /** Returns the master according to the sentinels. */
     Optional<Node> masterOfSentinels() {
-        return plan.sentinelNodes().stream()
-                .flatMap(sentinel -> ask(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME " + DemoPlan.MASTER_NAME).stream())
-                .findFirst()
-                .flatMap(address -> plan.servers().stream()
-                        .filter(server -> address.textAt(1).equals(Integer.toString(server.port())))
-                        .findFirst());
+        List<Endpoint> all = plan.sentinelNodes().stream()
+                .<Endpoint>map(node -> Endpoint.of("127.0.0.1", node.port()))
+                .toList();
+        try {
+            var view = new SentinelLookup(all, DemoPlan.MASTER_NAME, List.of(Login.NONE), null, RESP_TIMEOUT).view();
+            return plan.servers().stream()
+                    .filter(server -> server.port() == view.claim().master().port())
+                    .findAny();
+        } catch (IOException notYet) {
+            return Optional.empty();
+        }
     }
 
     /** Returns true if every sentinel knows all other sentinels and all replicas, and considers the master healthy. */
     boolean sentinelsAgree() {
         return plan.sentinelNodes().stream()
                 .allMatch(node -> ask(node, "SENTINEL MASTER " + DemoPlan.MASTER_NAME)
-                        .filter(master ->
-                                master.field("num-other-sentinels").equals(Integer.toString(plan.sentinels() - 1))
-                                        && master.field("num-slaves").equals(Integer.toString(plan.replicas()))
-                                        && master.field("flags").equals("master"))
+                        .map(frame -> SentinelEntry.of(SentinelLookup.toReply(frame)))
+                        .filter(master -> master.isHealthy()
+                                && master.number("num-other-sentinels") == plan.sentinels() - 1
+                                && master.number("num-slaves") == plan.replicas())
                         .isPresent());
     }
 

@@ -1,10 +1,11 @@
 package dev.vedette.tools.check;
 
-import static dev.vedette.tools.connection.ServerReader.number;
 import static dev.vedette.tools.connection.ServerReader.text;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
+import dev.vedette.client.topology.Member;
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.info.InfoFields;
 import dev.vedette.net.HostPort;
 import dev.vedette.tools.command.Table;
@@ -22,9 +23,7 @@ import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +50,7 @@ final class ReplicaCheck {
         try (Connector connector = new Connector(access)) {
             ReplicaCheck check = new ReplicaCheck(connector, out);
             try {
-                check.deployment(ServerReader.open(connector, endpoint(address)));
+                check.deployment(ServerReader.open(connector, ConnectionOptions.parse(address)));
             } finally {
                 connector.reportEvictions(out);
             }
@@ -68,8 +67,10 @@ final class ReplicaCheck {
             throws ToolException {
         try (Connector toSource = new Connector(access);
                 Connector toTarget = new Connector(secondAccess)) {
-            ServerKeys source = new ServerKeys(toSource, masters(ServerReader.open(toSource, endpoint(first))));
-            ServerKeys target = new ServerKeys(toTarget, masters(ServerReader.open(toTarget, endpoint(second))));
+            ServerKeys source =
+                    new ServerKeys(toSource, masters(ServerReader.open(toSource, ConnectionOptions.parse(first))));
+            ServerKeys target =
+                    new ServerKeys(toTarget, masters(ServerReader.open(toTarget, ConnectionOptions.parse(second))));
             String subject = first + " and " + second;
             String runId = source.servers().getFirst().runId();
             CredentialOptions.require(
@@ -95,24 +96,15 @@ final class ReplicaCheck {
         return found.exitStatus();
     }
 
-    private static Endpoint endpoint(String address) throws ToolException {
-        return ConnectionOptions.parse(address, ConnectionOptions.DEFAULT_PORT);
-    }
-
     /** Returns the masters of the server's cluster with their slots. Outside cluster mode, returns the server itself. */
     private static Map<Endpoint, SlotSet> masters(ServerReader seed) throws ToolException {
         if (!seed.isClustered()) {
-            return Map.of(endpoint(seed.address()), ALL_SLOTS);
+            return Map.of(ConnectionOptions.parse(seed.address()), ALL_SLOTS);
         }
         Map<Endpoint, SlotSet> masters = new LinkedHashMap<>();
-        for (Reply range : seed.call("CLUSTER", "SLOTS").elements()) {
-            List<Reply> parts = range.elements();
-            List<Reply> master = parts.get(2).elements();
-            SlotSet slots = SlotSet.of((int) number(parts.get(0)), (int) number(parts.get(1)));
-            masters.merge(
-                    endpoint(seed.addressOf(HostPort.parse(text(master.get(0)) + ":" + text(master.get(1))))),
-                    slots,
-                    SlotSet::plus);
+        for (ShardMap.Shard shard :
+                ShardMap.ofSlots(seed.call("CLUSTER", "SLOTS"), seed::addressOf).shards()) {
+            masters.merge(ConnectionOptions.parse(shard.members().getFirst().id()), shard.slots(), SlotSet::plus);
         }
         if (masters.values().stream().mapToInt(SlotSet::size).sum() != SlotSet.SLOTS) {
             throw ToolException.refused("the cluster of " + seed.address() + " has slots without a master");
@@ -158,8 +150,8 @@ final class ReplicaCheck {
         if (!visited.add(address)) {
             return;
         }
-        try (ServerKeys original = new ServerKeys(connector, Map.of(endpoint(masterAddress), slots));
-                ServerKeys copy = new ServerKeys(connector, Map.of(endpoint(address), slots))) {
+        try (ServerKeys original = new ServerKeys(connector, Map.of(ConnectionOptions.parse(masterAddress), slots));
+                ServerKeys copy = new ServerKeys(connector, Map.of(ConnectionOptions.parse(address), slots))) {
             ServerReader replica = copy.servers().getFirst();
             if (!replica.info("replication").text("master_link_status").equals("up")) {
                 throw ToolException.failed("it is disconnected from its master, or in a full sync");
@@ -181,11 +173,9 @@ final class ReplicaCheck {
 
     /** Includes the replicas that are down, which INFO omits. */
     private static List<String> shardReplicas(ServerReader master) throws ToolException {
-        List<String> addresses = new ArrayList<>();
-        for (Reply line : master.call("CLUSTER", "REPLICAS", text(master.call("CLUSTER", "MYID")))
-                .elements()) {
-            addresses.add(master.addressOf(HostPort.parse(text(line).split("[ @]", -1)[1])));
-        }
-        return addresses;
+        return master.call("CLUSTER", "REPLICAS", text(master.call("CLUSTER", "MYID"))).elements().stream()
+                .flatMap(line -> Member.allIn(text(line), null).stream())
+                .map(replica -> master.addressOf(HostPort.parse(replica.toString())))
+                .toList();
     }
 }

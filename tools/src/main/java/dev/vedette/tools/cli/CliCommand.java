@@ -236,7 +236,7 @@ public final class CliCommand implements Callable<Integer> {
                         own.names("-t", "--timeout")
                                 .defaultValue("10")
                                 .description("Time limit for connecting. Default: 10");
-                    case "--sentinel" -> own.description("Find the master through these sentinels, tried in order.");
+                    case "--sentinel" -> own.description("Find the master through these sentinels.");
                     case "--master-name" -> own.description("Its name there. Default: mymaster");
                     case "--sentinel-password" ->
                         own.description("Password on the sentinels. Default: the server's, if they require one");

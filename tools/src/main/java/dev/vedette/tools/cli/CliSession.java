@@ -4,6 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Redirect;
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.connection.CliConnection;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.InputStream;

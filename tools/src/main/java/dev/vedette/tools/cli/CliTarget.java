@@ -2,10 +2,11 @@ package dev.vedette.tools.cli;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
-import dev.vedette.socket.Frame;
-import dev.vedette.syntax.ByteText;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CliConnection;
 import dev.vedette.tools.connection.ConnectionOptions;
+import dev.vedette.tools.connection.SentinelLookup;
 import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
@@ -13,7 +14,6 @@ import dev.vedette.wire.tls.TlsSettings.Identity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,58 +46,26 @@ final class CliTarget {
                             ? new Endpoint.Unix(socket.toAbsolutePath())
                             : options.endpoint());
         }
-        List<String> failures = new ArrayList<>();
-        for (Endpoint address : sentinels) {
-            try (CliConnection sentinel = open(address)) {
-                return connectToMaster(lookUpMaster(sentinel));
-            } catch (IOException failure) {
-                failures.add(failure.getMessage());
-            }
-        }
-        throw new IOException("cannot find the master '" + masterName + "': " + String.join("; ", failures));
+        return new SentinelLookup(sentinels, masterName, List.of(sentinelLogin, serverLogin), tls(), timeout())
+                .openMaster(serverLogin, timeout());
     }
 
     /** Connects to the given server, with the credentials and TLS settings of the options. */
     CliConnection connect(Endpoint endpoint) throws IOException {
-        CliConnection connection = open(endpoint);
+        CliConnection connection = new CliConnection(endpoint, tls(), timeout());
         connection.login(serverLogin);
         return connection;
     }
 
-    private Endpoint lookUpMaster(CliConnection sentinel) throws IOException {
-        sentinel.login(sentinelLogin);
-        List<String> query = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", ByteText.encode(masterName));
-        Frame reply = sentinel.call(query);
-        if (reply.text().startsWith("NOAUTH")) {
-            sentinel.login(serverLogin);
-            reply = sentinel.call(query);
-        }
-        if (!reply.textAt(1).matches("\\d{1,5}")) {
-            throw new IOException(sentinel.endpoint() + ": "
-                    + (reply.isError() ? reply.text() : "no master of that name is monitored"));
-        }
-        return Endpoint.of(reply.textAt(0), Integer.parseInt(reply.textAt(1)));
+    private Duration timeout() {
+        return Duration.ofSeconds(options.access.timeoutSeconds());
     }
 
-    private CliConnection connectToMaster(Endpoint endpoint) throws IOException {
-        CliConnection master = connect(endpoint);
-        // A sentinel's view can be outdated. An ACL user without ROLE gets an error here, which is ignored.
-        Frame role = master.call(List.of("ROLE"));
-        if (!role.isError() && !role.textAt(0).equals("master")) {
-            master.close();
-            throw new IOException("a sentinel reports " + endpoint + ", which is not a master");
-        }
-        return master;
-    }
-
-    private CliConnection open(Endpoint endpoint) throws IOException {
-        Duration timeout = Duration.ofSeconds(options.access.timeoutSeconds());
-        return new CliConnection(endpoint, options.access.usesTls() ? readTlsFiles()::handshake : null, timeout);
-    }
-
-    private BlockingTls readTlsFiles() throws IOException {
+    private RawConnection.@Nullable Tls tls() throws IOException {
         try {
-            return BlockingTls.of(Encryption.ofClient(options.access.caFile(), identity));
+            return options.access.usesTls()
+                    ? BlockingTls.of(Encryption.ofClient(options.access.caFile(), identity))::handshake
+                    : null;
         } catch (TlsException invalid) {
             throw new IOException(options.access.explainTls("cannot set up TLS: " + invalid.getMessage()), invalid);
         }

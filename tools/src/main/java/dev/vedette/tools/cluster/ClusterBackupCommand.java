@@ -1,6 +1,7 @@
 package dev.vedette.tools.cluster;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.file.Fsync;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -13,7 +14,6 @@ import dev.vedette.tools.disk.DurableFiles;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.Background;
 import dev.vedette.tools.servers.BackupManifest;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
 import java.io.IOException;

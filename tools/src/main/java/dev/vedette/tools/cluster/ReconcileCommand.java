@@ -1,6 +1,7 @@
 package dev.vedette.tools.cluster;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
@@ -8,7 +9,6 @@ import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import java.io.PrintWriter;
 import java.nio.file.Path;

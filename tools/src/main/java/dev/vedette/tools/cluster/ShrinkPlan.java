@@ -1,10 +1,10 @@
 package dev.vedette.tools.cluster;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;

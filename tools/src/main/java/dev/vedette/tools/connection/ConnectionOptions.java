@@ -44,7 +44,7 @@ public final class ConnectionOptions {
             names = "--sentinel",
             paramLabel = "HOST:PORT",
             split = ",",
-            description = "Find the master through these sentinels, tried in order. Needs --master-name.")
+            description = "Find the master through these sentinels. Needs --master-name.")
     List<String> sentinels = List.of();
 
     @Option(

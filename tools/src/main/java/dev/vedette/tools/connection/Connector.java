@@ -6,13 +6,12 @@ import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.ReplyLimits;
-import dev.vedette.client.SentinelLookup;
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.net.HostNames;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.host.ToolProcess;
-import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
@@ -20,7 +19,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,11 +137,10 @@ public final class Connector implements AutoCloseable {
     }
 
     private RawConnection connectRaw(Endpoint server, Duration timeout) throws IOException {
-        RawConnection.Tls tls = encryption == null ? null : BlockingTls.of(encryption)::handshake;
         try {
             return switch (server) {
                 case Endpoint.Unix unix -> RawConnection.unix(unix.path(), timeout);
-                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, timeout);
+                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls(), timeout);
             };
         } catch (IOException failure) {
             if (server instanceof Endpoint.Tcp tcp) {
@@ -171,10 +168,11 @@ public final class Connector implements AutoCloseable {
         if (name == null) {
             return options.endpoint();
         }
-        Login login = options.access.serverLogin();
-        try (BlockingConnection master = querySentinels(
-                name, sentinel -> SentinelLookup.openMaster(client(), sentinel, name, login, timeoutMillis()))) {
+        try (CliConnection master =
+                lookup(name).openMaster(options.access.serverLogin(), Duration.ofMillis(timeoutMillis()))) {
             return master.endpoint();
+        } catch (IOException failure) {
+            throw ToolException.failed(String.valueOf(failure.getMessage()));
         }
     }
 
@@ -183,43 +181,24 @@ public final class Connector implements AutoCloseable {
         return new SaveWatch(() -> openForSync(server), options.access.timeoutSeconds, out);
     }
 
-    /** Returns the fields of each replica that a sentinel knows, or nothing if the master is not selected through sentinels. */
-    public List<Reply> monitoredReplicas() throws ToolException {
-        String name = options.masterName;
-        return name == null ? List.of() : querySentinels(name, sentinel -> replicas(sentinel, name));
-    }
-
-    @FunctionalInterface
-    private interface SentinelQuery<T> {
-        T run(BlockingConnection sentinel) throws IOException;
-    }
-
-    /** Returns the result from the first sentinel on which the query succeeds. */
-    private <T> T querySentinels(String name, SentinelQuery<T> query) throws ToolException {
-        Login sentinelLogin = options.sentinelLogin();
-        List<String> failures = new ArrayList<>();
-        for (String address : options.sentinels) {
-            Endpoint sentinel = ConnectionOptions.parse(address, ConnectionOptions.DEFAULT_SENTINEL_PORT);
-            try (BlockingConnection connection = BlockingConnection.open(
-                    client(), sentinel, sentinelLogin, Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX))) {
-                return query.run(connection);
-            } catch (IOException failure) {
-                failures.add(failure.getMessage());
-            }
-        }
-        String causes = String.join("; ", failures);
-        String remedy = causes.contains("NOAUTH")
-                ? "\nPass the sentinels' password with --sentinel-password-file, and the master's with --password-file."
-                : "";
-        throw ToolException.failed("cannot find the master '" + name + "': " + causes + remedy);
-    }
-
-    private static List<Reply> replicas(BlockingConnection sentinel, String name) throws IOException {
+    /** Returns the replicas that the sentinels know, or nothing if the master is not selected through sentinels. */
+    public List<SentinelEntry> monitoredReplicas() throws ToolException {
         try {
-            return sentinel.call("SENTINEL", "REPLICAS", name).elements();
+            return options.masterName == null
+                    ? List.of()
+                    : lookup(options.masterName).view().replicas();
         } catch (IOException failure) {
-            throw new IOException(sentinel.address() + ": " + failure.getMessage(), failure);
+            throw ToolException.failed(String.valueOf(failure.getMessage()));
         }
+    }
+
+    private SentinelLookup lookup(String name) throws ToolException {
+        Duration timeout = Duration.ofMillis(Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX));
+        return new SentinelLookup(options.sentinels(), name, List.of(options.sentinelLogin()), tls(), timeout);
+    }
+
+    private RawConnection.@Nullable Tls tls() {
+        return encryption == null ? null : BlockingTls.of(encryption)::handshake;
     }
 
     private long timeoutMillis() {

@@ -1,6 +1,7 @@
 package dev.vedette.tools.datafile;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.Probe;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The auxiliary RDB field that marks the backup of one shard of a cluster. Its value lists the shard's slots. */
@@ -20,7 +20,6 @@ public final class ShardMark {
 
     static final String FIELD = "vedette-shard-slots";
 
-    private static final int FIRST_SLOT_FIELD = 8;
     private static final SlotSet ALL = SlotSet.of(0, SlotSet.SLOTS - 1);
 
     private ShardMark() {}
@@ -66,27 +65,15 @@ public final class ShardMark {
             if (nodes.isError()) {
                 return hello.isError() ? ALL : null;
             }
-            return ownShard(ServerReader.text(nodes));
+            List<Member> all = Member.allIn(ServerReader.text(nodes), server);
+            return all.stream()
+                    .filter(self -> self.flags().contains("myself"))
+                    .flatMap(self -> all.stream().filter(master -> master.id().equals(self.masterId())))
+                    .map(Member::slots)
+                    .reduce(SlotSet.EMPTY, SlotSet::plus);
+        } catch (IllegalArgumentException malformed) {
+            return SlotSet.EMPTY;
         }
-    }
-
-    /** Returns the slots of the node that sent this reply to CLUSTER NODES, or those of its master. */
-    private static SlotSet ownShard(String clusterNodes) {
-        List<List<String>> nodes = clusterNodes
-                .lines()
-                .map(line -> List.of(line.strip().split(" ", -1)))
-                .filter(fields -> fields.size() >= FIRST_SLOT_FIELD)
-                .toList();
-        String masterId = nodes.stream()
-                .filter(fields -> fields.get(2).contains("myself"))
-                .map(fields -> fields.get(3).equals("-") ? fields.get(0) : fields.get(3))
-                .findAny()
-                .orElse("");
-        return parse(nodes.stream()
-                .filter(fields -> fields.get(0).equals(masterId))
-                .flatMap(fields -> fields.stream().skip(FIRST_SLOT_FIELD))
-                .filter(range -> !range.startsWith("["))
-                .collect(Collectors.joining(" ")));
     }
 
     public static SlotSet slotsWithKeys(Path rdb) throws ToolException {

@@ -2,6 +2,7 @@ package dev.vedette.tools.servers;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import java.util.HashMap;

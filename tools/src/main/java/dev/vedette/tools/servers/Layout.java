@@ -1,6 +1,7 @@
 package dev.vedette.tools.servers;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
@@ -22,9 +23,7 @@ public record Layout(List<Member> members) {
      * @throws IllegalArgumentException if it is malformed
      */
     public static Layout parse(String text, Endpoint asked) {
-        List<Member> members = text.lines()
-                .filter(line -> !line.isBlank())
-                .map(line -> Member.parse(line, asked))
+        List<Member> members = Member.allIn(text, asked).stream()
                 .filter(member -> !member.flags().contains("handshake"))
                 .sorted(Comparator.comparingInt(
                                 (Member member) -> member.slots().isEmpty()

@@ -2,6 +2,8 @@ package dev.vedette.tools.servers;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.info.InfoFields;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.SnapshotDownload;
@@ -203,9 +205,7 @@ public final class ServerConnections implements AutoCloseable {
                     .toList();
         }
         return connector.monitoredReplicas().stream()
-                .map(Reply::fields)
-                .<Endpoint>map(replica -> Endpoint.of(
-                        replica.getOrDefault("ip", ""), (int) InfoFields.whole(replica.getOrDefault("port", ""), 0)))
+                .<Endpoint>map(SentinelEntry::address)
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.tools.servers;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.wire.resp.Reply;

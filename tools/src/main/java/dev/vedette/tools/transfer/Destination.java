@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.disk.DurableFiles;
 import dev.vedette.tools.servers.ConnectedReplicas;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.check.MasterCheck;
 import dev.vedette.tools.transfer.deployment.Side;

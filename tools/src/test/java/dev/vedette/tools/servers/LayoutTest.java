@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ToolException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package dev.vedette.console.client;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.observe.DeploymentView;
@@ -7,7 +8,6 @@ import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeConnector;
 import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.NodeLogin;

@@ -1,11 +1,12 @@
 package dev.vedette.console.condition;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
-import dev.vedette.console.observe.ShardMap;
+import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,11 +29,11 @@ final class ShardConditions {
         List<ShardMap> maps = view.shardMaps();
         Set<String> uncovered = new HashSet<>();
         for (ShardMap map : maps) {
-            if (map.assignedSlots() < ShardMap.SLOTS) {
+            if (map.assignedSlots() < SlotSet.SLOTS) {
                 List<String> ids = map.ids().toList();
                 uncovered.addAll(ids);
                 found.add(Condition.of(
-                        Severity.ALERT, "slots-unassigned", ids, "slots", ShardMap.SLOTS - map.assignedSlots()));
+                        Severity.ALERT, "slots-unassigned", ids, "slots", SlotSet.SLOTS - map.assignedSlots()));
             }
         }
         Set<String> mapped = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
@@ -48,7 +49,7 @@ final class ShardConditions {
                 "shard-failed",
                 maps.stream()
                         .flatMap(map -> map.shards().stream())
-                        .filter(shard -> shard.slotCount() > 0)
+                        .filter(shard -> !shard.slots().isEmpty())
                         .flatMap(shard -> shard.master().stream())
                         .filter(master -> master.health().startsWith("fail"))
                         .map(ShardMap.Member::id));
@@ -85,7 +86,7 @@ final class ShardConditions {
                 maps.stream()
                         .flatMap(map -> map.shards().stream())
                         .filter(shard ->
-                                shard.slotCount() > 0 && shard.members().size() == 1)
+                                !shard.slots().isEmpty() && shard.members().size() == 1)
                         .map(shard -> shard.members().getFirst().id()));
         return found;
     }
@@ -99,7 +100,7 @@ final class ShardConditions {
         boolean partial = view.shardMaps().stream()
                 .filter(map -> map.ids().anyMatch(ids::contains))
                 .flatMap(map -> map.shards().stream())
-                .filter(shard -> shard.slotCount() > 0)
+                .filter(shard -> !shard.slots().isEmpty())
                 .flatMap(shard -> shard.master().flatMap(master -> view.node(master.id())).stream())
                 .anyMatch(ShardConditions::serves);
         // The message supplies the final period.

@@ -1,11 +1,11 @@
 package dev.vedette.console.condition;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
-import dev.vedette.console.observe.ShardMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.MasterSwitched;

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.topology.ShardMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,22 +1,21 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.topology.MasterClaim;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Determines the current master for each master name that sentinels monitor. A server's own role is ignored, because a
  * partitioned master keeps reporting that role until it is demoted.
  *
- * <p>The highest configuration epoch wins while it is recent or a reachable sentinel confirms it. Otherwise the address
- * that most sentinels report wins, and a tie goes to the most recent change. Not thread-safe; owned by {@link
- * DeploymentState}.
+ * <p>It applies {@link MasterClaim#choose} to the sentinels' INFO, the most recent change first. INFO has no epochs, so the highest known
+ * epoch counts while it is recent or a reachable sentinel confirms its address. Not thread-safe; owned by {@link DeploymentState}.
  */
 final class Masters {
 
@@ -80,23 +79,16 @@ final class Masters {
 
     private String master(String name, List<NodeView.SentinelView> sentinelViews, long nowMillis) {
         Configuration known = configurations.get(name);
-        if (known != null
-                && (isNews(known, nowMillis)
-                        || sentinelViews.stream()
-                                .anyMatch(sentinelView -> sentinelView.address().equals(known.master())))) {
-            return known.master();
+        List<MasterClaim<String>> claims = new ArrayList<>();
+        if (known != null && isNews(known, nowMillis)) {
+            claims.add(new MasterClaim<>(known.master(), known.epoch()));
         }
-        Map<String, Long> votes = sentinelViews.stream()
-                .collect(Collectors.groupingBy(NodeView.SentinelView::address, TreeMap::new, Collectors.counting()));
-        Function<String, Long> latest = address -> sentinelViews.stream()
-                .filter(sentinelView -> sentinelView.address().equals(address))
-                .mapToLong(NodeView.SentinelView::sinceMillis)
-                .max()
-                .orElse(0);
-        Optional<String> most = votes.entrySet().stream()
-                .max(Comparator.comparing((Map.Entry<String, Long> vote) -> vote.getValue())
-                        .thenComparing(vote -> latest.apply(vote.getKey())))
-                .map(Map.Entry::getKey);
-        return most.orElse("");
+        sentinelViews.stream()
+                .sorted(Comparator.comparingLong(NodeView.SentinelView::sinceMillis)
+                        .reversed())
+                .map(NodeView.SentinelView::address)
+                .forEach(address -> claims.add(new MasterClaim<>(
+                        address, known != null && known.master().equals(address) ? known.epoch() : -1)));
+        return MasterClaim.choose(claims, null).map(MasterClaim::master).orElse("");
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.topology.ShardMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.settings.NodeLogin;
-import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -136,8 +136,8 @@ public final class SentinelPoller {
                         answer.apply("CKQUORUM"),
                         zoneWarning(sentinel, name))
                 .compose(all -> {
-                    Map<String, String> master = all.<Reply>resultAt(0).fields();
-                    if (master.isEmpty()
+                    SentinelEntry master = SentinelEntry.of(all.resultAt(0));
+                    if (master.fields().isEmpty()
                             || all.<Reply>resultAt(1).isError()
                             || all.<Reply>resultAt(2).isError()) {
                         return Future.failedFuture("no answer about " + name);
@@ -148,20 +148,14 @@ public final class SentinelPoller {
                     return Future.succeededFuture(new MemberList(
                             name,
                             id(master),
-                            epoch(master),
-                            InfoFields.whole(master.getOrDefault("quorum", ""), 0),
+                            // During a failover, the leader reports the new epoch with the old address.
+                            master.isFailingOver() ? 0 : Math.max(0, master.number("config-epoch")),
+                            Math.max(0, master.number("quorum")),
                             problem,
                             entries(all.resultAt(1)),
                             includingSelf(sentinel, entries(all.resultAt(2))),
                             all.resultAt(4)));
                 });
-    }
-
-    /** Returns 0 during a failover, when the leader reports the new epoch with the old master's address. */
-    private static long epoch(Map<String, String> master) {
-        return master.getOrDefault("flags", "").contains("failover_in_progress")
-                ? 0
-                : InfoFields.whole(master.getOrDefault("config-epoch", ""), 0);
     }
 
     private Future<String> zoneWarning(NodeView sentinel, String name) {
@@ -180,19 +174,14 @@ public final class SentinelPoller {
     }
 
     private static List<Entry> entries(Reply reply) {
-        return reply.elements().stream()
-                .map(Reply::fields)
-                .filter(fields -> fields.containsKey("port"))
+        return SentinelEntry.allIn(reply).stream()
+                .filter(entry -> entry.number("port") >= 0)
                 .limit(DeploymentState.NODES_MAX)
-                .map(fields -> new Entry(
-                        id(fields),
-                        !fields.getOrDefault("flags", "").matches(".*(s_down|o_down|disconnected).*"),
-                        fields.getOrDefault("runid", ""),
-                        InfoFields.whole(fields.getOrDefault("slave-priority", ""), -1)))
+                .map(entry -> new Entry(id(entry), entry.isReachable(), entry.text("runid"), entry.priority()))
                 .toList();
     }
 
-    private static String id(Map<String, String> fields) {
-        return NodeId.of(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
+    private static String id(SentinelEntry entry) {
+        return NodeId.of(entry.address().address().toString());
     }
 }

@@ -1,5 +1,7 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.topology.ShardMap;
+import dev.vedette.topology.SlotRange;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -38,7 +40,7 @@ final class ShardFailovers {
         Map<String, String> current = new HashMap<>();
         for (ShardMap map : view.shardMaps()) {
             for (ShardMap.Shard shard : map.shards()) {
-                if (shard.slotCount() > 0 && shard.master().isPresent()) {
+                if (!shard.slots().isEmpty() && shard.master().isPresent()) {
                     String master = confirmedMaster(map, shard, view.nowMillis());
                     shard.members().forEach(member -> current.put(member.id(), master));
                 }
@@ -78,10 +80,10 @@ final class ShardFailovers {
         if (successor.isReplica() && !successor.silent) {
             return old.id;
         }
-        ShardMap.Range slots = shard.slots().getFirst();
+        SlotRange slots = shard.slots().ranges().getFirst();
         pending.add(new Promotion(
                 FailoverRecord.SHARD_PREFIX + slots.first() + "-" + slots.last()
-                        + (shard.slots().size() > 1 ? ",..." : ""),
+                        + (shard.slots().ranges().size() > 1 ? ",..." : ""),
                 old,
                 successor,
                 map.members()

@@ -49,8 +49,7 @@ final class FailoverChecks {
                 || !master.info().text("master_failover_state").matches("(no-failover)?")
                 || family.sentinels().stream()
                         .map(Situation.Sentinel::master)
-                        .anyMatch(seen -> !master.is(seen)
-                                || seen.getOrDefault("flags", "").contains("failover_in_progress"));
+                        .anyMatch(seen -> !master.is(seen) || seen.isFailingOver());
     }
 
     private void lag() {
@@ -113,11 +112,7 @@ final class FailoverChecks {
             plan.ok(
                     "Quorum",
                     Message.of(
-                            "check.quorum",
-                            "quorum",
-                            able.getFirst().master().getOrDefault("quorum", ""),
-                            "count",
-                            able.size()));
+                            "check.quorum", "quorum", able.getFirst().master().text("quorum"), "count", able.size()));
         }
     }
 

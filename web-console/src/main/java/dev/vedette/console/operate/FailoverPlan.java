@@ -1,7 +1,9 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.MasterClaim;
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -98,9 +100,9 @@ final class FailoverPlan {
                 && family.sentinels().stream().allMatch(Situation.Sentinel::isVedette)) {
             sendFailoverTo();
         } else if (leader.namesTargets()) {
-            List<String> address = leader.addressOf(target);
-            plan.then(
-                    Step.send(leader.id(), "SENTINEL", "FAILOVER", name, "TO", address.getFirst(), address.getLast()));
+            Endpoint address = leader.addressOf(target).orElseThrow();
+            plan.then(Step.send(
+                    leader.id(), "SENTINEL", "FAILOVER", name, "TO", address.host(), Integer.toString(address.port())));
             awaitPromotion();
         } else if (leader.isVedette()) {
             prefer(leader);
@@ -115,7 +117,7 @@ final class FailoverPlan {
                 Message.of("wait.announced"),
                 SENTINEL_MILLIS,
                 nodes -> nodes.with(leader.id(), node -> node.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name))
-                        .map(address -> ReplyFields.strings(address).equals(leader.addressOf(target)))));
+                        .map(address -> leader.addressOf(target).equals(MasterClaim.address(address)))));
         plan.effect(Message.of("effect.clients"));
     }
 
@@ -158,13 +160,9 @@ final class FailoverPlan {
     }
 
     private boolean isPreferred(Reply replicas) {
-        Map.Entry<Long, List<Map<String, String>>> best = replicas.elements().stream()
-                .map(ReplyFields::pairs)
-                .filter(replica -> "slave".equals(replica.get("flags")))
-                .collect(Collectors.groupingBy(
-                        replica -> ReplyFields.number(replica.get("slave-priority")),
-                        TreeMap::new,
-                        Collectors.toList()))
+        Map.Entry<Long, List<SentinelEntry>> best = SentinelEntry.allIn(replicas).stream()
+                .filter(SentinelEntry::isHealthy)
+                .collect(Collectors.groupingBy(SentinelEntry::priority, TreeMap::new, Collectors.toList()))
                 .higherEntry(0L);
         return best != null && best.getValue().stream().allMatch(target::is);
     }

@@ -60,7 +60,7 @@ final class RoutinePlans {
         // A paused Redis blocks a sentinel's hello PUBLISH, and with it the PINGs queued behind it. Vedette does not.
         family.sentinels().stream()
                 .filter(sentinel -> !server.isVedette())
-                .mapToLong(sentinel -> ReplyFields.number(sentinel.master().get("down-after-milliseconds")))
+                .mapToLong(sentinel -> sentinel.master().number("down-after-milliseconds"))
                 .filter(downAfterMillis -> (seconds + 1) * 1000 > downAfterMillis)
                 .min()
                 .ifPresent(downAfterMillis ->

@@ -1,6 +1,9 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.client.ListedReplica;
+import dev.vedette.client.topology.SentinelEntry;
+import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.settings.Addresses;
@@ -10,7 +13,6 @@ import dev.vedette.net.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The state of a replication group, as just queried from its nodes.
@@ -100,21 +102,19 @@ record Situation(
         /** Returns a connected replica's host exactly as this server lists it. FAILOVER TO requires that spelling. */
         Optional<String> listedHost(Server replica) {
             return ListedReplica.allIn(info).stream()
-                    .filter(listed -> replica.isAt(listed.spelledHost(), Integer.toString(listed.port())))
+                    .filter(listed -> replica.isAt(listed.address()))
                     .findFirst()
                     .map(ListedReplica::spelledHost);
         }
 
-        private boolean isAt(String listedHost, String listedPort) {
-            String ip = HostPort.canonical(listedHost);
-            return host().equals(ip.equals("::1") || ip.equals("localhost") ? "127.0.0.1" : ip)
-                    && port().equals(listedPort);
+        private boolean isAt(HostPort listed) {
+            return id.equals(NodeId.of(listed.toString()));
         }
 
         /** Returns whether an entry of SENTINEL MASTER or SENTINEL REPLICAS describes this server. */
-        boolean is(Map<String, String> entry) {
-            return isAt(entry.getOrDefault("ip", ""), entry.getOrDefault("port", ""))
-                    || (answers() && info.text("run_id").equals(entry.get("runid")));
+        boolean is(SentinelEntry entry) {
+            return isAt(entry.address().address())
+                    || (answers() && info.text("run_id").equals(entry.fields().get("runid")));
         }
 
         /** Returns only the ID, because the configuration contains passwords. */
@@ -137,27 +137,20 @@ record Situation(
             boolean isVedette,
             boolean namesTargets,
             String quorum,
-            Map<String, String> master,
-            List<Map<String, String>> replicas) {
+            SentinelEntry master,
+            List<SentinelEntry> replicas) {
 
         boolean hasQuorum() {
             return quorum.startsWith("OK");
         }
 
-        /** Returns the host and port under which this sentinel lists a replica. */
-        List<String> addressOf(Server replica) {
-            return replicas.stream()
-                    .filter(replica::is)
-                    .limit(1)
-                    .flatMap(entry -> Stream.of(entry.getOrDefault("ip", ""), entry.getOrDefault("port", "")))
-                    .toList();
+        /** Returns the address under which this sentinel lists a replica. */
+        Optional<Endpoint> addressOf(Server replica) {
+            return replicas.stream().filter(replica::is).findFirst().map(SentinelEntry::address);
         }
 
         boolean seesHealthy(Server replica) {
-            return replicas.stream()
-                    .anyMatch(entry -> replica.is(entry)
-                            && !"0".equals(entry.get("slave-priority"))
-                            && "slave".equals(entry.get("flags")));
+            return replicas.stream().anyMatch(entry -> replica.is(entry) && entry.priority() != 0 && entry.isHealthy());
         }
     }
 

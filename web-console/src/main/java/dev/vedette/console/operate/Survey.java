@@ -1,5 +1,6 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
@@ -88,10 +89,8 @@ final class Survey {
                                 ReplyFields.strings(replies.get(3)).stream()
                                         .anyMatch(line -> line.matches("FAILOVER .*\\[TO .*")),
                                 ReplyFields.bytes(replies.get(0)),
-                                ReplyFields.pairs(node.unlessError(replies.get(1))),
-                                replies.get(2).elements().stream()
-                                        .map(ReplyFields::pairs)
-                                        .toList())));
+                                SentinelEntry.of(node.unlessError(replies.get(1))),
+                                SentinelEntry.allIn(replies.get(2)))));
     }
 
     private static <T> Future<List<T>> answered(List<Future<T>> questions) {

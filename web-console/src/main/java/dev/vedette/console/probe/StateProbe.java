@@ -1,14 +1,15 @@
 package dev.vedette.console.probe;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeCalls;
+import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
-import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.resp.Reply;
@@ -115,7 +116,12 @@ public final class StateProbe {
             Map<String, String> settings = new HashMap<>();
             List.of(minimum, stops, save).forEach(setting -> settings.putAll(ReplyFields.pairs(setting.result())));
             InfoFields cluster = InfoFields.parse(ReplyFields.bytes(clusterInfo.result()));
-            ShardMap map = ClusterReplies.shards(shards.result(), Addresses.hostOf(node.id()), tls);
+            ShardMap map = shards.result().elements().isEmpty()
+                    ? null
+                    : ShardMap.ofShards(
+                            shards.result(),
+                            tls,
+                            at -> NodeId.of((at.host().isEmpty() ? Addresses.hostOf(node.id()) : "") + at));
             return new Probed(
                     Map.copyOf(settings),
                     master ? cluster.text("cluster_state") : "",

@@ -1,9 +1,9 @@
 package dev.vedette.console.show;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
-import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.observe.SlotMigration;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -82,9 +82,9 @@ final class ShardJson {
                 "members",
                 shard.members().stream().map(ShardMap.Member::id).sorted().toList(),
                 "slotCount",
-                shard.slotCount(),
+                shard.slots().size(),
                 "slots",
-                shard.slots().stream()
+                shard.slots().ranges().stream()
                         .map(range -> JsonArray.of(range.first(), range.last()))
                         .toList());
     }

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.SentinelPoller;
-import dev.vedette.console.observe.ShardMap;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import java.util.HashMap;
@@ -276,8 +277,8 @@ class ConditionsTest {
 
     private void clusterOfOne(String info, String clusterState, int lastSlot) {
         report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1|" + info);
-        ShardMap.Shard shard = new ShardMap.Shard(
-                List.of(new ShardMap.Range(0, lastSlot)), List.of(new ShardMap.Member(MASTER, "a", true, "online")));
+        ShardMap.Shard shard =
+                new ShardMap.Shard(SlotSet.of(0, lastSlot), List.of(new ShardMap.Member(MASTER, "a", true, "online")));
         state.probed(MASTER, new Probed(Map.of(), clusterState, new ShardMap(List.of(shard)), List.of()));
     }
 
@@ -345,12 +346,8 @@ class ConditionsTest {
     void theClusterIsDownOnlyIfNoShardServes(String ofOther, String otherState, String title) {
         String other = "127.0.0.1:6381";
         ShardMap map = new ShardMap(List.of(
-                new ShardMap.Shard(
-                        List.of(new ShardMap.Range(0, 8191)),
-                        List.of(new ShardMap.Member(MASTER, "a", true, "online"))),
-                new ShardMap.Shard(
-                        List.of(new ShardMap.Range(8192, 16383)),
-                        List.of(new ShardMap.Member(other, "b", true, "online")))));
+                new ShardMap.Shard(SlotSet.of(0, 8191), List.of(new ShardMap.Member(MASTER, "a", true, "online"))),
+                new ShardMap.Shard(SlotSet.of(8192, 16383), List.of(new ShardMap.Member(other, "b", true, "online")))));
         report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1|quorum_status:blocked|cluster_state_reason:x");
         report(other, NodeStatus.SERVER, "role:master|cluster_enabled:1|" + ofOther);
         state.probed(MASTER, new Probed(Map.of(), "fail", map, List.of()));
@@ -382,10 +379,10 @@ class ConditionsTest {
             String health, boolean leader, boolean unresponsive, String error, String code) {
         report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
         report(REPLICA, NodeStatus.SERVER, "role:master|cluster_enabled:1");
-        ShardMap.Shard full = new ShardMap.Shard(
-                List.of(new ShardMap.Range(0, 16383)), List.of(new ShardMap.Member(MASTER, "a", true, health)));
+        ShardMap.Shard full =
+                new ShardMap.Shard(SlotSet.of(0, 16383), List.of(new ShardMap.Member(MASTER, "a", true, health)));
         ShardMap.Shard empty =
-                new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(REPLICA, "b", true, "online")));
+                new ShardMap.Shard(SlotSet.EMPTY, List.of(new ShardMap.Member(REPLICA, "b", true, "online")));
         ClusterVoters voters =
                 new ClusterVoters(List.of(new ClusterVoters.Voter(MASTER, leader, unresponsive)), error, "");
         state.probed(MASTER, new Probed(Map.of(), "ok", new ShardMap(List.of(full)), List.of(), voters, 0));
@@ -399,9 +396,10 @@ class ConditionsTest {
         String kept = reset.equals(MASTER) ? REPLICA : MASTER;
         report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
         report(REPLICA, NodeStatus.SERVER, "role:master|cluster_enabled:1");
-        ShardMap.Shard full = new ShardMap.Shard(
-                List.of(new ShardMap.Range(0, 16383)), List.of(new ShardMap.Member(kept, "a", true, "online")));
-        ShardMap.Shard empty = new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(reset, "b", true, "online")));
+        ShardMap.Shard full =
+                new ShardMap.Shard(SlotSet.of(0, 16383), List.of(new ShardMap.Member(kept, "a", true, "online")));
+        ShardMap.Shard empty =
+                new ShardMap.Shard(SlotSet.EMPTY, List.of(new ShardMap.Member(reset, "b", true, "online")));
         ShardMap cluster = new ShardMap(List.of(full, empty));
         state.probed(kept, new Probed(Map.of(), "ok", cluster, List.of()));
         state.probed(reset, new Probed(Map.of(), "fail", new ShardMap(List.of(empty)), List.of()));

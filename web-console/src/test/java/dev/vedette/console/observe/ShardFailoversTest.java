@@ -2,8 +2,10 @@ package dev.vedette.console.observe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.client.topology.ShardMap;
 import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.Conditions;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,7 @@ class ShardFailoversTest {
 
     private static ShardMap.Shard shard(String... members) {
         return new ShardMap.Shard(
-                List.of(new ShardMap.Range(0, 16383)),
+                SlotSet.of(0, 16383),
                 Stream.of(members)
                         .map(id -> new ShardMap.Member(id, id, id.equals(members[0]), "online"))
                         .toList());
@@ -86,7 +88,7 @@ class ShardFailoversTest {
         assertEquals(List.of("master-silent"), problems());
         master(B);
         if (listedApart) {
-            mapOf(B, shard(B), new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(A, A, true, "fail"))));
+            mapOf(B, shard(B), new ShardMap.Shard(SlotSet.EMPTY, List.of(new ShardMap.Member(A, A, true, "fail"))));
         } else {
             mapOf(B, shard(B, A));
         }
@@ -135,7 +137,7 @@ class ShardFailoversTest {
     @Test
     void aReplicaThatIsResetHasNotBeenPromoted() {
         master(B);
-        mapOf(B, new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(B, B, true, "online"))));
+        mapOf(B, new ShardMap.Shard(SlotSet.EMPTY, List.of(new ShardMap.Member(B, B, true, "online"))));
         nowMillis += 3000;
         master(A);
         mapOf(A, shard(A));

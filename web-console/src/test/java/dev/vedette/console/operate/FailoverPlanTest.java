@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.List;
@@ -38,8 +39,8 @@ class FailoverPlanTest {
                 false,
                 false,
                 quorum,
-                Map.of("ip", sentinelsMaster, "port", "1", "quorum", "2"),
-                List.of(Map.of("ip", "b", "port", "1", "flags", "slave")));
+                new SentinelEntry(Map.of("ip", sentinelsMaster, "port", "1", "quorum", "2")),
+                List.of(new SentinelEntry(Map.of("ip", "b", "port", "1", "flags", "slave"))));
         return FailoverPlan.of(new Situation(
                 "shop", true, target, MASTER, List.of(target, replica("c:1", siblingFields)), List.of(sentinel)));
     }

@@ -2,14 +2,16 @@ package dev.vedette.vertx.impl;
 
 import static dev.vedette.vertx.impl.DeploymentRoles.require;
 
+import dev.vedette.client.topology.Member;
+import dev.vedette.info.InfoFields;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
 import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Forms a cluster and observes its shards. Every method queries the nodes. A check throws an IOException that names the
@@ -18,38 +20,23 @@ import java.util.stream.IntStream;
 record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partitions) {
 
     private static final int SLOTS = HashSlot.COUNT;
-    private static final int FIRST_SLOT_COLUMN = 8;
-
-    /** A line of CLUSTER NODES. */
-    private record Member(DeployedNode server, String id, boolean failed, String masterId, List<SlotRange> slots) {
-        int firstSlot() {
-            return slots.stream().mapToInt(SlotRange::first).min().orElse(SLOTS);
-        }
-    }
-
-    private record SlotRange(int first, int last) {
-        static SlotRange parse(String text) {
-            String[] ends = text.split("-", -1);
-            return new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
-        }
-    }
 
     /** Assigns the slots, introduces all servers to the first, and assigns the replicas. Repeat it until it succeeds. */
     void form() throws IOException {
         DeployedNode first = servers.getFirst();
         for (int i = 0; i < servers.size(); i++) {
             DeployedNode server = servers.get(i);
-            Map<String, String> info = info(server);
-            if (i < plan.shards() && "0".equals(info.get("cluster_my_slots"))) {
+            InfoFields info = info(server);
+            if (i < plan.shards() && "0".equals(info.text("cluster_my_slots"))) {
                 command(server, "ADDSLOTSRANGE", i * SLOTS / plan.shards(), (i + 1) * SLOTS / plan.shards() - 1);
             }
-            if (i > 0 && "1".equals(info.get("cluster_known_nodes"))) {
+            if (i > 0 && "1".equals(info.text("cluster_known_nodes"))) {
                 command(server, "MEET", Plan.HOST, first.port(), first.clusterPort());
             }
         }
         for (int i = plan.shards(); i < servers.size(); i++) {
             DeployedNode replica = servers.get(i);
-            if ("master".equals(Queries.replication(replica).get("role"))) {
+            if ("master".equals(Queries.replication(replica).text("role"))) {
                 require(members(replica).size() == servers.size(), replica, "does not know all servers");
                 command(replica, "REPLICATE", command(servers.get(i % plan.shards()), "MYID"));
             }
@@ -68,10 +55,10 @@ record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partiti
 
     DeployedNode masterOf(int slot) throws IOException {
         return newestView().stream()
-                .filter(member -> member.slots.stream().anyMatch(range -> range.first <= slot && slot <= range.last))
+                .filter(member -> member.slots().contains(slot))
+                .map(this::server)
                 .findFirst()
-                .orElseThrow(() -> new IOException("No server owns slot " + slot))
-                .server;
+                .orElseThrow(() -> new IOException("No server owns slot " + slot));
     }
 
     /** Checks that the active servers that can reach a master agree on all masters, and that its replicas follow it. */
@@ -82,16 +69,19 @@ record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partiti
             shardOf(master, view).checkReplication(master);
         }
         for (Member member : view) {
-            DeployedNode server = member.server;
+            DeployedNode server = server(member);
             if (server.isActive()
                     && masters.stream().noneMatch(master -> partitions.separates(master.port(), server.port()))) {
-                require(!member.failed, server, "is still marked as failed");
+                require(
+                        Collections.disjoint(member.flags(), List.of("fail", "fail?")),
+                        server,
+                        "is still marked as failed");
                 require(mastersIn(members(server)).equals(masters), server, "has an outdated map");
-                require("ok".equals(info(server).get("cluster_state")), server, "reports that the cluster is down");
+                require("ok".equals(info(server).text("cluster_state")), server, "reports that the cluster is down");
                 require(map(server).hasAllVoters(), server, "knows too few voters for a failover");
                 require(
                         map(server).nodes().values().stream()
-                                .noneMatch(listed -> listed.id().equals(member.id)
+                                .noneMatch(listed -> listed.id().equals(member.id())
                                         && listed.endpoint().loading()),
                         server,
                         "is still listed as loading");
@@ -106,21 +96,21 @@ record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partiti
 
     private DeploymentRoles shardOf(DeployedNode master, List<Member> view) {
         List<String> ids = view.stream()
-                .filter(member -> member.server.equals(master))
+                .filter(member -> member.address().port() == master.port())
                 .map(Member::id)
                 .toList();
         List<DeployedNode> shard = view.stream()
-                .filter(member -> ids.contains(member.id) || ids.contains(member.masterId))
-                .map(Member::server)
+                .filter(member -> ids.contains(member.id()) || ids.contains(member.masterId()))
+                .map(this::server)
                 .toList();
         return new DeploymentRoles(plan, shard, List.of(), partitions);
     }
 
-    private static List<DeployedNode> mastersIn(List<Member> view) {
+    private List<DeployedNode> mastersIn(List<Member> view) {
         return view.stream()
-                .filter(member -> !member.slots.isEmpty())
-                .sorted((a, b) -> Integer.compare(a.firstSlot(), b.firstSlot()))
-                .map(Member::server)
+                .filter(member -> !member.slots().isEmpty())
+                .sorted(Comparator.comparingInt(member -> member.slots().first()))
+                .map(this::server)
                 .toList();
     }
 
@@ -129,7 +119,7 @@ record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partiti
         long best = -1;
         for (DeployedNode server :
                 servers.stream().filter(DeployedNode::isActive).toList()) {
-            long version = Long.parseLong(info(server).getOrDefault("cluster_map_version", "0"));
+            long version = info(server).number("cluster_map_version", 0);
             if (version > best) {
                 best = version;
                 newest = server;
@@ -142,19 +132,17 @@ record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partiti
     }
 
     private List<Member> members(DeployedNode observer) throws IOException {
-        List<Member> members = new ArrayList<>();
-        for (String line : command(observer, "NODES").lines().toList()) {
-            String[] columns = line.split(" ", -1);
-            List<SlotRange> slots = IntStream.range(FIRST_SLOT_COLUMN, columns.length)
-                    .filter(i -> columns[i].matches("[0-9-]+"))
-                    .mapToObj(i -> SlotRange.parse(columns[i]))
-                    .toList();
-            servers.stream()
-                    .filter(server -> columns[1].contains(":" + server.port() + "@"))
-                    .forEach(server -> members.add(
-                            new Member(server, columns[0], columns[2].contains("fail"), columns[3], slots)));
-        }
-        return members;
+        return Member.allIn(command(observer, "NODES"), null).stream()
+                .filter(member -> servers.stream()
+                        .anyMatch(server -> server.port() == member.address().port()))
+                .toList();
+    }
+
+    private DeployedNode server(Member member) {
+        return servers.stream()
+                .filter(server -> server.port() == member.address().port())
+                .findAny()
+                .orElseThrow();
     }
 
     private static ClusterMap map(DeployedNode server) throws IOException {
@@ -164,7 +152,7 @@ record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partiti
                 ClusterMap.class);
     }
 
-    private static Map<String, String> info(DeployedNode server) throws IOException {
+    private static InfoFields info(DeployedNode server) throws IOException {
         return Queries.info(server, "cluster");
     }
 

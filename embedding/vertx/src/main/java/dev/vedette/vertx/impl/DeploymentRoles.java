@@ -1,10 +1,14 @@
 package dev.vedette.vertx.impl;
 
-import io.vertx.redis.client.Response;
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.ListedReplica;
+import dev.vedette.client.topology.MasterClaim;
+import dev.vedette.client.topology.SentinelEntry;
+import dev.vedette.info.InfoFields;
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Observes the roles of a deployment's nodes. Every method queries the nodes. A check throws an IOException that names
@@ -14,55 +18,45 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
 
     /** Returns the current master, or {@code last} if no node names one. */
     DeployedNode master(DeployedNode last) {
-        DeployedNode master = last;
-        long best = -1;
+        List<MasterClaim<DeployedNode>> claims = new ArrayList<>();
         for (DeployedNode node : sentinels.isEmpty() ? servers : sentinels) {
-            if (!node.isActive()) {
-                continue;
-            }
             try {
-                Claim claim = sentinels.isEmpty() ? claimOfServer(node) : claimOfSentinel(node);
-                if (claim.rank > best || claim.rank == best && best >= 0 && claim.master.equals(last)) {
-                    best = claim.rank;
-                    master = claim.master;
+                if (node.isActive()) {
+                    addClaim(node, claims);
                 }
             } catch (IOException unresponsive) {
                 // The other nodes decide.
             }
         }
-        return master;
+        return MasterClaim.choose(claims, last).map(MasterClaim::master).orElse(last);
     }
 
-    /** A node's opinion. The rank is a configuration epoch, or a number of replicas, or -1 for no opinion. */
-    private record Claim(DeployedNode master, long rank) {}
-
-    private static Claim claimOfServer(DeployedNode server) throws IOException {
-        Map<String, String> info = Queries.replication(server);
-        return new Claim(server, "master".equals(info.get("role")) ? number(info, "connected_slaves") : -1);
-    }
-
-    private Claim claimOfSentinel(DeployedNode sentinel) throws IOException {
-        Response master =
-                Queries.sentinel(sentinel, plan.masterName(), "MASTER").getFirst();
-        Map<String, String> view = Queries.fields(master);
-        for (DeployedNode server : servers) {
-            if (server.port() == number(view, "port")) {
-                return new Claim(server, number(view, "config-epoch"));
+    /** Without sentinels there are no epochs, so the number of a master's replicas takes their place. */
+    private void addClaim(DeployedNode node, List<MasterClaim<DeployedNode>> claims) throws IOException {
+        if (sentinels.isEmpty()) {
+            InfoFields info = Queries.replication(node);
+            if ("master".equals(info.text("role"))) {
+                claims.add(new MasterClaim<>(node, info.number("connected_slaves", -1)));
             }
+            return;
         }
-        throw new IOException("the " + sentinel + " monitors a master outside the deployment");
+        MasterClaim<Endpoint> claim =
+                MasterClaim.parse(Queries.sentinel(node, plan.masterName(), "MASTER", "GET-MASTER-ADDR-BY-NAME"));
+        servers.stream()
+                .filter(server -> server.port() == claim.master().port())
+                .forEach(server -> claims.add(new MasterClaim<>(server, claim.epoch())));
     }
 
     /** Like {@link #checkLinks}, and in quorum mode also checks that those servers are the in-sync set. */
     void checkReplication(DeployedNode master) throws IOException {
-        Map<String, String> info = checkLinks(master);
-        if (info.containsKey("quorum_status")) {
+        InfoFields info = checkLinks(master);
+        if (!info.text("quorum_status").isEmpty()) {
             require(
-                    "ok".equals(info.get("quorum_status")),
+                    "ok".equals(info.text("quorum_status")),
                     master,
-                    "cannot commit writes yet. " + info.getOrDefault("quorum_blocked_advice", ""));
+                    "cannot commit writes yet. " + info.text("quorum_blocked_advice"));
             require(
-                    number(info, "quorum_in_sync_count")
+                    info.number("quorum_in_sync_count", -1)
                             == peersOf(master, servers).size() + 1,
                     master,
                     "has not updated its in-sync set");
@@ -73,20 +67,21 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
      * Checks that the master is active and that all active servers that can reach it have received its writes. Returns
      * the master's INFO replication.
      */
-    Map<String, String> checkLinks(DeployedNode master) throws IOException {
+    InfoFields checkLinks(DeployedNode master) throws IOException {
         require(master.isActive(), master, "is the master, but is paused or not running");
-        Map<String, String> info = Queries.replication(master);
-        require("master".equals(info.get("role")), master, "is a replica");
+        InfoFields info = Queries.replication(master);
+        require("master".equals(info.text("role")), master, "is a replica");
         requireIndexes(master);
         for (DeployedNode replica : peersOf(master, servers)) {
-            Map<String, String> link = Queries.replication(replica);
+            InfoFields link = Queries.replication(replica);
             require(
-                    follows(link, "master_port", "master_link_status", "up", master),
+                    Endpoint.masterOf(link).port() == master.port()
+                            && link.text("master_link_status").equals("up"),
                     replica,
                     "has no link to the master");
             require(isOnline(info, replica), replica, "is not online at the master");
             require(
-                    number(link, "slave_repl_offset") >= number(info, "master_repl_offset"),
+                    link.number("slave_repl_offset", -1) >= info.number("master_repl_offset", -1),
                     replica,
                     "lags behind the master");
             requireIndexes(replica);
@@ -95,35 +90,34 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     }
 
     private static void requireIndexes(DeployedNode server) throws IOException {
-        require(number(Queries.info(server, "persistence"), "loading_indexes") != 1, server, "is building its indexes");
+        require(
+                Queries.info(server, "persistence").number("loading_indexes", -1) != 1,
+                server,
+                "is building its indexes");
     }
 
-    private static boolean isOnline(Map<String, String> masterInfo, DeployedNode replica) {
-        String online = ",port=" + replica.port() + ",state=online";
-        return masterInfo.values().stream().anyMatch(value -> value.contains(online));
+    private static boolean isOnline(InfoFields masterInfo, DeployedNode replica) {
+        return ListedReplica.allIn(masterInfo).stream()
+                .anyMatch(listed -> listed.port() == replica.port() && listed.isOnline());
     }
 
     /** Checks that the active sentinels that can reach the master have a current view of the nodes that they reach. */
     void checkSentinels(DeployedNode master) throws IOException {
         for (DeployedNode sentinel : peersOf(master, sentinels)) {
-            List<Response> replies = Queries.sentinel(sentinel, plan.masterName(), "MASTER", "REPLICAS", "SENTINELS");
-            Map<String, String> view = Queries.fields(replies.get(0));
-            require(number(view, "port") == master.port(), sentinel, "announces another master");
-            require(isHealthy(view, "master"), sentinel, "does not see the master as healthy");
-            Map<Long, Map<String, String>> others = byPort(replies.get(1));
-            others.putAll(byPort(replies.get(2)));
+            List<Reply> replies = Queries.sentinel(sentinel, plan.masterName(), "MASTER", "REPLICAS", "SENTINELS");
+            SentinelEntry view = SentinelEntry.of(replies.get(0));
+            require(view.address().port() == master.port(), sentinel, "announces another master");
+            require(isHealthy(view, master), sentinel, "does not see the master as healthy");
             for (DeployedNode replica : peersOf(sentinel, peersOf(master, servers))) {
-                Map<String, String> seen = others.getOrDefault((long) replica.port(), Map.of());
                 require(
-                        isHealthy(seen, "slave")
-                                && "slave".equals(seen.get("role-reported"))
-                                && follows(seen, "master-port", "master-link-status", "ok", master),
+                        SentinelEntry.allIn(replies.get(1)).stream()
+                                .anyMatch(seen -> isHealthy(seen, replica) && seen.isLinkedTo(master.port())),
                         sentinel,
                         "does not see all replicas as healthy");
             }
             for (DeployedNode other : peersOf(sentinel, sentinels)) {
                 require(
-                        isHealthy(others.getOrDefault((long) other.port(), Map.of()), "sentinel"),
+                        SentinelEntry.allIn(replies.get(2)).stream().anyMatch(seen -> isHealthy(seen, other)),
                         sentinel,
                         "does not see all sentinels as healthy");
             }
@@ -132,11 +126,12 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
 
     /** In quorum mode, checks that the active sentinels that can reach the master have joined its Raft group. */
     void checkVoters(DeployedNode master) throws IOException {
-        if (Queries.replication(master).containsKey("quorum_status")) {
+        if (!Queries.replication(master).text("quorum_status").isEmpty()) {
             for (DeployedNode sentinel : peersOf(master, sentinels)) {
-                Response status = Queries.sentinel(sentinel, plan.masterName(), "QUORUM STATUS")
-                        .getFirst();
-                String state = Queries.fields(status).get("state");
+                String state = Queries.sentinel(sentinel, plan.masterName(), "QUORUM STATUS")
+                        .getFirst()
+                        .fields()
+                        .get("state");
                 require("ok".equals(state), sentinel, "is in the voter state " + state);
             }
         }
@@ -158,28 +153,11 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
                 .toList();
     }
 
-    private static Map<Long, Map<String, String>> byPort(Response instances) {
-        Map<Long, Map<String, String>> views = new HashMap<>();
-        for (Response instance : instances) {
-            Map<String, String> view = Queries.fields(instance);
-            views.put(number(view, "port"), view);
-        }
-        return views;
-    }
-
     /** The run ID is empty until the sentinel has received the instance's first INFO. */
-    private static boolean isHealthy(Map<String, String> view, String flags) {
-        return flags.equals(view.get("flags"))
-                && !view.getOrDefault("runid", "").isEmpty();
-    }
-
-    private static boolean follows(
-            Map<String, String> fields, String port, String status, String up, DeployedNode master) {
-        return number(fields, port) == master.port() && up.equals(fields.get(status));
-    }
-
-    private static long number(Map<String, String> fields, String name) {
-        return Long.parseLong(fields.getOrDefault(name, "-1"));
+    private static boolean isHealthy(SentinelEntry seen, DeployedNode node) {
+        return seen.address().port() == node.port()
+                && seen.isHealthy()
+                && !seen.text("runid").isEmpty();
     }
 
     static void require(boolean condition, DeployedNode node, String problem) throws IOException {

@@ -8,14 +8,13 @@ import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.RedisAPI;
 import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends commands to active nodes and blocks for the replies. A timeout or an error reply is an IOException. */
 final class Queries {
@@ -37,25 +36,23 @@ final class Queries {
     }
 
     /** Returns the fields of a server's INFO replication. */
-    static Map<String, String> replication(DeployedNode server) throws IOException {
+    static InfoFields replication(DeployedNode server) throws IOException {
         return info(server, "replication");
     }
 
-    static Map<String, String> info(DeployedNode server, String section) throws IOException {
-        String info =
-                String.valueOf(server(server, List.of(List.of("INFO", section))).text());
-        Map<String, String> fields = new HashMap<>();
-        InfoFields.parse(info).sections().values().forEach(fields::putAll);
-        return fields;
+    static InfoFields info(DeployedNode server, String section) throws IOException {
+        return InfoFields.parse(
+                String.valueOf(server(server, List.of(List.of("INFO", section))).text()));
     }
 
     /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. A subcommand may have two words. */
-    static List<Response> sentinel(DeployedNode sentinel, String masterName, String... subcommands) throws IOException {
+    static List<Reply> sentinel(DeployedNode sentinel, String masterName, String... subcommands) throws IOException {
         try {
             EmbeddedSentinel verticle = (EmbeddedSentinel) sentinel.running().verticle();
             Future<List<Response>> replies =
                     verticle.query(sentinel.port(), api -> pipeline(api, masterName, subcommands), TIMEOUT_MILLIS);
-            return new Deadline(2 * TIMEOUT_MILLIS).await(replies);
+            return new Deadline(2 * TIMEOUT_MILLIS)
+                    .await(replies).stream().map(Queries::toReply).toList();
         } catch (IOException | RejectedExecutionException e) {
             throw failed(sentinel, e);
         }
@@ -68,9 +65,16 @@ final class Queries {
         return Future.all(replies).map(all -> all.list());
     }
 
-    /** Returns the entries of a map in a sentinel's reply. */
-    static Map<String, String> fields(Response map) {
-        return map.getKeys().stream().collect(Collectors.toMap(name -> name, name -> String.valueOf(map.get(name))));
+    private static Reply toReply(@Nullable Response response) {
+        if (response == null || response.type() != ResponseType.MULTI) {
+            return Reply.Bulk.of(Objects.toString(response, ""));
+        }
+        return new Reply.Array(
+                response.isArray()
+                        ? response.stream().map(Queries::toReply).toList()
+                        : response.getKeys().stream()
+                                .flatMap(key -> Stream.of(Reply.Bulk.of(key), toReply(response.get(key))))
+                                .toList());
     }
 
     private static Reply checked(Reply reply) throws IOException {

@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.check;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.datafile.RdbKeys;
 import dev.vedette.tools.servers.BackupManifest;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.destination.Write;

@@ -2,6 +2,7 @@ package dev.vedette.tools.transfer.check;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ScanBackup;
 import dev.vedette.tools.command.ToolException;
@@ -9,7 +10,6 @@ import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.servers.FunctionLibraries;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.MasterWatch;

@@ -3,13 +3,13 @@ package dev.vedette.tools.transfer.copy;
 import static dev.vedette.tools.connection.ServerReader.field;
 import static dev.vedette.tools.connection.ServerReader.pairs;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Retries;

@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.copy;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ProgressBar;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.Background;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.Patience;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;

@@ -2,11 +2,11 @@ package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.Probe;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;

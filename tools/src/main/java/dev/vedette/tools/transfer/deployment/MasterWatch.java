@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.BackupManifest;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Layout;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.Patience;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;

@@ -1,13 +1,13 @@
 package dev.vedette.tools.transfer.deployment;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ShellWords;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.connection.SearchIndexes;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.Reply;
 import java.nio.file.Path;

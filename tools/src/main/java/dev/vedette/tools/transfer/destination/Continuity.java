@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.vedette.tools.transfer.destination;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.report.ClosingReport;

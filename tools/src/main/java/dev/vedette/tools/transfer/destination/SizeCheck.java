@@ -1,10 +1,10 @@
 package dev.vedette.tools.transfer.destination;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.datafile.StoredValue;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.rdb.RdbVersion;

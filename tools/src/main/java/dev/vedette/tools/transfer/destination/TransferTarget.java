@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.destination;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.host.ServerEngine;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
 import dev.vedette.tools.transfer.deployment.Retries;
 import dev.vedette.tools.transfer.deployment.Side;

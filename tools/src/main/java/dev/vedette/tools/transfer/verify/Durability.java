@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.Patience;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;

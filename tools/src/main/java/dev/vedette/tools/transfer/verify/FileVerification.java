@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.compare.Differences;
 import dev.vedette.tools.compare.FileKeys;
 import dev.vedette.tools.compare.Scope;
 import dev.vedette.tools.servers.BackupManifest;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.destination.Continuity;
 import dev.vedette.tools.transfer.destination.TransferTarget;

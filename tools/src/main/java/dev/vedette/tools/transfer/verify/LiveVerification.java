@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.compare.Comparison;
@@ -10,7 +11,6 @@ import dev.vedette.tools.compare.ServerKeys;
 import dev.vedette.tools.compare.Traffic;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.Background;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.copy.ReplicationFeed;
 import dev.vedette.tools.transfer.deployment.Side;

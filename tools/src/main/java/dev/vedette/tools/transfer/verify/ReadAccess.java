@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer.verify;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
@@ -13,7 +14,6 @@ import dev.vedette.tools.compare.ServerKeys;
 import dev.vedette.tools.compare.Traffic;
 import dev.vedette.tools.connection.Probe;
 import dev.vedette.tools.disk.Staging;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Side;

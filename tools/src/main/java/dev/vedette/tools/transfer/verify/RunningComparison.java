@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer.verify;
 
+import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.compare.Comparison;
 import dev.vedette.tools.compare.Differences;
 import dev.vedette.tools.compare.Scope;
 import dev.vedette.tools.compare.ServerKeys;
 import dev.vedette.tools.compare.Traffic;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.copy.ChangedKeys;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;

@@ -1,14 +1,17 @@
-package dev.vedette.tools.servers;
+package dev.vedette.client.topology;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.net.HostPort;
 import dev.vedette.topology.SlotSet;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One line of CLUSTER NODES.
+ * One line of CLUSTER NODES or CLUSTER REPLICAS.
  *
+ * @param address has an empty host if the server does not know it
  * @param masterId the master's id for a replica; the server's own id for a master
  * @param openSlots the slots that the server is moving key by key
  */
@@ -26,22 +29,25 @@ public record Member(
     private static final int SHORT_ID_LENGTH = 8;
 
     /**
-     * Parses a line.
+     * Parses all lines, and throws an IllegalArgumentException if one is malformed.
      *
-     * @param asked the address of the server that sent the line. It replaces the server's own, which may be empty or unreachable.
-     * @throws IllegalArgumentException if the line is malformed
+     * @param asked replaces the address of the server that sent the lines, which may be empty or unreachable; null keeps it
      */
-    public static Member parse(String line, Endpoint asked) {
+    public static List<Member> allIn(String text, @Nullable Endpoint asked) {
+        return text.lines()
+                .filter(line -> !line.isBlank())
+                .map(line -> parse(line, asked))
+                .toList();
+    }
+
+    private static Member parse(String line, @Nullable Endpoint asked) {
         String[] fields = line.trim().split(" ", -1);
         int at = fields.length < FIRST_SLOT_FIELD ? -1 : fields[1].indexOf('@');
-        int colon = at < 0 ? -1 : fields[1].lastIndexOf(':', at);
-        if (colon < 0 || fields[0].length() < SHORT_ID_LENGTH) {
+        if (at < 0 || fields[0].length() < SHORT_ID_LENGTH) {
             throw new IllegalArgumentException("invalid line '" + line + "'");
         }
-        Set<String> flags = Set.copyOf(Arrays.asList(fields[2].split(",", -1)));
-        Endpoint address = flags.contains("myself")
-                ? asked
-                : Endpoint.of(fields[1].substring(0, colon), Integer.parseInt(fields[1].substring(colon + 1, at)));
+        Set<String> flags = Set.copyOf(List.of(fields[2].split(",", -1)));
+        Endpoint listed = new Endpoint.Tcp(HostPort.parse(fields[1].substring(0, at)));
         StringJoiner slots = new StringJoiner(" ");
         StringJoiner open = new StringJoiner(" ");
         for (int i = FIRST_SLOT_FIELD; i < fields.length; i++) {
@@ -53,7 +59,7 @@ public record Member(
         }
         return new Member(
                 fields[0],
-                address,
+                asked != null && flags.contains("myself") ? asked : listed,
                 Integer.parseInt(fields[1].substring(at + 1).split(",", -1)[0]),
                 flags,
                 fields[3].equals("-") ? fields[0] : fields[3],

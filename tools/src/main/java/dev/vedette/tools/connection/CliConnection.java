@@ -1,4 +1,4 @@
-package dev.vedette.tools.cli;
+package dev.vedette.tools.connection;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The session's connection to one server or sentinel. Its failures name the address. */
-final class CliConnection implements AutoCloseable {
+/** A connection to one server or sentinel that needs no Vert.x, for the CLI and lookups. Its failures name the address. */
+public final class CliConnection implements AutoCloseable {
 
     /** The shortest wait that a socket supports. */
     private static final Duration PROBE = Duration.ofMillis(1);
@@ -25,7 +25,7 @@ final class CliConnection implements AutoCloseable {
     private long repliedNanos = System.nanoTime();
 
     /** Connects. The timeout also applies to replies, until {@link #endSetup}. */
-    CliConnection(Endpoint endpoint, RawConnection.@Nullable Tls tls, Duration setupTimeout) throws IOException {
+    public CliConnection(Endpoint endpoint, RawConnection.@Nullable Tls tls, Duration setupTimeout) throws IOException {
         this.endpoint = endpoint;
         this.setupTimeout = setupTimeout;
         try {
@@ -41,11 +41,11 @@ final class CliConnection implements AutoCloseable {
         }
     }
 
-    Endpoint endpoint() {
+    public Endpoint endpoint() {
         return endpoint;
     }
 
-    void login(Login login) throws IOException {
+    public void login(Login login) throws IOException {
         try {
             socket.login(login.user(), login.password());
         } catch (RawConnection.LoginException rejected) {
@@ -56,12 +56,12 @@ final class CliConnection implements AutoCloseable {
     }
 
     /** Removes the timeout, because the user's commands may block for any time. */
-    void endSetup() {
+    public void endSetup() {
         socket.setTimeout(RawConnection.NO_TIMEOUT);
     }
 
     /** Sends a command and returns the next reply, which may be an error or a message. */
-    Frame call(List<String> command) throws IOException {
+    public Frame call(List<String> command) throws IOException {
         try {
             socket.send(command);
         } catch (IOException closed) {
@@ -70,7 +70,7 @@ final class CliConnection implements AutoCloseable {
         return next();
     }
 
-    Frame next() throws IOException {
+    public Frame next() throws IOException {
         try {
             Frame reply = socket.reply();
             repliedNanos = System.nanoTime();
@@ -81,7 +81,7 @@ final class CliConnection implements AutoCloseable {
     }
 
     /** Returns whether a reply begins to arrive within the time limit. */
-    boolean awaitInput(Duration limit) throws IOException {
+    public boolean awaitInput(Duration limit) throws IOException {
         try {
             return socket.awaitInput(limit);
         } catch (IOException failure) {
@@ -96,7 +96,7 @@ final class CliConnection implements AutoCloseable {
         return new IOException(endpoint + ": " + reason, failure);
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         try {
             if (System.nanoTime() - repliedNanos > RECENT.toNanos()) {
                 socket.checkOpen(PROBE);

@@ -1,0 +1,113 @@
+package dev.vedette.tools.connection;
+
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.client.topology.MasterClaim;
+import dev.vedette.client.topology.SentinelEntry;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queries all sentinels of a master in parallel, and follows the one that {@link MasterClaim#choose} selects. The methods block.
+ *
+ * @param logins for the sentinels. The next one is tried while they reply NOAUTH
+ */
+public record SentinelLookup(
+        List<Endpoint> sentinels, String name, List<Login> logins, RawConnection.@Nullable Tls tls, Duration timeout) {
+
+    /** How long the other sentinels may take after the first has replied. */
+    private static final long GRACE_MILLIS = 500;
+
+    /** One sentinel's replies. */
+    public record View(MasterClaim<Endpoint> claim, List<SentinelEntry> replicas) {}
+
+    public View view() throws IOException {
+        List<CompletableFuture<View>> queries = sentinels.stream()
+                .map(sentinel -> CompletableFuture.supplyAsync(() -> query(sentinel), Thread::startVirtualThread))
+                .toList();
+        var over = CompletableFuture.allOf(queries.toArray(CompletableFuture<?>[]::new))
+                .exceptionally(_ -> null);
+        queries.forEach(
+                query -> query.thenRun(() -> over.completeOnTimeout(null, GRACE_MILLIS, TimeUnit.MILLISECONDS)));
+        over.join();
+        List<View> views = queries.stream()
+                .filter(query -> query.isDone() && !query.isCompletedExceptionally())
+                .map(CompletableFuture::join)
+                .toList();
+        if (views.isEmpty()) {
+            throw notFound(queries.stream()
+                    .map(query -> query.exceptionNow().getMessage())
+                    .collect(Collectors.joining("; ")));
+        }
+        List<MasterClaim<Endpoint>> claims = views.stream().map(View::claim).toList();
+        return views.get(claims.indexOf(MasterClaim.choose(claims, null).orElseThrow()));
+    }
+
+    /** Connects to the master and checks its role, because all sentinels may be outdated. An ACL user may lack ROLE. */
+    public CliConnection openMaster(Login login, Duration masterTimeout) throws IOException {
+        Endpoint address = view().claim().master();
+        CliConnection master = null;
+        try {
+            master = new CliConnection(address, tls, masterTimeout);
+            master.login(login);
+            Frame role = master.call(List.of("ROLE"));
+            if (!role.isError() && !role.textAt(0).equals("master")) {
+                throw new IOException("the sentinels report " + address + ", which is not a master");
+            }
+            return master;
+        } catch (IOException failure) {
+            if (master != null) {
+                master.close();
+            }
+            throw notFound(failure.getMessage());
+        }
+    }
+
+    private View query(Endpoint address) {
+        List<Reply> replies = new ArrayList<>();
+        try (CliConnection sentinel = new CliConnection(address, tls, timeout)) {
+            for (Login login : logins) {
+                sentinel.login(login);
+                replies.clear();
+                for (List<String> command : MasterClaim.queries(ByteText.encode(name), "REPLICAS")) {
+                    replies.add(toReply(sentinel.call(command)));
+                }
+                if (!String.valueOf(replies.getLast().text()).startsWith("NOAUTH")) {
+                    break;
+                }
+            }
+            return new View(MasterClaim.parse(replies), SentinelEntry.allIn(replies.getLast()));
+        } catch (IOException failure) {
+            String cause = String.valueOf(failure.getMessage());
+            throw new CompletionException(
+                    cause.contains(address + ": ") ? failure : new IOException(address + ": " + cause));
+        }
+    }
+
+    /** Converts a raw reply for the parsers. */
+    public static Reply toReply(Frame frame) {
+        if (!frame.elements().isEmpty()) {
+            return new Reply.Array(
+                    frame.elements().stream().map(SentinelLookup::toReply).toList());
+        }
+        return frame.isError() ? new Reply.Error(frame.text()) : new Reply.Bulk(ByteText.bytes(frame.text()));
+    }
+
+    private IOException notFound(@Nullable String causes) {
+        String remedy = String.valueOf(causes).contains("NOAUTH")
+                ? "\nPass the sentinels' password with --sentinel-password-file, and the master's with --password-file."
+                : "";
+        return new IOException("cannot find the master '" + name + "': " + causes + remedy);
+    }
+}
