@@ -63,16 +63,15 @@ test-first-round:
 
 test-system: test ## Then run the rest of .ci/run on the same build. `make -o test test-system` repeats only that rest.
 	@rm -f target/not-run
-	@$(MAKE) --no-print-directory -k timed-test-two-at-a-time timed-test-programs; status=$$?; \
+	@$(MAKE) --no-print-directory -k timed-test-modules timed-test-programs timed-test-two-at-a-time; status=$$?; \
 		$(MAKE) --no-print-directory test-times; scripts/phase.sh; scripts/needs.sh report && exit $$status
 
 timed-%:
 	+@$(call PHASE,$*)
 
-# These mostly wait. The histories and the upgrade have their own network namespaces.
+# These mostly wait. The histories and the upgrade have their own network namespaces. Beside the Java tests, they would starve.
 test-two-at-a-time:
-	@$(MAKE) --no-print-directory -k -j 2 \
-		$(addprefix timed-test-,modules history-round-servers history-round-nodes upgrade-round chart)
+	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-servers history-round-nodes upgrade-round chart)
 
 # These test the first round's jars. Only Failsafe's second goal fails, so the tests of every module run.
 PROGRAM_TESTS = vedette/system/**/*IT vedette/system/**/*Live vedette/junit5/**/*IT

@@ -15,12 +15,12 @@ from fixture.network import interrupt_on_signals  # noqa: E402
 from fixture.waiting import Unmet  # noqa: E402
 from upgrade import nodes, sentinels, voters  # noqa: E402
 
-MODES = {"nodes": nodes.upgrade, "sentinel": sentinels.upgrade, "quorum": voters.upgrade_quorum, "cluster": voters.upgrade_cluster}
-SCENARIOS = {**MODES, "nodes-once": nodes.upgrade_once}
+MODES = {"nodes": nodes.upgrade, "nodes-once": nodes.upgrade_once, "sentinel": sentinels.upgrade,
+         "quorum": voters.upgrade_quorum, "cluster": voters.upgrade_cluster}
 
 
 def main() -> None:
-    if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(SCENARIOS):
+    if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(MODES):
         sys.exit(__doc__)
     interrupt_on_signals()
     os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1")  # The load is light.
@@ -28,7 +28,7 @@ def main() -> None:
     for mode in sys.argv[2:] or MODES:
         print(f"Mode: {mode}", flush=True)
         try:
-            SCENARIOS[mode](old)
+            MODES[mode](old)
         except Unmet as problem:
             sys.exit(f"FAILED: {problem}")
 

@@ -98,10 +98,11 @@ class Scenario(NodeGroup):
         require(not lost, f"lost {lost[:10]}")
 
 
-def upgrade(old: Path, with_rollback: bool = True) -> None:
+def upgrade(old: Path) -> None:
     with Scenario(old) as scenario:
-        scenario.play(with_rollback)
+        scenario.play(with_rollback=True)
 
 
 def upgrade_once(old: Path) -> None:
-    upgrade(old, with_rollback=False)
+    with Scenario(old) as scenario:
+        scenario.play(with_rollback=False)

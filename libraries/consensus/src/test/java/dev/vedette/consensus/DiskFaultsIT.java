@@ -23,13 +23,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A voter keeps its files and its promises whichever write, rename or fsync fails, and works again once the disk does. */
 class DiskFaultsIT {
 
-    @Test
-    void aVoterSurvivesAFaultAtEveryOperation(@TempDir Path home) throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void aVoterSurvivesAFaultAtEveryOperation(Fault first, @TempDir Path home) throws IOException {
         Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1")
+                .env("FIRST_FAULT", first.name())
                 .in(home)
                 .run();
         assertEquals(0, result.status(), result.output());
@@ -78,16 +82,17 @@ class DiskFaultsIT {
 
         private Sweep() {}
 
+        /** {@code FIRST_FAULT} is the fault of the first operation. The further operations get the other faults in turn. */
         static void main() throws IOException, InterruptedException {
             int operations = round(Path.of("sound"), Integer.MAX_VALUE / 2, Fault.EIO);
             assertTrue(operations > 50, "Ratis bypasses the faulty disk");
+            int first = Fault.valueOf(System.getenv("FIRST_FAULT")).ordinal();
             List<Future<?>> rounds = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(THREADS);
             for (int i = 0; i < operations; i++) {
                 int operation = i;
-                for (Fault fault : Fault.values()) {
-                    rounds.add(threads.submit(() -> round(Path.of(fault + "-" + operation), operation, fault)));
-                }
+                Fault fault = Fault.values()[(first + i) % Fault.values().length];
+                rounds.add(threads.submit(() -> round(Path.of(fault + "-" + operation), operation, fault)));
             }
             threads.shutdown();
             boolean finished = threads.awaitTermination(100, TimeUnit.SECONDS);
