@@ -22,7 +22,6 @@ import dev.vedette.store.replication.sync.MasterConnection;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
-import dev.vedette.syntax.RandomId;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,7 +122,7 @@ public final class DatasetLoader {
     /** Keeps the offset of an AOF that a power loss has truncated, because failovers compare it. A new ID rules out a partial resync. */
     private void restoreEstimate(StoredPosition.@Nullable Point estimate) {
         if (estimate != null && !estimate.localWrites()) {
-            roles.restore(RandomId.next(), estimate.offset(), false, new byte[0]);
+            roles.restore(estimate.replid(), estimate.offset(), false, new byte[0]);
             roles.abandonHistory(); // leaves a master no previous ID to revert to
             position = new Store.Loaded(estimate.replid(), estimate.offset(), true, false);
         }

@@ -5,11 +5,13 @@ import static dev.vedette.system.safety.Commands.assertSameData;
 import static dev.vedette.system.safety.Commands.attach;
 import static dev.vedette.system.safety.Commands.resp;
 import static dev.vedette.system.safety.Commands.run;
+import static dev.vedette.system.safety.Commands.startAsReplica;
 import static dev.vedette.system.safety.Commands.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
@@ -106,6 +108,34 @@ class UnappliedCommandsIT {
             assertEquals("0", replica.info("replication", "slave_priority"));
 
             assertEquals("OK", run(replica, "REPLICAOF 127.0.0.1 " + master.port()));
+            assertSameData(master, replica);
+            assertEquals("100", replica.info("replication", "slave_priority"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"appendonly yes, KILL", "save 3600 1, TERM"})
+    void aRestartDoesNotMakeTheReplicaPromotable(String persistence, String signal) throws Exception {
+        try (Servers servers = new Servers(directory)) {
+            Node master = servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+            Node replica = servers.start(Maker.VEDETTE, persistence);
+            attach(replica, master);
+            run(master, "CONFIG SET repl-diskless-sync-delay 1000");
+            run(master, "SET k v", "DEBUG REPLICATE NEWCOMMAND k", "SET missed v");
+            replica.awaitInfo("replication", "slave_priority", "0");
+            if (signal.equals("KILL")) {
+                String replid = replica.info("replication", "master_replid");
+                Path manifest = replica.file("appendonlydir/appendonly.aof.manifest");
+                Eventually.match("the saved ID", () -> Files.readString(manifest), text -> text.contains(replid));
+            }
+
+            stop(replica, signal);
+            startAsReplica(replica, master);
+            assertEquals("v", run(replica, "GET k"));
+            assertEquals("0", replica.info("replication", "slave_priority"));
+            assertEquals("1", replica.info("replication", "replica_apply_failed"));
+
+            run(master, "CONFIG SET repl-diskless-sync-delay 0");
             assertSameData(master, replica);
             assertEquals("100", replica.info("replication", "slave_priority"));
         }

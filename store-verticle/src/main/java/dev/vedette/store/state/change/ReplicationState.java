@@ -23,6 +23,9 @@ public final class ReplicationState {
 
     private static final MasterLink NO_LINK = new MasterLink(0, LinkState.CONNECT, 0, 0, 0, null);
 
+    /** Ends the replication ID of a replica that could not apply a command. The data files store the ID, so a restart keeps that fact. */
+    private static final String REJECTED_SUFFIX = "dead".repeat(4);
+
     private String replid = RandomId.next();
     private String replid2 = StreamIdentity.NO_REPLID;
     private long secondOffset = -1;
@@ -78,7 +81,12 @@ public final class ReplicationState {
 
     /** Starts a new replication history and forgets the old IDs. */
     public void renew() {
-        restore(RandomId.next(), StreamIdentity.NO_REPLID, -1);
+        restore(freshId(), StreamIdentity.NO_REPLID, -1);
+    }
+
+    private String freshId() {
+        String id = RandomId.next();
+        return rejectedCommand == null ? id : id.substring(REJECTED_SUFFIX.length()) + REJECTED_SUFFIX;
     }
 
     /** Switches to a new replication ID at the offset, keeping the old one as {@link #replid2}. Used on promotion. */
@@ -92,7 +100,7 @@ public final class ReplicationState {
     /** Leaves the master's history at the offset, because one of its commands could not be applied. */
     public void reject(String command, long offset) {
         rejectedCommand = command;
-        shift(offset, RandomId.next());
+        shift(offset, freshId());
     }
 
     /** Records that this replica does not reconnect until its role is set again. */
@@ -150,6 +158,9 @@ public final class ReplicationState {
     /** Restores the replication IDs from an RDB file or in a test. */
     public void restore(String newReplid, String newReplid2, long newSecondOffset) {
         startedEmpty &= !streamKept; // until then, no other node knows the ID
+        if (rejectedCommand == null && newReplid.endsWith(REJECTED_SUFFIX)) {
+            rejectedCommand = "unknown";
+        }
         replid = newReplid;
         replid2 = newReplid2;
         secondOffset = newSecondOffset;
@@ -164,11 +175,11 @@ public final class ReplicationState {
         return startedEmpty;
     }
 
-    public void refuse(String masterReplid) {
-        refusedReplid = masterReplid;
+    public void refuse(String peerReplid) {
+        refusedReplid = peerReplid;
     }
 
-    /** Returns the replication ID of the master that this replica refuses because it has just restarted empty, or an empty string. */
+    /** Returns the replication ID of the server with which this one refuses a full sync after the master's empty restart, or an empty string. */
     public String refusedReplid() {
         return refusedReplid;
     }
@@ -225,6 +236,7 @@ public final class ReplicationState {
         replacedDataError = null;
         emptied = false;
         rejectedCommand = null;
+        refusedReplid = "";
     }
 
     public void failoverEntered(String state) {
