@@ -16,11 +16,13 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -217,19 +219,19 @@ class EndOfInputTest {
         assertEquals(":1", query("LLEN jobs"));
     }
 
-    /** The same pause keeps an application's command. */
-    @Test
-    void aSentinelWithdrawsAPostponedCommand() {
+    @ParameterizedTest
+    @CsvSource({"sentinel-01234567-cmd, 0", "application, 1"})
+    void onlyASentinelWithdrawsACommandThatAReloadPostpones(String name, int published) {
         admin.send("SUBSCRIBE __sentinel__:hello");
-        client.send("CLIENT SETNAME sentinel-01234567-cmd");
+        client.send("CLIENT SETNAME " + name);
         state.pauses.begin(Purpose.RELOAD, Long.MAX_VALUE, true);
         client.send("PUBLISH __sentinel__:hello outdated");
         assertTrue(client.connection.session().isPostponed());
         end(End.FIN);
         state.pauses.end(Purpose.RELOAD);
         server.runTasks();
-        assertEquals(List.of("subscribe", "__sentinel__:hello", ":1"), adminReceived);
-        assertEquals(List.of("+OK"), received);
+        assertEquals(published, Collections.frequency(adminReceived, "outdated"));
+        assertEquals(published, Collections.frequency(received, ":1"));
     }
 
     @Test
